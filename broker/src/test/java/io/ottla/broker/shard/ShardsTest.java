@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -157,10 +158,7 @@ class ShardsTest {
     void aTimerThatAVisitorSetsWakesTheShard() throws InterruptedException {
         CountDownLatch fired = new CountDownLatch(1);
         try (Shards shards = start(1)) {
-            SendBurst burst = shards.burst();
-            burst.begin();
-            shards.all().getFirst().send(turn -> turn.timers().at(turn.nowMs() + 20, nowMs -> fired.countDown()));
-            burst.end();
+            deliverAsVisitor(shards, turn -> turn.timers().at(turn.nowMs() + 20, nowMs -> fired.countDown()));
             // Without the timer, the shard's thread would wake up only after ten seconds.
             assertThat(fired.await(5, TimeUnit.SECONDS)).isTrue();
         }
@@ -234,26 +232,24 @@ class ShardsTest {
 
     /** The inbox allows only one reader. After an error on a visiting thread, only the shard's own thread reads it. */
     @Test
-    void anErrorOnAVisitingThreadLeavesTheInboxToTheShard() throws InterruptedException {
+    void anErrorOnAVisitingThreadLeavesTheInboxToTheShard() {
         CompletableFuture<Thread> failedOn = new CompletableFuture<>();
+        ShardMessage waiting = new ShardMessage() {
+            @Override
+            public void deliver(ShardTurn turn) {
+                failedOn.completeExceptionally(new AssertionError("delivered after a fatal error"));
+            }
+
+            @Override
+            public void failed(Throwable cause) {
+                failedOn.complete(Thread.currentThread());
+            }
+        };
         try (Shards shards = Shards.start(1, 64, System::currentTimeMillis, (thread, cause) -> {})) {
-            Shard shard = shards.all().getFirst();
-            shards.burst().begin();
-            shard.send(turn -> {
+            deliverAsVisitor(shards, turn -> {
+                shards.all().getFirst().send(waiting);
                 throw new StackOverflowError("not an exception but an error");
             });
-            shard.send(new ShardMessage() {
-                @Override
-                public void deliver(ShardTurn turn) {
-                    failedOn.completeExceptionally(new AssertionError("delivered after a fatal error"));
-                }
-
-                @Override
-                public void failed(Throwable cause) {
-                    failedOn.complete(Thread.currentThread());
-                }
-            });
-            shards.burst().end();
             assertThat(failedOn.orTimeout(30, TimeUnit.SECONDS).join()).isNotSameAs(Thread.currentThread());
         }
     }
@@ -268,6 +264,28 @@ class ShardsTest {
         assertThat(metrics.snapshot())
                 .extracting(sample -> ((Sample.Level) sample).value())
                 .containsExactly(0L, 1L);
+    }
+
+    /**
+     * Delivers a message to the first shard on the calling thread. While the shard's own thread is awake, it may take a
+     * message before the visitor does. So the visit is repeated until the visitor is first.
+     */
+    private static void deliverAsVisitor(Shards shards, ShardMessage message) {
+        Thread visitor = Thread.currentThread();
+        AtomicBoolean isDelivered = new AtomicBoolean();
+        while (!isDelivered.get()) {
+            CountDownLatch taken = new CountDownLatch(1);
+            shards.burst().begin();
+            shards.all().getFirst().send(turn -> {
+                taken.countDown();
+                if (Thread.currentThread().equals(visitor)) {
+                    isDelivered.set(true);
+                    message.deliver(turn);
+                }
+            });
+            shards.burst().end();
+            await(taken);
+        }
     }
 
     private static void await(CountDownLatch latch) {
