@@ -100,13 +100,13 @@ final class LogAppender {
             verdict = log.producers.decide(
                     ProducerAppends.records(batch, firstOffset), request.origin(), request.ticket());
         }
-        return switch (verdict) {
-            case AppendVerdict.Accepted accepted -> null;
-            case AppendVerdict.Duplicate earlier ->
-                new StageResult.Duplicate(
-                        earlier.firstOffset(), earlier.lastOffset(), earlier.timestampMs(), log.logStartOffset);
-            case AppendVerdict.Rejected rejected -> new StageResult.Rejected(rejected.error(), rejected.reason());
-        };
+        if (verdict instanceof AppendVerdict.Duplicate earlier) {
+            return new StageResult.Duplicate(
+                    earlier.firstOffset(), earlier.lastOffset(), earlier.timestampMs(), log.logStartOffset);
+        }
+        return verdict instanceof AppendVerdict.Rejected rejected
+                ? new StageResult.Rejected(rejected.error(), rejected.reason())
+                : null;
     }
 
     private StageResult accept(ByteBuffer bytes, RecordBatch batch, long firstOffset, AppendRequest request)
@@ -135,7 +135,7 @@ final class LogAppender {
         if (batch.hasProducerId() && batch.isControl()) {
             endTransaction(batch, firstOffset);
         } else if (batch.hasProducerId()) {
-            log.producers.apply(ProducerAppends.records(batch, firstOffset));
+            log.producers.append(ProducerAppends.records(batch, firstOffset));
         } else {
             log.producers.advanceTo(stagedEndOffset);
         }
@@ -151,7 +151,7 @@ final class LogAppender {
 
     private void endTransaction(RecordBatch marker, long offset) throws IOException {
         Optional<CompletedTransaction> completed =
-                ProducerAppends.marker(marker, offset).flatMap(log.producers::apply);
+                ProducerAppends.marker(marker, offset).flatMap(log.producers::append);
         log.producers.advanceTo(stagedEndOffset);
         if (completed.isPresent() && completed.get().aborted()) {
             // The index must have the transaction before readers can see the marker.

@@ -74,7 +74,10 @@ final class LogTruncation {
         log.logStartOffset = Math.min(log.logStartOffset, offset);
         log.highWatermark = Math.min(log.highWatermark, offset);
         log.epochs.endAt(offset);
-        new ProducerReplay(log.producers, log.snapshots).rebuild(log.segments.all(), log.logStartOffset, offset, nowMs);
+        if (!log.producers.undoFrom(offset)) {
+            new ProducerReplay(log.producers, log.snapshots)
+                    .rebuild(log.segments.all(), log.logStartOffset, offset, nowMs);
+        }
         flusher.noteTruncated(offset);
         log.producers.highWatermarkAdvanced(log.highWatermark);
     }

@@ -39,6 +39,17 @@ final class ProducerState {
         return state;
     }
 
+    ProducerState copy() {
+        ProducerState copy = new ProducerState(producerId);
+        System.arraycopy(window, 0, copy.window, 0, batches);
+        copy.batches = batches;
+        copy.epoch = epoch;
+        copy.coordinatorEpoch = coordinatorEpoch;
+        copy.lastTimestampMs = lastTimestampMs;
+        copy.transactionFirstOffset = transactionFirstOffset;
+        return copy;
+    }
+
     ProducerSnapshot.Entry toSnapshot() {
         int offsetDelta = batches == 0 ? 0 : last().offsetDelta();
         return new ProducerSnapshot.Entry(

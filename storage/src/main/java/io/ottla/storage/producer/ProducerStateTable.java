@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /**
  * The producers of one partition. Owned by the partition's thread.
  *
- * <p>Before a write, {@code decide} says if the write is allowed. After the write, {@link #apply} updates the table.
- * When the log is read again, only {@code apply} is needed.
+ * <p>Before a write, {@code decide} says if the write is allowed. After the write, {@link #append} updates the table.
+ * When the log is read again, {@link #apply} does.
  *
  * <p>The table knows the log up to {@link #endOffset}. Snapshot files are named after this offset. After an append
  * without a producer, call {@link #advanceTo}.
@@ -27,6 +27,7 @@ public final class ProducerStateTable {
 
     private final TransactionTable transactions = new TransactionTable();
     private final VerificationTable verifications = new VerificationTable();
+    private final UndoLog undoLog = new UndoLog();
     private ProducerSettings settings;
     private long endOffset;
 
@@ -96,33 +97,44 @@ public final class ProducerStateTable {
     }
 
     /**
-     * Adds an append that was made, or was read from the log, and moves {@link #endOffset} past it.
+     * Adds a new append, and moves {@link #endOffset} past it. Until it is committed, {@link #undoFrom} can take it
+     * back.
      *
      * @return the transaction that the append ended, if any. The caller adds an aborted transaction to the segment's
      *     transaction index
      */
+    public Optional<CompletedTransaction> append(ProducerAppend append) {
+        ProducerState known = producers.get(append.producerId());
+        ProducerState before = known == null ? null : known.copy();
+        Optional<CompletedTransaction> completed = update(append);
+        undoLog.add(new UndoLog.Entry(endOffset, append.producerId(), before));
+        return completed;
+    }
+
+    /** Does the same as {@link #append} for a batch that was read from the log, but keeps nothing to undo it. */
     public Optional<CompletedTransaction> apply(ProducerAppend append) {
+        Optional<CompletedTransaction> completed = update(append);
+        undoLog.restartAt(endOffset);
+        return completed;
+    }
+
+    private Optional<CompletedTransaction> update(ProducerAppend append) {
         ProducerState state = known(append.producerId());
-        return switch (append) {
-            case ProducerAppend.Records records -> {
-                if (records.transactional()) {
-                    verifications.recordsAppended(records.producerId());
-                }
-                if (state.append(records)) {
-                    transactions.begin(records.producerId(), records.firstOffset());
-                }
-                advanceTo(records.lastOffset() + 1);
-                yield Optional.empty();
+        if (append instanceof ProducerAppend.Records records) {
+            if (records.transactional()) {
+                verifications.recordsAppended(records.producerId());
             }
-            case ProducerAppend.Marker marker -> {
-                verifications.markerAppended(marker.producerId(), marker.producerEpoch());
-                OptionalLong ended = state.append(marker);
-                advanceTo(marker.firstOffset() + 1);
-                yield ended.isPresent()
-                        ? Optional.of(transactions.complete(ended.getAsLong(), marker))
-                        : Optional.empty();
+            if (state.append(records)) {
+                transactions.begin(records.producerId(), records.firstOffset());
             }
-        };
+            advanceTo(records.lastOffset() + 1);
+            return Optional.empty();
+        }
+        ProducerAppend.Marker marker = (ProducerAppend.Marker) append;
+        verifications.markerAppended(marker.producerId(), marker.producerEpoch());
+        OptionalLong ended = state.append(marker);
+        advanceTo(marker.firstOffset() + 1);
+        return ended.isPresent() ? Optional.of(transactions.complete(ended.getAsLong(), marker)) : Optional.empty();
     }
 
     /**
@@ -194,11 +206,13 @@ public final class ProducerStateTable {
     /** Notes that all markers below {@code highWatermark} are replicated. */
     public void highWatermarkAdvanced(long highWatermark) {
         transactions.settleBelow(highWatermark);
+        undoLog.settleBelow(highWatermark);
     }
 
     /** Notes that the log now starts at {@code logStartOffset}. Producers stay known even if their records are gone. */
     public void logStartAdvanced(long logStartOffset) {
         transactions.settleBelow(logStartOffset);
+        undoLog.settleBelow(logStartOffset);
         endOffset = Math.max(endOffset, logStartOffset);
     }
 
@@ -246,10 +260,42 @@ public final class ProducerStateTable {
         return new ProducerSnapshot(sorted().map(ProducerState::toSnapshot).toList());
     }
 
+    /**
+     * Takes back the appends with records from {@code offset} on, since the log was cut off there. Returns false if
+     * they reach back too far. The table is then unchanged, and the caller has to rebuild it from the log.
+     */
+    public boolean undoFrom(long offset) {
+        if (!undoLog.reaches(offset)) {
+            return false;
+        }
+        for (UndoLog.Entry last = undoLog.takeNewestFrom(offset); last != null; last = undoLog.takeNewestFrom(offset)) {
+            undo(last);
+        }
+        endOffset = offset;
+        return true;
+    }
+
+    private void undo(UndoLog.Entry append) {
+        // The producer may have expired since the append.
+        ProducerState undone = producers.remove(append.producerId());
+        if (undone != null && undone.inTransaction()) {
+            transactions.forget(undone.transactionFirstOffset().getAsLong());
+        }
+        ProducerState before = append.before();
+        if (before != null) {
+            producers.put(before.producerId(), before);
+            if (before.inTransaction()) {
+                transactions.reopen(
+                        before.producerId(), before.transactionFirstOffset().getAsLong());
+            }
+        }
+    }
+
     /** Forgets all producers, to read the log from {@code startOffset} on. */
     public void clear(long startOffset) {
         producers = Collections.emptyMap();
         transactions.clear();
+        undoLog.restartAt(startOffset);
         endOffset = startOffset;
     }
 

@@ -37,6 +37,19 @@ final class TransactionTable {
                 marker.producerId(), firstOffset, marker.firstOffset(), !marker.commit(), lastStableOffset);
     }
 
+    /** Takes back the beginning of the open transaction at {@code firstOffset}. */
+    void forget(long firstOffset) {
+        open.remove(firstOffset);
+    }
+
+    /** Makes the transaction at {@code firstOffset} open, also if an unreplicated marker has ended it. */
+    void reopen(long producerId, long firstOffset) {
+        if (!unreplicated.isEmpty()) {
+            unreplicated.remove(firstOffset);
+        }
+        begin(producerId, firstOffset);
+    }
+
     /** Forgets the ended transactions whose marker lies below {@code offset}. */
     void settleBelow(long offset) {
         if (!unreplicated.isEmpty()) {

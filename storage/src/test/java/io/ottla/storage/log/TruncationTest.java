@@ -2,6 +2,10 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import java.io.IOException;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests removing the end of a log. */
@@ -76,7 +80,31 @@ class TruncationTest {
             bed.log.write();
         }
         assertThat(bed.log.segmentCount()).isGreaterThan(2);
+        bed.log.updateHighWatermark(20);
         bed.log.truncateTo(13, bed.nowMs);
+        assertThat(bed.stage(bed.builder("again").producer(5, (short) 0, 13).build()))
+                .isEqualTo(new StageResult.Appended(13, 13, -1, 0));
+    }
+
+    /** To read the log again, the producer state would begin with the snapshot of the active segment. */
+    @Test
+    void uncommittedBatchesAreRemovedWithoutReadingTheLogAgain() {
+        bed.open();
+        for (int i = 0; i < 20; i++) {
+            bed.stage(bed.builder("value " + i).producer(5, (short) 0, i).build());
+            bed.log.write();
+        }
+        bed.log.updateHighWatermark(13);
+        ((SimulatedDisk) bed.disk)
+                .inject((operation, path) ->
+                        operation == Operation.READ && path.toString().endsWith(".snapshot")
+                                ? Optional.of(new IOException("a snapshot was read"))
+                                : Optional.empty());
+
+        bed.log.truncateTo(13, bed.nowMs);
+
+        assertThat(bed.stage(bed.builder("value 8").producer(5, (short) 0, 8).build()))
+                .isInstanceOf(StageResult.Duplicate.class);
         assertThat(bed.stage(bed.builder("again").producer(5, (short) 0, 13).build()))
                 .isEqualTo(new StageResult.Appended(13, 13, -1, 0));
     }
