@@ -54,7 +54,7 @@ final class LogCopier {
                 // The first batch may begin before the offset that was asked for.
                 if (batch.nextOffset() > end) {
                     if (!hasRoom(partition, batch, nowMs)) {
-                        return new Staged(end, Optional.of("its data folder has too little room"));
+                        return new Staged(end, Optional.of("this broker's data folder has too little room"));
                     }
                     if (batch.baseOffset() < end && log.logStartOffset() == end) {
                         // This log is empty, and the leader's log begins within this batch. A log has whole batches

@@ -64,11 +64,15 @@ final class LogRepair {
         });
     }
 
-    /** Changes the log. If records were removed, stores the recovery point before it calls {@code then}. */
+    /**
+     * Changes the log. If this moves the recovery point, stores it before it calls {@code then}. Usually the records
+     * that are cut off were not flushed yet, and copying goes on without a wait for the disk.
+     */
     private void change(CopiedPartition one, ShardTurn turn, BooleanSupplier work, Consumer<Boolean> then) {
         Partition partition = one.partition();
+        long recoveryPoint = partition.log().recoveryPoint();
         boolean shortened = table.failures().guarded(partition, turn, work::getAsBoolean, () -> false);
-        if (shortened) {
+        if (shortened && partition.log().recoveryPoint() != recoveryPoint) {
             points.store(partition, () -> then.accept(true));
         } else {
             then.accept(!partition.log().hasFailed());
