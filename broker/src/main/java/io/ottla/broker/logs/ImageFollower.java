@@ -138,8 +138,8 @@ public final class ImageFollower {
         for (int partition : changed.partitions()) {
             TopicPartition name = nameOf(changed.after(), partition);
             Uuid topicId = changed.after().id();
-            boolean wasHere = isHere(changed.before().partition(partition), view);
-            boolean isHere = isHere(changed.after().partition(partition), view);
+            boolean wasHere = view.hosts(changed.before().partition(partition));
+            boolean isHere = view.hosts(changed.after().partition(partition));
             if (wasHere && (isHere || isBack(topicId, partition))) {
                 if (!isHere) {
                     kept.add(name);
@@ -177,11 +177,7 @@ public final class ImageFollower {
      */
     private boolean isBack(Uuid topicId, int partition) {
         ClusterView newest = views.current();
-        return isHere(newest.image().topics().partition(topicId, partition), newest);
-    }
-
-    private static boolean isHere(PartitionRegistration partition, ClusterView view) {
-        return partition != null && partition.replicas().contains(view.nodeId());
+        return newest.hosts(newest.image().topics().partition(topicId, partition));
     }
 
     /**
@@ -219,7 +215,7 @@ public final class ImageFollower {
 
     private void configure(TopicImage topic, ClusterView view) {
         topic.partitions().forEach((id, partition) -> {
-            if (isHere(partition, view)) {
+            if (view.hosts(partition)) {
                 lead(nameOf(topic, id), topic.id());
             }
         });

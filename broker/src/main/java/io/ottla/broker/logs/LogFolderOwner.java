@@ -218,7 +218,7 @@ final class LogFolderOwner {
         if (dirs.dirOf(name).isPresent() || name.topic().equals(TopicNames.METADATA_LOG)) {
             return;
         }
-        if (MissingLogs.isHere(mayLieOffline.partition(topicId, name.partition()), view)) {
+        if (view.hosts(mayLieOffline.partition(topicId, name.partition()))) {
             LOG.error(
                     "Did not create a log for {}: the old one may be in a data folder that is offline, one of {}",
                     name,

@@ -1,7 +1,6 @@
 package io.ottla.broker.logs;
 
 import io.ottla.broker.partition.ClusterView;
-import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
@@ -32,8 +31,8 @@ final class MissingLogs {
         for (TopicImage topic : view.image().topics().all()) {
             topic.partitions().forEach((id, registration) -> {
                 TopicPartition name = new TopicPartition(topic.name(), id);
-                if (isHere(registration, view)
-                        && isHere(beforeStop.partition(topic.id(), id), view)
+                if (view.hosts(registration)
+                        && view.hosts(beforeStop.partition(topic.id(), id))
                         && dirs.dirOf(name).isEmpty()) {
                     missing.add(name);
                 }
@@ -48,10 +47,5 @@ final class MissingLogs {
                     missing.size(),
                     missing.getFirst());
         }
-    }
-
-    /** Tells if this broker has a replica of {@code partition}, which is null if it does not exist. */
-    static boolean isHere(PartitionRegistration partition, ClusterView view) {
-        return partition != null && partition.replicas().contains(view.nodeId());
     }
 }

@@ -158,6 +158,16 @@ public record ClusterView(
         return known != null && known.incarnationId().equals(incarnationId);
     }
 
+    /** True if the controller has begun the controlled shutdown of this broker, since the broker's start. */
+    boolean isStopping() {
+        return isRegistered() && image.nodes().broker(nodeId).inControlledShutdown();
+    }
+
+    /** Tells if this broker has a replica of {@code partition}, which is null if it does not exist. */
+    public boolean hosts(PartitionRegistration partition) {
+        return partition != null && partition.replicas().contains(nodeId);
+    }
+
     public TopicSettings settingsOf(String topic) {
         return ofTopics.getOrDefault(topic, byDefault);
     }

@@ -45,7 +45,8 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
 
     /**
      * The leadership of a partition, as this broker sees it. Before this broker has registered, it may know outdated
-     * in-sync replicas. So it leads no partition with several replicas yet.
+     * in-sync replicas. So it leads no partition with several replicas yet. A stopping broker follows no leader once it
+     * is out of the in-sync replicas. Its fetches would only take time from the new leaders.
      */
     public Leadership leadershipOf(PartitionRegistration registration) {
         ClusterView view = current;
@@ -53,11 +54,18 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
         boolean leads = leader == view.nodeId();
         if (leads && registration.replicas().size() > 1) {
             if (!view.isRegistered()) {
-                return shared(new Leadership(PartitionRegistration.NO_LEADER, false, registration.leaderEpoch(), null));
+                return leaderless(registration);
             }
             return new Leadership(leader, true, registration.leaderEpoch(), followed(registration));
         }
+        if (!leads && !registration.isr().contains(view.nodeId()) && view.isStopping()) {
+            return leaderless(registration);
+        }
         return shared(new Leadership(leader, leads, registration.leaderEpoch(), null));
+    }
+
+    private Leadership leaderless(PartitionRegistration registration) {
+        return shared(new Leadership(PartitionRegistration.NO_LEADER, false, registration.leaderEpoch(), null));
     }
 
     private Leadership shared(Leadership leadership) {

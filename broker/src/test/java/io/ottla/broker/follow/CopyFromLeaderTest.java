@@ -6,6 +6,7 @@ import io.ottla.broker.logs.SimulatedBroker;
 import io.ottla.broker.partition.Partition;
 import io.ottla.broker.partition.PartitionTable;
 import io.ottla.broker.shard.Shard;
+import io.ottla.controller.image.DirectoryIds;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.DiskFullException;
@@ -16,9 +17,12 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchRequest.FetchTopic;
 import io.ottla.wire.message.FetchResponse.EpochEndOffset;
 import io.ottla.wire.message.FetchResponse.PartitionData;
+import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
+import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,6 +160,23 @@ class CopyFromLeaderTest {
     @Test
     void recordsThatTheLeaderDoesNotHaveAreCutOff() {
         answer(ScriptedLeader.records(0, 1, "a", "b", "c"));
+
+        divergeAtOffsetOne();
+
+        assertThat(stored).as("writes of the recovery point").isZero();
+    }
+
+    @Test
+    void aRecoveryPointThatWasLoweredIsStored() {
+        answer(ScriptedLeader.records(0, 1, "a", "b", "c"));
+        partition.log().flush();
+
+        divergeAtOffsetOne();
+
+        assertThat(stored).isEqualTo(1);
+    }
+
+    private void divergeAtOffsetOne() {
         broker.elect(topic, 0, 3);
         broker.elect(topic, 0, LEADER);
         leader.disconnect();
@@ -165,7 +186,33 @@ class CopyFromLeaderTest {
 
         assertThat(partition.log().logEndOffset()).isEqualTo(1);
         assertThat(leader.asked().fetchOffset()).isEqualTo(1);
-        assertThat(stored).isEqualTo(1);
+    }
+
+    @Test
+    void aStoppingBrokerCopiesOnlyWhileItIsInSync() {
+        broker.apply(new BrokerRegistrationChangeRecord()
+                .brokerId(SimulatedBroker.NODE_ID)
+                .brokerEpoch(5)
+                .inControlledShutdown((byte) 1));
+        setInSync(LEADER, SimulatedBroker.NODE_ID);
+        answer(ScriptedLeader.records(0, 1, "a"));
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+
+        setInSync(LEADER);
+        answer(new PartitionData());
+
+        assertThat(leader.fetches).isEmpty();
+    }
+
+    private void setInSync(Integer... replicas) {
+        broker.apply(new PartitionChangeRecord()
+                .topicId(topic)
+                .partitionId(0)
+                .replicas(List.of(LEADER, SimulatedBroker.NODE_ID))
+                .directories(List.of(DirectoryIds.UNASSIGNED, broker.logDirs.getFirst()))
+                .isr(List.of(replicas)));
+        broker.publishWithoutSettling();
+        broker.settle();
     }
 
     @Test
