@@ -79,6 +79,10 @@ final class LeaderFetcher {
 
     /** Begins to copy a partition, or to copy it in a new leader epoch. */
     void add(Partition partition, ShardTurn turn) {
+        if (copied.isEmpty() && !isWaiting) {
+            // The leader may have restarted since the last request. To find that out would cost a round trip.
+            session.replace();
+        }
         CopiedPartition fresh = new CopiedPartition(partition);
         copied.put(ReplicaId.of(partition), fresh);
         begin(fresh, turn);

@@ -24,6 +24,8 @@ class DroppedSessionTest {
     private final ScriptedLeader leader =
             new ScriptedLeader(LEADER, broker.shards.all().getFirst());
 
+    private Uuid topic;
+
     @BeforeEach
     void follow() {
         Shard shard = broker.shards.all().getFirst();
@@ -36,7 +38,7 @@ class DroppedSessionTest {
                         broker.service::storeRecoveryPoint,
                         new CopyThrottle(broker.service.views()::current)),
                 turn));
-        Uuid topic = broker.createTopic("topic", 1);
+        topic = broker.createTopic("topic", 1);
         broker.elect(topic, 0, LEADER);
     }
 
@@ -56,6 +58,29 @@ class DroppedSessionTest {
 
         assertThat(leader.fetches.getFirst().sessionId()).isZero();
         assertThat(leader.asked().fetchOffset()).isZero();
+    }
+
+    /** Epoch 0 asks for a new session. The id names a session that the leader may drop (KIP-227). */
+    @Test
+    void aBrokerThatLeadsAgainIsAskedForANewSession() {
+        leader.sessionId = 7;
+        leader.answer(new PartitionData());
+        broker.settle();
+        broker.elect(topic, 0, 3);
+        leader.answer(new PartitionData());
+        broker.settle();
+
+        broker.elect(topic, 0, LEADER);
+
+        assertThat(leader.fetches.getFirst().sessionId()).isEqualTo(7);
+        assertThat(leader.fetches.getFirst().sessionEpoch()).isZero();
+
+        leader.sessionId = 8;
+        leader.answer(new PartitionData());
+        broker.settle();
+
+        assertThat(leader.fetches.getFirst().sessionId()).isEqualTo(8);
+        assertThat(leader.fetches.getFirst().sessionEpoch()).isEqualTo(1);
     }
 
     @Test
