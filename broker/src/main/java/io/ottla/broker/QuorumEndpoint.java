@@ -235,6 +235,9 @@ final class QuorumEndpoint implements AutoCloseable {
         if (link != null) {
             link.close();
         }
+        if (inbound != null) {
+            inbound.disconnect();
+        }
         linkPeers.close();
         peers.close();
         server.drain(DRAIN_PATIENCE);

@@ -24,8 +24,10 @@ import java.util.function.Function;
  * thread may call this class. The waiting requests are owned by the thread of {@code loop}.
  */
 public final class InboundRequests {
-    /** How long a request may wait for its answer. A controller that has stopped never answers. */
+    /** How long a request may wait for its answer. A controller that has failed never answers. */
     private static final long PATIENCE_MS = 30_000;
+
+    private static final String NOT_RUNNING = "this node's controller is not running";
 
     private final Executor loop;
     private final Function<String, KnownQuorum> quorum;
@@ -34,7 +36,7 @@ public final class InboundRequests {
     private QuorumMember core;
     private long lastCorrelation;
 
-    private record Waiting(long receivedAtMs, Consumer<RaftMessage.Answer> answer, Runnable drop) {}
+    private record Waiting(long receivedAtMs, Consumer<RaftMessage.Answer> answer, Consumer<String> close) {}
 
     /** @param quorum returns the quorum as this node knows it now, with the addresses for the given listener */
     public InboundRequests(Executor loop, Function<String, KnownQuorum> quorum) {
@@ -69,7 +71,7 @@ public final class InboundRequests {
                 Waiting request = new Waiting(
                         context.receivedAtMs(),
                         answer -> responder.send(response.apply(valid.request(), answer)),
-                        () -> responder.closeConnection("the quorum has not answered its request"));
+                        responder::closeConnection);
                 loop.execute(() -> pass(valid.sender(), valid.request(), request));
             }
         }
@@ -97,7 +99,7 @@ public final class InboundRequests {
     private void pass(int sender, RaftMessage.Request message, Waiting request) {
         dropForgotten(request.receivedAtMs());
         if (core == null) {
-            request.drop().run();
+            request.close().accept(NOT_RUNNING);
             return;
         }
         lastCorrelation++;
@@ -113,13 +115,22 @@ public final class InboundRequests {
                 return;
             }
             oldestFirst.remove();
-            request.drop().run();
+            request.close().accept("the quorum has not answered its request");
         }
     }
 
     /** Passes requests to {@code member} from now on. */
     void connect(QuorumMember member) {
         loop.execute(() -> core = member);
+    }
+
+    /** Closes the connections of waiting and future requests. Called when the controller has stopped. */
+    public void disconnect() {
+        loop.execute(() -> {
+            core = null;
+            waiting.values().forEach(request -> request.close().accept(NOT_RUNNING));
+            waiting.clear();
+        });
     }
 
     void answer(long correlation, RaftMessage.Answer answer) {

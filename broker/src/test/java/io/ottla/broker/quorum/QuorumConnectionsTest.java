@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,6 +81,18 @@ class QuorumConnectionsTest {
         receiver.connections.send(new Envelope(1, arrived.correlation(), answer), List.of());
         assertThat(sender.received.take()).isEqualTo(new Envelope(2, 77, answer));
         assertThat(sender.failed).isEmpty();
+    }
+
+    /** A stopping node would otherwise wait for answers that never come. The requests' timeout is far away. */
+    @Test
+    void requestsToAStoppedControllerFailAtOnce() throws Exception {
+        RaftMessage.Vote vote = new RaftMessage.Vote(5, SENDER, LOG_END, true);
+        sender.connections.send(new Envelope(2, 76, vote), receiver.endpoints());
+        receiver.received.take();
+
+        receiver.inbound.disconnect();
+
+        assertThat(sender.failed.poll(30, TimeUnit.SECONDS)).isNotNull();
     }
 
     /** The vote is for epoch 3, and node 2 knows epoch 5 already. */

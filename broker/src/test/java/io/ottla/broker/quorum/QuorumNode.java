@@ -56,6 +56,8 @@ final class QuorumNode implements AutoCloseable, QuorumMember {
     final BlockingQueue<Envelope> received = new LinkedBlockingQueue<>();
     /** The correlation ids of requests that got no answer. */
     final BlockingQueue<Long> failed = new LinkedBlockingQueue<>();
+
+    final InboundRequests inbound;
     /** The levels of {@code kraft.version} that each new voter supports; empty for a voter that was not reached. */
     final BlockingQueue<Optional<VersionRange>> reached = new LinkedBlockingQueue<>();
 
@@ -70,7 +72,7 @@ final class QuorumNode implements AutoCloseable, QuorumMember {
         this.id = id;
         this.epoch = epoch;
         EventLoop loop = loops.next();
-        InboundRequests inbound = new InboundRequests(
+        this.inbound = new InboundRequests(
                 loop, listener -> KnownQuorum.of("cluster", new ReplicaKey(id, new Uuid(id, id)), LISTENER, quorum()));
         this.peers = new Peers(loop, PeerSettings.defaults("node-" + id), new Random(id));
         this.connections = new QuorumConnections(peers, inbound, LISTENER, REQUEST_MS);
