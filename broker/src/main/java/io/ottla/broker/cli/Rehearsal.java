@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -80,17 +81,25 @@ public final class Rehearsal {
     }
 
     /**
-     * Stops the leader of a partition, and uses the next leader. Producers wait for such a change, and would wait
-     * several times as long if the JVM first had to load the code.
+     * Stops the leader of a partition while a producer writes, uses the next leader, and starts the old one again.
+     * Producers wait for such a change, and would wait several times as long if the JVM first had to load the code.
      */
     private static void takeOver() throws IOException {
-        try (OttlaCluster cluster = OttlaCluster.start(NODES)) {
-            Endpoint any = cluster.broker(1).endpoints().getFirst();
-            int leader = RehearsalClient.useLeader(any.host(), any.port());
-            cluster.stop(leader);
-            Endpoint other = cluster.anyBroker().endpoints().getFirst();
-            RehearsalClient.useLeader(other.host(), other.port());
+        // With several partitions, each broker copies from each other one before the change, too.
+        try (OttlaCluster cluster = OttlaCluster.start(
+                Collections.nCopies(NODES, 0), (id, settings) -> settings.set("num.partitions", "12"))) {
+            int leader = useLeader(cluster);
+            Endpoint leaving = cluster.broker(leader).endpoints().getFirst();
+            RehearsalClient.writeUntilRefused(leaving.host(), leaving.port(), () -> cluster.stop(leader));
+            useLeader(cluster);
+            cluster.restart(leader);
+            useLeader(cluster);
         }
+    }
+
+    private static int useLeader(OttlaCluster cluster) throws IOException {
+        Endpoint any = cluster.anyBroker().endpoints().getFirst();
+        return RehearsalClient.useLeader(any.host(), any.port());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.ottla.broker.cli;
 
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.header.HeaderVersions;
 import io.ottla.wire.header.RequestHeader;
@@ -15,12 +16,14 @@ import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.ProduceRequest;
+import io.ottla.wire.message.ProduceResponse;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Sends a client's usual requests to a broker in a {@link Rehearsal}. The JVM then loads the classes that serve
@@ -30,6 +33,7 @@ final class RehearsalClient {
     private static final String TOPIC = "rehearsal";
     private static final int TIMEOUT_MS = 30_000;
     private static final short ACKS_ALL = -1;
+    private static final long PRODUCER_ID = 1;
 
     /** Often enough for the JVM to find the methods that are worth compiling. */
     private static final int ROUNDS = 100;
@@ -58,6 +62,45 @@ final class RehearsalClient {
         return leader.nodeId();
     }
 
+    /**
+     * Writes to the leader of the topic's first partition like an idempotent producer, while {@code stop} runs on
+     * another thread. Returns the error that ended the writing, once {@code stop} is done.
+     */
+    static ErrorCode writeUntilRefused(String host, int port, Runnable stop) throws IOException {
+        try (Socket socket = new Socket(host, port)) {
+            socket.setSoTimeout(TIMEOUT_MS);
+            RehearsalClient client = new RehearsalClient(socket);
+            Uuid topicId = client.createTopic().topics().getFirst().topicId();
+            CompletableFuture<Void> stopped = CompletableFuture.runAsync(stop, task -> new Thread(task).start());
+            try {
+                return client.writeUntilRefused(topicId);
+            } finally {
+                stopped.join();
+            }
+        }
+    }
+
+    private ErrorCode writeUntilRefused(Uuid topicId) {
+        ErrorCode error = ErrorCode.NONE;
+        try {
+            for (int sequence = 0; error == ErrorCode.NONE; sequence++) {
+                BatchBuilder batch = new BatchBuilder().producer(PRODUCER_ID, (short) 0, sequence);
+                ProduceResponse response = ProduceResponse.read(
+                        ask(ApiKey.PRODUCE, produce(topicId, batch)),
+                        ApiKey.PRODUCE.versions().highest());
+                error = ErrorCode.forCode(response.responses()
+                        .getFirst()
+                        .partitionResponses()
+                        .getFirst()
+                        .errorCode());
+            }
+            return error;
+        } catch (IOException closed) {
+            // On a busy machine, the broker may be gone before the next request.
+            return ErrorCode.NETWORK_EXCEPTION;
+        }
+    }
+
     private MetadataResponse.MetadataResponseBroker findLeader() throws IOException {
         MetadataResponse metadata = createTopic();
         int leader = metadata.topics().getFirst().partitions().getFirst().leaderId();
@@ -73,7 +116,7 @@ final class RehearsalClient {
                 new ApiVersionsRequest().clientSoftwareName("rehearsal").clientSoftwareVersion("1"));
         Uuid topicId = createTopic().topics().getFirst().topicId();
         for (int round = 0; round < ROUNDS; round++) {
-            ask(ApiKey.PRODUCE, produce(topicId));
+            ask(ApiKey.PRODUCE, produce(topicId, new BatchBuilder()));
             ask(ApiKey.FETCH, fetch(topicId, round));
         }
     }
@@ -94,9 +137,8 @@ final class RehearsalClient {
         return !topic.partitions().isEmpty() && topic.partitions().getFirst().leaderId() >= 0;
     }
 
-    private static ProduceRequest produce(Uuid topicId) {
-        ByteBuffer batch = new BatchBuilder()
-                .append(System.currentTimeMillis(), null, "a record".getBytes(StandardCharsets.UTF_8))
+    private static ProduceRequest produce(Uuid topicId, BatchBuilder empty) {
+        ByteBuffer batch = empty.append(System.currentTimeMillis(), null, "a record".getBytes(StandardCharsets.UTF_8))
                 .build();
         return new ProduceRequest()
                 .acks(ACKS_ALL)

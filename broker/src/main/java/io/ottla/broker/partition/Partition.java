@@ -323,20 +323,20 @@ public final class Partition {
             to.accept(refuse(ErrorCode.KAFKA_STORAGE_ERROR));
             return;
         }
-        switch (staged) {
-            case StageResult.Appended appended ->
-                waiting.add(
-                        appended.lastOffset() + 1,
-                        new AppendReply.Acknowledged(
-                                appended.firstOffset(), appended.logAppendTimeMs(), appended.logStartOffset()),
-                        to);
-            case StageResult.Duplicate earlier ->
-                waiting.add(
-                        earlier.lastOffset() + 1,
-                        new AppendReply.Acknowledged(
-                                earlier.firstOffset(), earlier.timestampMs(), earlier.logStartOffset()),
-                        to);
-            case StageResult.Rejected rejected -> to.accept(refuse(rejected.error()));
+        if (staged instanceof StageResult.Appended appended) {
+            waiting.add(
+                    appended.lastOffset() + 1,
+                    new AppendReply.Acknowledged(
+                            appended.firstOffset(), appended.logAppendTimeMs(), appended.logStartOffset()),
+                    to);
+        } else if (staged instanceof StageResult.Duplicate earlier) {
+            waiting.add(
+                    earlier.lastOffset() + 1,
+                    new AppendReply.Acknowledged(
+                            earlier.firstOffset(), earlier.timestampMs(), earlier.logStartOffset()),
+                    to);
+        } else {
+            to.accept(refuse(((StageResult.Rejected) staged).error()));
         }
     }
 

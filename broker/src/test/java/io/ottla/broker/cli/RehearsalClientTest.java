@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,7 +25,12 @@ class RehearsalClientTest {
     void anotherBrokerIsUsedAfterTheLeaderHasStopped() throws IOException {
         try (OttlaCluster cluster = OttlaCluster.start(3)) {
             int leader = useLeader(cluster.broker(1));
-            cluster.stop(leader);
+            Endpoint leaving = cluster.broker(leader).endpoints().getFirst();
+
+            ErrorCode error =
+                    RehearsalClient.writeUntilRefused(leaving.host(), leaving.port(), () -> cluster.stop(leader));
+
+            assertThat(error).isIn(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NETWORK_EXCEPTION);
             assertThat(useLeader(cluster.anyBroker())).isNotEqualTo(leader);
         }
     }

@@ -24,20 +24,18 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
         FetchedRecords.Offsets offsets = offsets();
         ReadResult result =
                 partition.log().read(asked.fetchOffset(), maxBytes, atLeast, partition.bound(terms.isolation()));
-        return switch (result) {
-            case ReadResult.OffsetOutOfRange outside ->
-                FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_OUT_OF_RANGE);
-            case LogSlice slice ->
-                new FetchedRecords(
-                        asked.target(),
-                        ErrorCode.NONE,
-                        offsets,
-                        slice.isEmpty() ? null : slice,
-                        aborted(slice),
-                        Optional.empty(),
-                        OptionalInt.empty(),
-                        slice.isFollowed() || lacksHighWatermark(offsets));
-        };
+        if (!(result instanceof LogSlice slice)) {
+            return FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_OUT_OF_RANGE);
+        }
+        return new FetchedRecords(
+                asked.target(),
+                ErrorCode.NONE,
+                offsets,
+                slice.isEmpty() ? null : slice,
+                aborted(slice),
+                Optional.empty(),
+                OptionalInt.empty(),
+                slice.isFollowed() || lacksHighWatermark(offsets));
     }
 
     /** Answers without the partition's records, because the response is full. The next fetch can read them. */

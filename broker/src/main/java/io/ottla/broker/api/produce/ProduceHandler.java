@@ -173,19 +173,18 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
 
     private void appendNow(
             PartitionTable table, IncomingBatch batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
-        switch (batch.admission()) {
-            case Admission.Refused refused -> table.refuse(batch.partition(), refused, to);
-            case Admission.Admitted admitted -> {
-                ByteBuffer bytes = admitted.batch().bytes();
-                TransactionalBatch transaction = batch.transaction();
-                if (transaction == null) {
-                    table.append(batch.partition(), batch.topicId(), bytes, acks, turn, to);
-                } else {
-                    TransactionalAppend append =
-                            new TransactionalAppend(table, batch.topicId(), bytes, acks, transaction.protocol(), to);
-                    guards.admit(table, batch.partition(), transaction, turn, append);
-                }
-            }
+        if (batch.admission() instanceof Admission.Refused refused) {
+            table.refuse(batch.partition(), refused, to);
+            return;
+        }
+        ByteBuffer bytes = ((Admission.Admitted) batch.admission()).batch().bytes();
+        TransactionalBatch transaction = batch.transaction();
+        if (transaction == null) {
+            table.append(batch.partition(), batch.topicId(), bytes, acks, turn, to);
+        } else {
+            TransactionalAppend append =
+                    new TransactionalAppend(table, batch.topicId(), bytes, acks, transaction.protocol(), to);
+            guards.admit(table, batch.partition(), transaction, turn, append);
         }
     }
 

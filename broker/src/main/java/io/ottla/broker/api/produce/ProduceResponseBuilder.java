@@ -58,18 +58,17 @@ final class ProduceResponseBuilder {
 
     private PartitionProduceResponse partition(int index, AppendReply reply) {
         PartitionProduceResponse response = new PartitionProduceResponse().index(index);
-        return switch (reply) {
-            case AppendReply.Acknowledged acknowledged ->
-                response.baseOffset(acknowledged.baseOffset())
-                        .logAppendTimeMs(acknowledged.logAppendTimeMs())
-                        .logStartOffset(acknowledged.logStartOffset());
-            case AppendReply.Refused refused ->
-                response.errorCode(errorCode(refused.error()))
-                        .baseOffset(AppendReply.NONE)
-                        .logStartOffset(refused.logStartOffset())
-                        .errorMessage(refused.message())
-                        .recordErrors(recordErrors(refused.faults()));
-        };
+        if (reply instanceof AppendReply.Acknowledged acknowledged) {
+            return response.baseOffset(acknowledged.baseOffset())
+                    .logAppendTimeMs(acknowledged.logAppendTimeMs())
+                    .logStartOffset(acknowledged.logStartOffset());
+        }
+        AppendReply.Refused refused = (AppendReply.Refused) reply;
+        return response.errorCode(errorCode(refused.error()))
+                .baseOffset(AppendReply.NONE)
+                .logStartOffset(refused.logStartOffset())
+                .errorMessage(refused.message())
+                .recordErrors(recordErrors(refused.faults()));
     }
 
     /** Replaces {@code UNKNOWN_TOPIC_ID} for clients that send no topic ids, since they may not know this error. */
