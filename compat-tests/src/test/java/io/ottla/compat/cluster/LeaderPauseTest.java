@@ -39,6 +39,12 @@ class LeaderPauseTest {
      */
     private static final String IDLE_TOPIC = "idle";
 
+    /**
+     * The producer needs at least 1.4 s for these. Up to 1.2 s after its last request for metadata, it may pause by
+     * itself, as FINDINGS.md describes. That pause belongs to the round before.
+     */
+    private static final int RECORDS_BETWEEN_ROUNDS = 700;
+
     private static final Duration IN_SYNC_WITHIN = Duration.ofMinutes(3);
 
     @TempDir
@@ -67,7 +73,7 @@ class LeaderPauseTest {
             try (NumberedRecords records = new NumberedRecords(nodes, TOPIC, 1, Map.of())) {
                 for (int round = 0; round < KILLS; round++) {
                     awaitInSync(admin);
-                    records.awaitNext(0, System.nanoTime());
+                    records.awaitMore(0, RECORDS_BETWEEN_ROUNDS);
                     Target leader = nodes.node(partition(admin).leader().id());
                     boolean isController = leader == nodes.activeController();
                     long sinceNanos = System.nanoTime();
@@ -97,17 +103,24 @@ class LeaderPauseTest {
         Nodes.create(admin, new NewTopic(IDLE_TOPIC, Optional.of(6), Optional.of((short) 3)).configs(configs));
     }
 
+    /** Waits until all replicas are in sync, as an operator does before the next node of a rolling restart. */
     private static void awaitInSync(Admin admin) {
-        Await.until(
-                IN_SYNC_WITHIN,
-                () -> "three in-sync replicas; there are " + partition(admin).isr(),
-                () -> partition(admin).isr().size() == 3);
+        for (String topic : List.of(TOPIC, IDLE_TOPIC)) {
+            Await.until(
+                    IN_SYNC_WITHIN,
+                    () -> "three in-sync replicas of each of " + partitions(admin, topic),
+                    () -> partitions(admin, topic).stream()
+                            .allMatch(partition -> partition.isr().size() == 3));
+        }
     }
 
     private static TopicPartitionInfo partition(Admin admin) {
-        return Clients.ask(() -> admin.describeTopics(List.of(TOPIC)).allTopicNames())
-                .get(TOPIC)
-                .partitions()
-                .getFirst();
+        return partitions(admin, TOPIC).getFirst();
+    }
+
+    private static List<TopicPartitionInfo> partitions(Admin admin, String topic) {
+        return Clients.ask(() -> admin.describeTopics(List.of(topic)).allTopicNames())
+                .get(topic)
+                .partitions();
     }
 }

@@ -112,20 +112,25 @@ final class NumberedRecords implements AutoCloseable {
                 .orElseThrow();
     }
 
+    /** Waits until {@code count} further records are sent to {@code partition} and acknowledged. */
+    void awaitMore(int partition, int count) {
+        long last = newest.get() + count;
+        Await.until(
+                PROGRESS_WITHIN,
+                () -> "record " + last + " of partition " + partition,
+                () -> acknowledged.descendingMap().values().stream()
+                        .filter(record -> record.partition() == partition)
+                        .findFirst()
+                        .filter(record -> record.number() >= last)
+                        .isPresent());
+    }
+
     /**
      * Returns the longest time without an acknowledgement from the partition, counted from {@code sinceNanos}. Waits
      * first until the partition acknowledges a new record.
      */
     Duration longestPause(int partition, long sinceNanos) {
-        long next = newest.get() + 1;
-        Await.until(
-                PROGRESS_WITHIN,
-                () -> "record " + next + " of partition " + partition,
-                () -> acknowledged.descendingMap().values().stream()
-                        .filter(record -> record.partition() == partition)
-                        .findFirst()
-                        .filter(record -> record.number() >= next)
-                        .isPresent());
+        awaitMore(partition, 1);
         long lastNanos = sinceNanos;
         long longestNanos = 0;
         for (Map.Entry<Long, Written> entry :
