@@ -27,7 +27,7 @@ final class LeaderFetcher {
     private static final int FAILURES_TO_TELL = 10;
 
     private static final int RECONNECT_PAUSE_MS = 50;
-    private static final int POSTPONED_FLUSH_PAUSE_MS = 100;
+    private static final int SLOW_DISK_PAUSE_MS = 100;
     private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
     private static final Optional<String> LOG_FAILED = Optional.of("its log failed");
     private static final Optional<String> DISK_REFUSED = Optional.of("the disk refused its records");
@@ -37,6 +37,7 @@ final class LeaderFetcher {
     private final PartitionTable table;
     private final Leaders leaders;
     private final FollowSettings settings;
+    private final PendingRecoveryPoints points;
     private final LogRepair repair;
     private final LeaderSession session;
     private final CopyThrottle throttle;
@@ -66,12 +67,13 @@ final class LeaderFetcher {
             PartitionTable table,
             Leaders leaders,
             FollowSettings settings,
-            RecoveryPoints points,
+            PendingRecoveryPoints points,
             CopyThrottle throttle) {
         this.leader = leader;
         this.table = table;
         this.leaders = leaders;
         this.settings = settings;
+        this.points = points;
         this.repair = new LogRepair(leader, table, leaders, points);
         this.session = new LeaderSession(settings);
         this.throttle = throttle;
@@ -81,7 +83,7 @@ final class LeaderFetcher {
     void add(Partition partition, ShardTurn turn) {
         if (copied.isEmpty() && !isWaiting) {
             // The leader may have restarted since the last request. To find that out would cost a round trip.
-            session.replace();
+            session.restart();
         }
         CopiedPartition fresh = new CopiedPartition(partition);
         copied.put(ReplicaId.of(partition), fresh);
@@ -91,10 +93,12 @@ final class LeaderFetcher {
     /**
      * Names a partition in the next request. This tells the leader that this broker has all records before the fetch
      * offset. If {@code flush.messages} requires a flush of these records, the partition is named only after the flush.
+     * It also waits until the recovery point of an earlier truncation is stored.
      */
     private void begin(CopiedPartition one, ShardTurn turn) {
-        if (one.partition().awaitsFlush()) {
-            int pauseMs = table.isFlushPostponed(one.partition()) ? POSTPONED_FLUSH_PAUSE_MS : 1;
+        boolean awaitsCheckpoint = points.isPending(one.partition());
+        if (awaitsCheckpoint || one.partition().awaitsFlush()) {
+            int pauseMs = awaitsCheckpoint || table.isFlushPostponed(one.partition()) ? SLOW_DISK_PAUSE_MS : 1;
             turn.timers().at(turn.nowMs() + pauseMs, nowMs -> {
                 if (isCurrent(one)) {
                     begin(one, turn);

@@ -32,9 +32,6 @@ final class LeaderSession {
     private int id = NO_SESSION;
     private int epoch = FIRST_EPOCH;
 
-    /** A session that the leader drops when it opens the next one. */
-    private int replacedId = NO_SESSION;
-
     LeaderSession(FollowSettings settings) {
         this.settings = settings;
     }
@@ -80,7 +77,7 @@ final class LeaderSession {
                 .maxWaitMs(settings.waitMaxMs())
                 .minBytes(settings.minBytes())
                 .maxBytes(settings.responseMaxBytes())
-                .sessionId(id == NO_SESSION ? replacedId : id)
+                .sessionId(id)
                 .sessionEpoch(epoch)
                 .topics(changedTopics())
                 .forgottenTopicsData(forgottenTopics());
@@ -131,7 +128,6 @@ final class LeaderSession {
     void answered(int sessionId) {
         if (id == NO_SESSION) {
             id = sessionId;
-            replacedId = NO_SESSION;
         }
         if (id != NO_SESSION) {
             epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
@@ -142,15 +138,5 @@ final class LeaderSession {
     void restart() {
         id = NO_SESSION;
         epoch = FIRST_EPOCH;
-        replacedId = NO_SESSION;
-    }
-
-    /** Does the same as {@link #restart}, and lets the next request close the session, if the leader still has it. */
-    void replace() {
-        if (isOpen()) {
-            int open = id;
-            restart();
-            replacedId = open;
-        }
     }
 }

@@ -65,8 +65,8 @@ final class LogRepair {
     }
 
     /**
-     * Changes the log. If this moves the recovery point, stores it before it calls {@code then}. Usually the records
-     * that are cut off were not flushed yet, and copying goes on without a wait for the disk.
+     * Changes the log. If this moves the recovery point, stores it before it calls {@code then}. Records that are
+     * cut off usually lie above the recovery point.
      */
     private void change(CopiedPartition one, ShardTurn turn, BooleanSupplier work, Consumer<Boolean> then) {
         Partition partition = one.partition();

@@ -14,7 +14,7 @@ final class ShardFollower implements PartitionWatcher {
     private final PartitionTable table;
     private final Leaders leaders;
     private final FollowSettings settings;
-    private final RecoveryPoints points;
+    private final PendingRecoveryPoints points;
     private final CopyThrottle throttle;
 
     private final Map<Integer, LeaderFetcher> fetchers = new HashMap<>();
@@ -37,7 +37,7 @@ final class ShardFollower implements PartitionWatcher {
         this.table = table;
         this.leaders = leaders;
         this.settings = settings;
-        this.points = points;
+        this.points = new PendingRecoveryPoints(points);
         this.throttle = throttle;
     }
 

@@ -91,6 +91,10 @@ public final class ImageFollower {
         ClusterView after = before.follow(image, delta);
         views.publish(after);
         worker.execute(() -> apply(after, delta));
+        if (after.isStopping() && !before.isStopping()) {
+            // Ends the copying of replicas that were out of sync already. Their partitions are not part of the change.
+            worker.execute(() -> image.topics().all().forEach(topic -> configure(topic, after)));
+        }
     }
 
     private void apply(ClusterView view, ImageDelta delta) {

@@ -159,7 +159,7 @@ public record ClusterView(
     }
 
     /** True if the controller has begun the controlled shutdown of this broker, since the broker's start. */
-    boolean isStopping() {
+    public boolean isStopping() {
         return isRegistered() && image.nodes().broker(nodeId).inControlledShutdown();
     }
 

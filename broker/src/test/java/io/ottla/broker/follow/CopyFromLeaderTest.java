@@ -22,8 +22,10 @@ import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,12 +48,15 @@ class CopyFromLeaderTest {
     /** The number of times that the follower has stored its recovery point. */
     private int stored;
 
+    /** Runs the storing of a recovery point, or holds it back. */
+    private Consumer<Runnable> store = Runnable::run;
+
     @BeforeEach
     void follow() {
         PartitionTable table = broker.service.partitions().tableOf(shard);
         RecoveryPoints points = (cut, then) -> {
             stored++;
-            broker.service.storeRecoveryPoint(cut, then);
+            store.accept(() -> broker.service.storeRecoveryPoint(cut, then));
         };
         shard.send(turn -> table.watch(
                 new ShardFollower(table, leader, SETTINGS, points, new CopyThrottle(broker.service.views()::current)),
@@ -176,6 +181,24 @@ class CopyFromLeaderTest {
         assertThat(stored).isEqualTo(1);
     }
 
+    @Test
+    void aNewLeaderEpochAlsoWaitsUntilTheRecoveryPointIsStored() {
+        answer(ScriptedLeader.records(0, 1, "a", "b", "c"));
+        partition.log().flush();
+        List<Runnable> held = new ArrayList<>();
+        store = held::add;
+        answer(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
+
+        broker.elect(topic, 0, 3);
+        broker.elect(topic, 0, LEADER);
+        broker.advance(RETRY_MS);
+        assertThat(leader.fetches).isEmpty();
+
+        held.forEach(Runnable::run);
+        broker.advance(RETRY_MS);
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+    }
+
     private void divergeAtOffsetOne() {
         broker.elect(topic, 0, 3);
         broker.elect(topic, 0, LEADER);
@@ -190,11 +213,8 @@ class CopyFromLeaderTest {
 
     @Test
     void aStoppingBrokerCopiesOnlyWhileItIsInSync() {
-        broker.apply(new BrokerRegistrationChangeRecord()
-                .brokerId(SimulatedBroker.NODE_ID)
-                .brokerEpoch(5)
-                .inControlledShutdown((byte) 1));
         setInSync(LEADER, SimulatedBroker.NODE_ID);
+        beginShutdown();
         answer(ScriptedLeader.records(0, 1, "a"));
         assertThat(leader.asked().fetchOffset()).isEqualTo(1);
 
@@ -202,6 +222,27 @@ class CopyFromLeaderTest {
         answer(new PartitionData());
 
         assertThat(leader.fetches).isEmpty();
+    }
+
+    @Test
+    void aReplicaThatIsCatchingUpIsCopiedOnlyUntilItsBrokerStops() {
+        setInSync(LEADER);
+        answer(ScriptedLeader.records(0, 1, "a"));
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+
+        beginShutdown();
+        answer(new PartitionData());
+
+        assertThat(leader.fetches).isEmpty();
+    }
+
+    private void beginShutdown() {
+        broker.apply(new BrokerRegistrationChangeRecord()
+                .brokerId(SimulatedBroker.NODE_ID)
+                .brokerEpoch(5)
+                .inControlledShutdown((byte) 1));
+        broker.publishWithoutSettling();
+        broker.settle();
     }
 
     private void setInSync(Integer... replicas) {
