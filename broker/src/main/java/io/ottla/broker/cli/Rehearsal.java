@@ -24,6 +24,9 @@ public final class Rehearsal {
     private static final int NODES = 3;
     private static final String CLUSTER = "cluster";
 
+    /** Enough for each broker to lead some. A follower then adds partitions to a fetch that is already open. */
+    private static final String PARTITIONS = "12";
+
     private Rehearsal() {}
 
     public static void main(String[] args) throws IOException {
@@ -85,9 +88,8 @@ public final class Rehearsal {
      * Producers wait for such a change, and would wait several times as long if the JVM first had to load the code.
      */
     private static void takeOver() throws IOException {
-        // With several partitions, each broker copies from each other one before the change, too.
         try (OttlaCluster cluster = OttlaCluster.start(
-                Collections.nCopies(NODES, 0), (id, settings) -> settings.set("num.partitions", "12"))) {
+                Collections.nCopies(NODES, 0), (id, settings) -> settings.set("num.partitions", PARTITIONS))) {
             int leader = useLeader(cluster);
             Endpoint leaving = cluster.broker(leader).endpoints().getFirst();
             RehearsalClient.writeUntilRefused(leaving.host(), leaving.port(), () -> cluster.stop(leader));

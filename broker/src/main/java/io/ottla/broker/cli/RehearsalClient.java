@@ -65,6 +65,9 @@ final class RehearsalClient {
     /**
      * Writes to the leader of the topic's first partition like an idempotent producer, while {@code stop} runs on
      * another thread. Returns the error that ended the writing, once {@code stop} is done.
+     *
+     * @param host the host of that leader
+     * @param port the port of that leader
      */
     static ErrorCode writeUntilRefused(String host, int port, Runnable stop) throws IOException {
         try (Socket socket = new Socket(host, port)) {
@@ -73,17 +76,17 @@ final class RehearsalClient {
             Uuid topicId = client.createTopic().topics().getFirst().topicId();
             CompletableFuture<Void> stopped = CompletableFuture.runAsync(stop, task -> new Thread(task).start());
             try {
-                return client.writeUntilRefused(topicId);
+                return client.writeUntilRefused(topicId, stopped);
             } finally {
                 stopped.join();
             }
         }
     }
 
-    private ErrorCode writeUntilRefused(Uuid topicId) {
+    private ErrorCode writeUntilRefused(Uuid topicId, CompletableFuture<Void> stopped) {
         ErrorCode error = ErrorCode.NONE;
         try {
-            for (int sequence = 0; error == ErrorCode.NONE; sequence++) {
+            for (int sequence = 0; error == ErrorCode.NONE && !stopped.isCompletedExceptionally(); sequence++) {
                 BatchBuilder batch = new BatchBuilder().producer(PRODUCER_ID, (short) 0, sequence);
                 ProduceResponse response = ProduceResponse.read(
                         ask(ApiKey.PRODUCE, produce(topicId, batch)),

@@ -100,13 +100,15 @@ final class LogAppender {
             verdict = log.producers.decide(
                     ProducerAppends.records(batch, firstOffset), request.origin(), request.ticket());
         }
+        if (verdict instanceof AppendVerdict.Accepted) {
+            return null;
+        }
         if (verdict instanceof AppendVerdict.Duplicate earlier) {
             return new StageResult.Duplicate(
                     earlier.firstOffset(), earlier.lastOffset(), earlier.timestampMs(), log.logStartOffset);
         }
-        return verdict instanceof AppendVerdict.Rejected rejected
-                ? new StageResult.Rejected(rejected.error(), rejected.reason())
-                : null;
+        AppendVerdict.Rejected rejected = (AppendVerdict.Rejected) verdict;
+        return new StageResult.Rejected(rejected.error(), rejected.reason());
     }
 
     private StageResult accept(ByteBuffer bytes, RecordBatch batch, long firstOffset, AppendRequest request)

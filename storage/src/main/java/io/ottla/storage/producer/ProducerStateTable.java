@@ -262,7 +262,7 @@ public final class ProducerStateTable {
 
     /**
      * Takes back the appends with records from {@code offset} on, since the log was cut off there. Returns false if
-     * they reach back too far. The table is then unchanged, and the caller has to rebuild it from the log.
+     * the {@link UndoLog} begins later. The table is then unchanged, and the caller has to rebuild it from the log.
      */
     public boolean undoFrom(long offset) {
         if (!undoLog.reaches(offset)) {

@@ -11,7 +11,7 @@ final class UndoLog {
     /** Limits the memory while the high watermark stands still. A longer truncation reads the log again. */
     static final int APPENDS_MAX = 256;
 
-    /** Oldest first. Null until the first append, since most partitions of a large broker are idle. */
+    /** Oldest first. Null in place of an empty queue, since most partitions of a large broker are idle. */
     private ArrayDeque<Entry> entries;
 
     /** All appends from this offset on have an entry. */
@@ -36,8 +36,9 @@ final class UndoLog {
 
     /** Forgets the appends that end at {@code offset} or before. */
     void settleBelow(long offset) {
-        while (entries != null && !entries.isEmpty() && entries.getFirst().endOffset() <= offset) {
+        while (entries != null && entries.getFirst().endOffset() <= offset) {
             startOffset = entries.removeFirst().endOffset();
+            entries = entries.isEmpty() ? null : entries;
         }
     }
 
@@ -54,8 +55,11 @@ final class UndoLog {
 
     /** Removes and returns the newest append, if it has records from {@code offset} on. Otherwise returns null. */
     Entry takeNewestFrom(long offset) {
-        boolean isCutOff =
-                entries != null && !entries.isEmpty() && entries.getLast().endOffset() > offset;
-        return isCutOff ? entries.removeLast() : null;
+        if (entries == null || entries.getLast().endOffset() <= offset) {
+            return null;
+        }
+        Entry newest = entries.removeLast();
+        entries = entries.isEmpty() ? null : entries;
+        return newest;
     }
 }

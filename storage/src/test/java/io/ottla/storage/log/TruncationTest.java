@@ -86,7 +86,7 @@ class TruncationTest {
                 .isEqualTo(new StageResult.Appended(13, 13, -1, 0));
     }
 
-    /** To read the log again, the producer state would begin with the snapshot of the active segment. */
+    /** Reading the log again would load a snapshot, which fails here. */
     @Test
     void uncommittedBatchesAreRemovedWithoutReadingTheLogAgain() {
         bed.open();

@@ -24,9 +24,10 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
         FetchedRecords.Offsets offsets = offsets();
         ReadResult result =
                 partition.log().read(asked.fetchOffset(), maxBytes, atLeast, partition.bound(terms.isolation()));
-        if (!(result instanceof LogSlice slice)) {
+        if (result instanceof ReadResult.OffsetOutOfRange) {
             return FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_OUT_OF_RANGE);
         }
+        LogSlice slice = (LogSlice) result;
         return new FetchedRecords(
                 asked.target(),
                 ErrorCode.NONE,
