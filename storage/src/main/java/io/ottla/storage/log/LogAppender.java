@@ -2,6 +2,7 @@ package io.ottla.storage.log;
 
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.AppendVerdict;
 import io.ottla.storage.producer.CompletedTransaction;
 import io.ottla.storage.producer.ProducerAppend;
@@ -13,6 +14,7 @@ import io.ottla.wire.io.MalformedMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Appends batches to a log, and starts new segments. Staged batches are in memory until {@link #write} writes them all
@@ -83,7 +85,8 @@ final class LogAppender {
     }
 
     /** Checks a batch against the state of its producer. Returns null when the batch may be appended. */
-    private StageResult decideOnProducer(RecordBatch batch, long firstOffset, AppendRequest request) {
+    private StageResult decideOnProducer(RecordBatch batch, long firstOffset, AppendRequest request)
+            throws IOException {
         AppendVerdict verdict;
         if (batch.isControl()) {
             Optional<ProducerAppend.Marker> marker;
@@ -97,8 +100,7 @@ final class LogAppender {
             }
             verdict = log.producers.decide(marker.get(), request.origin(), request.transactionVersion());
         } else {
-            verdict = log.producers.decide(
-                    ProducerAppends.records(batch, firstOffset), request.origin(), request.ticket());
+            verdict = decide(ProducerAppends.records(batch, firstOffset), request);
         }
         if (verdict instanceof AppendVerdict.Accepted) {
             return null;
@@ -109,6 +111,18 @@ final class LogAppender {
         }
         AppendVerdict.Rejected rejected = (AppendVerdict.Rejected) verdict;
         return new StageResult.Rejected(rejected.error(), rejected.reason());
+    }
+
+    private AppendVerdict decide(ProducerAppend.Records records, AppendRequest request) throws IOException {
+        AppendVerdict verdict = log.producers.decide(records, request.origin(), request.ticket());
+        if (verdict instanceof AppendVerdict.Rejected && request.origin() == AppendOrigin.CLIENT) {
+            OptionalLong endOffset = log.producers.forgottenBefore(records);
+            if (endOffset.isPresent()) {
+                return DuplicateSearch.find(records, endOffset.getAsLong(), log.segments)
+                        .orElse(verdict);
+            }
+        }
+        return verdict;
     }
 
     private StageResult accept(ByteBuffer bytes, RecordBatch batch, long firstOffset, AppendRequest request)

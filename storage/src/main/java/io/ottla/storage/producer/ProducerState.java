@@ -1,6 +1,7 @@
 package io.ottla.storage.producer;
 
 import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.batch.Sequence;
 import java.util.OptionalLong;
 
 /**
@@ -16,6 +17,9 @@ final class ProducerState {
     private final long producerId;
     private final AppendedBatch[] window = new AppendedBatch[WINDOW];
     private int batches;
+    /** True if the window began with a snapshot, and so lacks the batches before the snapshot's last one. */
+    private boolean isRestored;
+
     private short epoch = RecordBatch.NO_PRODUCER_EPOCH;
     private int coordinatorEpoch = -1;
     private long lastTimestampMs = RecordBatch.NO_TIMESTAMP;
@@ -35,6 +39,7 @@ final class ProducerState {
         if (entry.lastOffset() >= 0) {
             state.remember(new AppendedBatch(
                     entry.lastSequence(), entry.lastOffset(), entry.offsetDelta(), entry.timestampMs()));
+            state.isRestored = true;
         }
         return state;
     }
@@ -43,6 +48,7 @@ final class ProducerState {
         ProducerState copy = new ProducerState(producerId);
         System.arraycopy(window, 0, copy.window, 0, batches);
         copy.batches = batches;
+        copy.isRestored = isRestored;
         copy.epoch = epoch;
         copy.coordinatorEpoch = coordinatorEpoch;
         copy.lastTimestampMs = lastTimestampMs;
@@ -109,6 +115,20 @@ final class ProducerState {
         return null;
     }
 
+    /**
+     * The first offset of the oldest remembered batch, if {@code records} may repeat an earlier batch that a snapshot
+     * has left out.
+     */
+    OptionalLong forgottenBefore(ProducerAppend.Records records) {
+        if (!isRestored || batches == WINDOW || records.producerEpoch() != epoch) {
+            return OptionalLong.empty();
+        }
+        // Sequences wrap around. Those up to half the range before a sequence count as earlier.
+        int distance = Sequence.minus(window[0].firstSequence(), records.lastSequence());
+        boolean isEarlier = distance > 0 && distance < Integer.MAX_VALUE / 2;
+        return isEarlier ? OptionalLong.of(window[0].firstOffset()) : OptionalLong.empty();
+    }
+
     long producerId() {
         return producerId;
     }
@@ -156,6 +176,7 @@ final class ProducerState {
         if (newEpoch != epoch) {
             epoch = newEpoch;
             batches = 0;
+            isRestored = false;
         }
     }
 

@@ -80,6 +80,15 @@ public final class ProducerStateTable {
     }
 
     /**
+     * Tells if {@code records} may be a duplicate that {@code decide} cannot recognise, because the producer's state
+     * came from a snapshot. If so, returns the offset before which the log would have the batch.
+     */
+    public OptionalLong forgottenBefore(ProducerAppend.Records records) {
+        ProducerState known = producers.get(records.producerId());
+        return known == null ? OptionalLong.empty() : known.forgottenBefore(records);
+    }
+
+    /**
      * Decides if a marker may be appended.
      *
      * @param transactionVersion the version of the transaction protocol, from 0 to 2
