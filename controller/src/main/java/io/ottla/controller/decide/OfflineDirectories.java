@@ -34,6 +34,9 @@ final class OfflineDirectories {
                         .brokerEpoch(broker.epoch())
                         .logDirs(left),
                 2));
+        // These come last, so that a leader with the new partition epoch also knows of the failure.
+        records.addAll(
+                new PartitionUpdates(input).endProposalsFor(broker.id(), failed).records());
         return records;
     }
 }

@@ -99,6 +99,24 @@ public final class PartitionUpdates {
     }
 
     /**
+     * Raises the epoch of the partitions with a replica in a failed data folder that is out of sync. The leader may
+     * have asked to add this replica before it knew of the failure. The controller then refuses that proposal.
+     */
+    PartitionUpdates endProposalsFor(int brokerId, List<Uuid> failed) {
+        for (TopicImage topic : image.topics().all()) {
+            topic.partitions().forEach((id, partition) -> {
+                if (partition.hasLeader()
+                        && partition.replicas().contains(brokerId)
+                        && !partition.isr().contains(brokerId)
+                        && failed.contains(partition.directoryOf(brokerId))) {
+                    raiseEpoch(topic, id);
+                }
+            });
+        }
+        return this;
+    }
+
+    /**
      * Elects a leader. The rule {@code election} applies, whatever the topic's own rule says. Returns false if that
      * changes nothing.
      */
@@ -136,12 +154,13 @@ public final class PartitionUpdates {
                 && awaited.isEmpty()
                 && !partition.directoryOf(replica).equals(DirectoryIds.LOST);
         PartitionChange.Target none = target.with(ReplicaList.EMPTY);
+        ReplicaList away = othersAway(topic, partition, replica);
         // No replica has all records. A log that lacks some is better than an empty one.
         if (isLast && !partition.replicas().filter(hasRecords).isEmpty()) {
             PartitionChange.Rules unclean = rules(topic).with(PartitionChange.Election.UNCLEAN);
             add(topic, partitionId, new PartitionChange(partition, none, replica, hasRecords, unclean));
-        } else if (isLast && !othersAway(topic, partition, replica).isEmpty()) {
-            await(othersAway(topic, partition, replica), topic, partitionId, none, replica);
+        } else if (isLast && !away.isEmpty()) {
+            await(away, topic, partitionId, none, replica);
         } else if (partition.lastKnownElr().size() > 1
                 && partition.lastKnownElr().contains(replica)) {
             // The partition waited for this replica or another one. Only the others can have records now.

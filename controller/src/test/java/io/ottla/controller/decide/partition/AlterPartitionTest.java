@@ -2,6 +2,7 @@ package io.ottla.controller.decide.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.DecidingCluster;
 import io.ottla.controller.decide.partition.AlterPartition.Altered;
 import io.ottla.controller.decide.partition.AlterPartition.Member;
@@ -16,6 +17,7 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +68,18 @@ final class AlterPartitionTest {
         assertThat(propose(isr(1, 2, 3)))
                 .isEqualTo(new Altered(1, 0, ReplicaList.of(1, 2, 3), LeaderRecoveryState.RECOVERED, 2));
         assertThat(cluster.partition("t", 0).partitionEpoch()).isEqualTo(2);
+    }
+
+    /** The replica would count as a second copy of the records, although it cannot lead. */
+    @Test
+    void aProposalFromBeforeTheFailureOfTheNewMembersFolderIsRefused() {
+        propose(isr(1, 2));
+        Proposal delayed = isr(1, 2, 3);
+        List<Uuid> failed = List.of(DecidingCluster.directory(3));
+        cluster.accept(new BrokerHeartbeat(3, epoch(3), 0, false, false, failed, Optional.empty()));
+
+        assertThat(propose(delayed)).isEqualTo(new Refused(ErrorCode.INVALID_UPDATE_VERSION));
+        assertThat(cluster.partition("t", 0).isr()).isEqualTo(ReplicaList.of(1, 2));
     }
 
     @Test
