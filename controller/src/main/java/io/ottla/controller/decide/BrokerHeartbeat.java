@@ -77,7 +77,7 @@ public record BrokerHeartbeat(
         List<VersionedRecord> records = new ArrayList<>();
         List<SessionChange> sessions = new ArrayList<>();
         boolean fenced = next == State.FENCED || next == State.SHUTDOWN_NOW;
-        sessions.add(new SessionChange.Heard(brokerId, brokerEpoch, metadataOffset, fenced));
+        sessions.add(new SessionChange.Heard(brokerId, brokerEpoch, metadataOffset, fenced, offlineLogDirs));
         if (next != current) {
             records.addAll(transition(next, broker, input));
             if (fenced) {

@@ -1,5 +1,8 @@
 package io.ottla.controller.decide;
 
+import io.ottla.wire.io.Uuid;
+import java.util.List;
+
 /** A change to the broker sessions that the controller keeps in memory, outside of the log. */
 public sealed interface SessionChange {
 
@@ -17,8 +20,10 @@ public sealed interface SessionChange {
      *
      * @param metadataOffset the last offset of the metadata log that the broker has read
      * @param fenced tells if the broker is fenced after this heartbeat
+     * @param failedDirs the ids of the data folders that have failed since the broker's start
      */
-    record Heard(int brokerId, long brokerEpoch, long metadataOffset, boolean fenced) implements SessionChange {}
+    record Heard(int brokerId, long brokerEpoch, long metadataOffset, boolean fenced, List<Uuid> failedDirs)
+            implements SessionChange {}
 
     /**
      * The broker is shutting down. It may stop once it leads no partition, and all active brokers know of the new

@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.wire.io.Uuid;
 import java.util.OptionalLong;
 
 /**
@@ -26,4 +27,7 @@ public interface SessionView {
      * broker is active if it is unfenced and not shutting down.
      */
     long lowestActiveOffset();
+
+    /** True if a heartbeat since the broker's start has reported the failure of this data folder. */
+    boolean hasFailed(int brokerId, Uuid directory);
 }

@@ -4,10 +4,13 @@ import io.ottla.controller.decide.SessionChange;
 import io.ottla.controller.decide.SessionView;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.wire.io.Uuid;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -29,6 +32,7 @@ public final class BrokerSessions implements SessionView {
     /** The session of one incarnation of a broker, from its registration on. */
     private static final class Session {
         private final long brokerEpoch;
+        private final Set<Uuid> failedDirs = new HashSet<>();
         private long heardMs = NEVER;
         private long metadataOffset = NOTHING_READ;
         private boolean fenced = true;
@@ -87,6 +91,7 @@ public final class BrokerSessions implements SessionView {
             session.heardMs = nowMs;
             session.metadataOffset = heard.metadataOffset();
             session.fenced = heard.fenced();
+            session.failedDirs.addAll(heard.failedDirs());
         } else if (change instanceof SessionChange.Registered registered) {
             registeredAt.put(registered.brokerId(), registered.registeredAt());
             if (!registered.sameIncarnation() || !sessions.containsKey(registered.brokerId())) {
@@ -130,6 +135,12 @@ public final class BrokerSessions implements SessionView {
     public OptionalLong shutdownOffset(int brokerId) {
         Session session = sessions.get(brokerId);
         return session == null ? OptionalLong.empty() : session.shutdownOffset;
+    }
+
+    @Override
+    public boolean hasFailed(int brokerId, Uuid directory) {
+        Session session = sessions.get(brokerId);
+        return session != null && session.failedDirs.contains(directory);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.ottla.controller.decide;
 
+import io.ottla.wire.io.Uuid;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -10,6 +12,7 @@ public final class FakeSessions implements SessionView {
     private final Map<Integer, Long> shutdownOffsets = new TreeMap<>();
     private final Map<Integer, Long> metadataOffsets = new TreeMap<>();
     private final Map<Integer, Long> validEpochs = new TreeMap<>();
+    private final Map<Integer, List<Uuid>> failedDirs = new TreeMap<>();
     /** The time of the next decision. Tests may change it. */
     public long nowMs = 1_000_000;
 
@@ -18,9 +21,11 @@ public final class FakeSessions implements SessionView {
             case SessionChange.Registered registered -> {
                 registeredAt.put(registered.brokerId(), registered.registeredAt());
                 shutdownOffsets.remove(registered.brokerId());
+                failedDirs.remove(registered.brokerId());
             }
             case SessionChange.Heard heard -> {
                 validEpochs.put(heard.brokerId(), heard.brokerEpoch());
+                failedDirs.put(heard.brokerId(), heard.failedDirs());
                 if (heard.fenced()) {
                     metadataOffsets.remove(heard.brokerId());
                 } else {
@@ -64,6 +69,11 @@ public final class FakeSessions implements SessionView {
                 .mapToLong(offset -> offset)
                 .min()
                 .orElse(Long.MAX_VALUE);
+    }
+
+    @Override
+    public boolean hasFailed(int brokerId, Uuid directory) {
+        return failedDirs.getOrDefault(brokerId, List.of()).contains(directory);
     }
 
     private static OptionalLong optional(Long offset) {

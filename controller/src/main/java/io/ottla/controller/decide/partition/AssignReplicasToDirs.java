@@ -61,6 +61,11 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignme
         if (!partition.replicas().contains(brokerId)) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
+        if (input.sessions().hasFailed(brokerId, partition.directoryOf(brokerId))) {
+            // A replica stays in a failed folder until its broker restarts. So this is a delayed copy of an earlier
+            // report. Taken as news, it would mean an empty log, and a replica that lacks records could be elected.
+            return ErrorCode.NONE;
+        }
         PartitionChange.Target target = PartitionChange.Target.of(partition)
                 .in(id -> id == brokerId ? assignment.directory() : partition.directoryOf(id));
         NodesImage nodes = input.image().nodes();

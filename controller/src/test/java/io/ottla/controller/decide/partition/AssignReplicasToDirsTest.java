@@ -2,6 +2,7 @@ package io.ottla.controller.decide.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.DecidingCluster;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.DirectoryIds;
@@ -12,6 +13,7 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the controller learns where a broker keeps its replicas. */
@@ -75,6 +77,19 @@ final class AssignReplicasToDirsTest {
         assign(SECOND, topic, 0);
 
         assertThat(cluster.partition("t", 0).elr()).isEqualTo(ReplicaList.EMPTY);
+    }
+
+    /** The replica has moved from the first folder to the second, which then failed. */
+    @Test
+    void aDelayedReportOfTheFormerFolderElectsNoReplicaThatLacksRecords() {
+        cluster.apply(new PartitionChangeRecord().topicId(topic).partitionId(0).isr(List.of(1)));
+        assign(SECOND, topic, 0);
+        cluster.accept(new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(SECOND), Optional.empty()));
+
+        assign(FIRST, topic, 0);
+
+        assertThat(cluster.partition("t", 0).hasLeader()).isFalse();
+        assertThat(cluster.partition("t", 0).directoryOf(1)).isEqualTo(SECOND);
     }
 
     /** Both replicas are in sync, but neither leads, as after a stop of both brokers. Replica 1 has lost its folder. */
