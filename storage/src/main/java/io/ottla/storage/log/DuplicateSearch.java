@@ -17,7 +17,10 @@ final class DuplicateSearch implements BatchVisitor {
     /** The search goes backwards through the log, by this many offsets at a time. */
     static final int STEP_OFFSETS = 4_096;
 
-    /** Limits the wait for the disk. Enough for 200 producers that each had five batches in flight. */
+    /**
+     * No further step begins after this many batches, which limits the wait for the disk. Enough for 200 producers that
+     * each had five batches in flight.
+     */
     static final int BATCHES_MAX = 1_000;
 
     private final ProducerAppend.Records wanted;

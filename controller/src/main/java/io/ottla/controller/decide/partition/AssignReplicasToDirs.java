@@ -61,9 +61,10 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignme
         if (!partition.replicas().contains(brokerId)) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        if (input.sessions().hasFailed(brokerId, partition.directoryOf(brokerId))) {
+        if (partition.replicas().size() > 1 && input.sessions().hasFailed(brokerId, partition.directoryOf(brokerId))) {
             // A replica stays in a failed folder until its broker restarts. So this is a delayed copy of an earlier
             // report. Taken as news, it would mean an empty log, and a replica that lacks records could be elected.
+            // A single node may report a move only after the failure, and has no other replica to elect.
             return ErrorCode.NONE;
         }
         PartitionChange.Target target = PartitionChange.Target.of(partition)

@@ -92,6 +92,18 @@ final class AssignReplicasToDirsTest {
         assertThat(cluster.partition("t", 0).directoryOf(1)).isEqualTo(SECOND);
     }
 
+    @Test
+    void anOnlyReplicaLeadsAgainIfItHadLeftTheFailedFolder() {
+        cluster.withTopic("single", List.of(List.of(1)));
+        Uuid single = cluster.image().topics().topic("single").id();
+        assign(FIRST, single, 0);
+        cluster.accept(new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(FIRST), Optional.empty()));
+
+        assign(SECOND, single, 0);
+
+        assertThat(cluster.partition("single", 0).leader()).isEqualTo(1);
+    }
+
     /** Both replicas are in sync, but neither leads, as after a stop of both brokers. Replica 1 has lost its folder. */
     @Test
     void anInSyncReplicaWhoseFolderIsGoneDoesNotLead() {
