@@ -113,18 +113,20 @@ class ListenerWithTokensTest {
     @Test
     void anOpenConnectionOutlivesItsUser() throws Exception {
         String login = SCRAM + " username=\"bob\" password=\"secret\";";
-        try (Admin alice = alice();
-                Admin bob = admin("SCRAM-SHA-256", login)) {
+        try (Admin alice = alice()) {
             get(alice.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
                             "bob", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret")))
                     .all());
-            assertThat(get(bob.describeCluster().clusterId())).isNotEmpty();
+            // A client logs in as soon as it is created, so its user must exist by then.
+            try (Admin bob = admin("SCRAM-SHA-256", login)) {
+                assertThat(get(bob.describeCluster().clusterId())).isNotEmpty();
 
-            get(alice.alterUserScramCredentials(
-                            List.of(new UserScramCredentialDeletion("bob", ScramMechanism.SCRAM_SHA_256)))
-                    .all());
+                get(alice.alterUserScramCredentials(
+                                List.of(new UserScramCredentialDeletion("bob", ScramMechanism.SCRAM_SHA_256)))
+                        .all());
 
-            assertThat(get(bob.describeCluster().clusterId())).isNotEmpty();
+                assertThat(get(bob.describeCluster().clusterId())).isNotEmpty();
+            }
             try (Admin late = admin("SCRAM-SHA-256", login)) {
                 assertRefused(late);
             }
