@@ -66,10 +66,9 @@ class DeduplicationTest {
                         Transactional.SOON,
                         () -> "the partition to be led again",
                         () -> after.produce(PRODUCE, identity, TOPIC, 1, "second") == Errors.NONE);
-                // After a clean stop, Kafka knows only the producer's last batch.
+                // After a restart, Kafka knows only the producer's last batch.
                 assertThat(after.produce(PRODUCE, identity, TOPIC, 0, "first"))
-                        .isEqualTo(
-                                killed || kind == TargetKind.OTTLA ? Errors.NONE : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                        .isEqualTo(kind == TargetKind.OTTLA ? Errors.NONE : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
                 assertThat(after.produce(PRODUCE, identity, TOPIC, 3, "after a gap"))
                         .isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
                 assertThat(after.produce(PRODUCE, identity, TOPIC, 2, "third")).isEqualTo(Errors.NONE);
