@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.Await;
 import io.ottla.compat.OwnTarget;
-import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.SmallDisk;
 import java.io.IOException;
@@ -18,6 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.types.Struct;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
@@ -57,14 +60,14 @@ class HangingDiskTest {
                             .configs(Map.of("min.insync.replicas", "2")));
             try (NumberedRecords records = new NumberedRecords(nodes, TOPIC, 1)) {
                 records.awaitNext(0, System.nanoTime());
-                awaitInSync(admin, 3);
+                awaitInSync(nodes, 3);
                 disk.whileHanging(() -> {
                     long sinceNanos = System.nanoTime();
-                    awaitInSync(admin, 2);
+                    awaitInSync(nodes, 2);
                     Duration pause = records.longestPause(0, sinceNanos);
                     reporter.publishEntry("pause of the producer", pause.toMillis() + " ms");
                 });
-                awaitInSync(admin, 3);
+                awaitInSync(nodes, 3);
                 new NumberedLog(nodes, TOPIC, 1).check(records.end());
             }
         }
@@ -79,16 +82,16 @@ class HangingDiskTest {
         return nodes;
     }
 
-    private static void awaitInSync(Admin admin, int count) {
-        Await.until(
-                CHANGED_WITHIN,
-                () -> count + " in-sync replicas",
-                () -> Clients.ask(() -> admin.describeTopics(List.of(TOPIC)).allTopicNames())
-                                .get(TOPIC)
-                                .partitions()
-                                .getFirst()
-                                .isr()
-                                .size()
-                        == count);
+    /** Asks the leader. The follower may still answer clients, but learns no new metadata while its disk hangs. */
+    private static void awaitInSync(Nodes nodes, int count) {
+        Await.until(CHANGED_WITHIN, () -> count + " in-sync replicas", () -> inSyncAt(nodes.node(LEADER)) == count);
+    }
+
+    private static int inSyncAt(Target node) {
+        MetadataRequestData request = new MetadataRequestData()
+                .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(TOPIC)))
+                .setAllowAutoTopicCreation(false);
+        Struct topic = (Struct) OneNode.ask(node, ApiKeys.METADATA, request).getArray("topics")[0];
+        return ((Struct) topic.getArray("partitions")[0]).getArray("isr_nodes").length;
     }
 }
