@@ -99,8 +99,8 @@ public final class PartitionUpdates {
     }
 
     /**
-     * Raises the epoch of the partitions with a replica in a failed data folder that is out of sync. The leader may
-     * have asked to add this replica before it knew of the failure. The controller then refuses that proposal.
+     * Raises the epoch of each partition with an out-of-sync replica in a failed data folder. The leader may have
+     * asked to add this replica before it knew of the failure. The controller then refuses that proposal.
      */
     PartitionUpdates endProposalsFor(int brokerId, List<Uuid> failed) {
         for (TopicImage topic : image.topics().all()) {
