@@ -28,6 +28,9 @@ public interface SessionView {
      */
     long lowestActiveOffset();
 
+    /** True if {@link #hasFailed} is up to date. After a change of controller, that takes a new heartbeat. */
+    boolean knowsFailures(int brokerId);
+
     /** True if a heartbeat since the broker's start has reported the failure of this data folder. */
     boolean hasFailed(int brokerId, Uuid directory);
 }

@@ -36,6 +36,12 @@ public final class BrokerSessions implements SessionView {
         private long heardMs = NEVER;
         private long metadataOffset = NOTHING_READ;
         private boolean fenced = true;
+        /**
+         * Present if the session began under an earlier controller, until a heartbeat has reached this metadata offset.
+         * An older heartbeat may be from before the failure of a folder.
+         */
+        private OptionalLong inheritedAt = OptionalLong.empty();
+
         private OptionalLong shutdownOffset = OptionalLong.empty();
 
         Session(long brokerEpoch) {
@@ -72,6 +78,7 @@ public final class BrokerSessions implements SessionView {
         for (BrokerRegistration broker : image.nodes().allBrokers()) {
             Session session = new Session(broker.epoch());
             session.fenced = broker.fenced();
+            session.inheritedAt = OptionalLong.of(image.applied().offset());
             if (!broker.fenced() && broker.id() != ownId) {
                 session.heardMs = nowMs;
             }
@@ -91,6 +98,9 @@ public final class BrokerSessions implements SessionView {
             session.heardMs = nowMs;
             session.metadataOffset = heard.metadataOffset();
             session.fenced = heard.fenced();
+            if (session.inheritedAt.isPresent() && heard.metadataOffset() >= session.inheritedAt.getAsLong()) {
+                session.inheritedAt = OptionalLong.empty();
+            }
             session.failedDirs.addAll(heard.failedDirs());
         } else if (change instanceof SessionChange.Registered registered) {
             registeredAt.put(registered.brokerId(), registered.registeredAt());
@@ -135,6 +145,12 @@ public final class BrokerSessions implements SessionView {
     public OptionalLong shutdownOffset(int brokerId) {
         Session session = sessions.get(brokerId);
         return session == null ? OptionalLong.empty() : session.shutdownOffset;
+    }
+
+    @Override
+    public boolean knowsFailures(int brokerId) {
+        Session session = sessions.get(brokerId);
+        return session == null || session.inheritedAt.isEmpty();
     }
 
     @Override

@@ -4,7 +4,9 @@ import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Broker sessions for tests of the controller's decisions. They expire only when the test calls {@link #expire}. */
 public final class FakeSessions implements SessionView {
@@ -13,6 +15,7 @@ public final class FakeSessions implements SessionView {
     private final Map<Integer, Long> metadataOffsets = new TreeMap<>();
     private final Map<Integer, Long> validEpochs = new TreeMap<>();
     private final Map<Integer, List<Uuid>> failedDirs = new TreeMap<>();
+    private final Set<Integer> inherited = new TreeSet<>();
     /** The time of the next decision. Tests may change it. */
     public long nowMs = 1_000_000;
 
@@ -22,9 +25,11 @@ public final class FakeSessions implements SessionView {
                 registeredAt.put(registered.brokerId(), registered.registeredAt());
                 shutdownOffsets.remove(registered.brokerId());
                 failedDirs.remove(registered.brokerId());
+                inherited.remove(registered.brokerId());
             }
             case SessionChange.Heard heard -> {
                 validEpochs.put(heard.brokerId(), heard.brokerEpoch());
+                inherited.remove(heard.brokerId());
                 failedDirs.put(heard.brokerId(), heard.failedDirs());
                 if (heard.fenced()) {
                     metadataOffsets.remove(heard.brokerId());
@@ -42,6 +47,12 @@ public final class FakeSessions implements SessionView {
             }
             case SessionChange.Removed removed -> registeredAt.remove(removed.brokerId());
         }
+    }
+
+    /** Forgets the failed folders, as a change of controller does. */
+    public void changeController() {
+        failedDirs.clear();
+        inherited.addAll(registeredAt.keySet());
     }
 
     public void expire(int brokerId) {
@@ -69,6 +80,11 @@ public final class FakeSessions implements SessionView {
                 .mapToLong(offset -> offset)
                 .min()
                 .orElse(Long.MAX_VALUE);
+    }
+
+    @Override
+    public boolean knowsFailures(int brokerId) {
+        return !inherited.contains(brokerId);
     }
 
     @Override

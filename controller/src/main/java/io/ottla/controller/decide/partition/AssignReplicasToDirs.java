@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /**
  * Controller command: records the data folders in which a broker keeps its replicas (KIP-858). If a replica's folder is
- * offline, the replica leaves the in-sync replicas. Each partition succeeds or fails by itself.
+ * offline, the replica leaves the in-sync replicas. Each partition succeeds or fails by itself. But a new controller may
+ * refuse the whole command until it has had a heartbeat of the broker, which then repeats the command.
  */
 public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignment> assignments)
         implements Command<List<ErrorCode>> {
@@ -41,12 +42,26 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignme
         if (stale.isPresent()) {
             return new Decision.Rejected<>(stale.get());
         }
+        if (!input.sessions().knowsFailures(brokerId)
+                && assignments.stream().anyMatch(one -> isInOfflineFolder(one, input))) {
+            // Only the next heartbeat tells a delayed report from the news of a replaced folder.
+            return Decision.reject(ErrorCode.REQUEST_TIMED_OUT, "The controller waits for a heartbeat of the broker.");
+        }
         PartitionUpdates updates = new PartitionUpdates(input);
         List<ErrorCode> errors = new ArrayList<>(assignments.size());
         for (Assignment assignment : assignments) {
             errors.add(assign(assignment, input, updates));
         }
         return Decision.of(updates.records(), errors);
+    }
+
+    /** True if the metadata has the replica in a folder that is offline. */
+    private boolean isInOfflineFolder(Assignment assignment, DecisionInput input) {
+        TopicImage topic = input.image().topics().topic(assignment.topicId());
+        PartitionRegistration partition = topic == null ? null : topic.partition(assignment.partitionId());
+        return partition != null
+                && partition.replicas().contains(brokerId)
+                && !input.image().nodes().isOnline(brokerId, partition.directoryOf(brokerId));
     }
 
     private ErrorCode assign(Assignment assignment, DecisionInput input, PartitionUpdates updates) {

@@ -93,6 +93,22 @@ final class AssignReplicasToDirsTest {
     }
 
     @Test
+    void aNewControllerWaitsForAHeartbeatBeforeAReplicaLeavesAnOfflineFolder() {
+        cluster.apply(new PartitionChangeRecord().topicId(topic).partitionId(0).isr(List.of(1)));
+        assign(SECOND, topic, 0);
+        BrokerHeartbeat failure = new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(SECOND), Optional.empty());
+        cluster.accept(failure);
+        cluster.sessions().changeController();
+
+        AssignReplicasToDirs delayed = new AssignReplicasToDirs(1, epoch(), List.of(new Assignment(FIRST, topic, 0)));
+        assertThat(cluster.refusalCode(delayed)).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
+
+        cluster.accept(failure);
+        assertThat(cluster.accept(delayed)).containsExactly(ErrorCode.NONE);
+        assertThat(cluster.partition("t", 0).hasLeader()).isFalse();
+    }
+
+    @Test
     void anOnlyReplicaLeadsAgainIfItHadLeftTheFailedFolder() {
         cluster.withTopic("single", List.of(List.of(1)));
         Uuid single = cluster.image().topics().topic("single").id();
