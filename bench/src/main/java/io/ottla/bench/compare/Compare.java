@@ -25,8 +25,8 @@ public final class Compare implements Callable<Integer> {
     @Option(names = "--all", description = "all cases: under an hour (the default)")
     private boolean all;
 
-    @Option(names = "--case", description = "only cases with this text in their name or in their family's name")
-    private String caseName;
+    @Option(names = "--case", description = "only cases with this text in their name or in their family's name; may be repeated")
+    private List<String> caseNames = List.of();
 
     @Option(names = "--rounds", description = "the largest number of rounds")
     private int rounds = Integer.MAX_VALUE;
@@ -48,9 +48,9 @@ public final class Compare implements Callable<Integer> {
         if (quick && all) {
             throw new IllegalArgumentException("give either --quick or --all, not both");
         }
-        List<Family> families = Selection.of(CaseTable.FAMILIES, quick, caseName);
+        List<Family> families = Selection.of(CaseTable.FAMILIES, quick, caseNames);
         if (list) {
-            print(quick || caseName != null ? families : CaseTable.FAMILIES);
+            print(quick || !caseNames.isEmpty() ? families : CaseTable.FAMILIES);
             return 0;
         }
         Scale scale = quick ? Scale.QUICK : Scale.ALL;

@@ -12,16 +12,16 @@ final class Selection {
      * name selects it, not the name of its family.
      *
      * @param quick whether to select only cases of the quick run
-     * @param name a part of the name of a case or of its family; null for all
+     * @param names parts of the names of cases or of their families; empty for all
      */
-    static List<Family> of(List<Family> families, boolean quick, String name) {
+    static List<Family> of(List<Family> families, boolean quick, List<String> names) {
         return families.stream()
                 .map(family -> new Family(
                         family.name(),
                         family.rounds(),
                         family.cases().stream()
                                 .filter(one -> !quick || one.when() == Case.When.QUICK_TOO)
-                                .filter(one -> isMeant(family, one, name))
+                                .filter(one -> isMeant(family, one, names))
                                 .toList()))
                 .filter(family -> !family.cases().isEmpty())
                 .toList();
@@ -38,14 +38,14 @@ final class Selection {
                 families.stream().flatMap(family -> family.cases().stream()).toList());
     }
 
-    private static boolean isMeant(Family family, Case one, String name) {
+    private static boolean isMeant(Family family, Case one, List<String> names) {
         if (one.when() == Case.When.BY_NAME) {
-            return name != null && has(one.name(), name);
+            return has(one.name(), names);
         }
-        return name == null || has(one.name(), name) || has(family.name(), name);
+        return names.isEmpty() || has(one.name(), names) || has(family.name(), names);
     }
 
-    private static boolean has(String text, String part) {
-        return text.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
+    private static boolean has(String text, List<String> parts) {
+        return parts.stream().anyMatch(part -> text.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT)));
     }
 }

@@ -17,32 +17,39 @@ class CaseTableTest {
 
     @Test
     void theQuickRunHasFewerCases() {
-        List<Case> quick = cases(Selection.of(CaseTable.FAMILIES, true, null));
+        List<Case> quick = cases(Selection.of(CaseTable.FAMILIES, true, List.of()));
         assertThat(quick).isNotEmpty().hasSizeLessThan(cases(CaseTable.FAMILIES).size());
     }
 
     @Test
     void theQuickRunMeasuresTheStartFirst() {
-        Family quick = Selection.together(Selection.of(CaseTable.FAMILIES, true, null), 2);
-        assertThat(quick.cases()).containsExactlyElementsOf(cases(Selection.of(CaseTable.FAMILIES, true, null)));
+        Family quick = Selection.together(Selection.of(CaseTable.FAMILIES, true, List.of()), 2);
+        assertThat(quick.cases()).containsExactlyElementsOf(cases(Selection.of(CaseTable.FAMILIES, true, List.of())));
         assertThat(quick.cases().getFirst().step()).isInstanceOf(StartUpStep.class);
     }
 
     @Test
     void aCaseIsFoundByAPartOfItsNameOrItsFamilysName() {
-        assertThat(cases(Selection.of(CaseTable.FAMILIES, false, "LZ4, acks=all")))
+        assertThat(cases(Selection.of(CaseTable.FAMILIES, false, List.of("LZ4, acks=all"))))
                 .hasSize(1);
-        assertThat(Selection.of(CaseTable.FAMILIES, false, "upkeep")).hasSize(1);
-        assertThat(Selection.of(CaseTable.FAMILIES, false, "no such case")).isEmpty();
+        assertThat(Selection.of(CaseTable.FAMILIES, false, List.of("upkeep"))).hasSize(1);
+        assertThat(Selection.of(CaseTable.FAMILIES, false, List.of("no such case"))).isEmpty();
+    }
+
+    @Test
+    void severalNamesSelectTheCasesOfEach() {
+        assertThat(cases(Selection.of(CaseTable.FAMILIES, false, List.of("cluster, one", "cluster, batches"))))
+                .extracting(Case::name)
+                .containsExactly("cluster, batches of 64 KiB", "cluster, one in flight");
     }
 
     @Test
     void veryLongCasesAreMeasuredOnlyByName() {
-        assertThat(cases(Selection.of(CaseTable.FAMILIES, false, null)))
+        assertThat(cases(Selection.of(CaseTable.FAMILIES, false, List.of())))
                 .noneMatch(one -> one.when() == Case.When.BY_NAME);
-        assertThat(cases(Selection.of(CaseTable.FAMILIES, false, "partitions")))
+        assertThat(cases(Selection.of(CaseTable.FAMILIES, false, List.of("partitions"))))
                 .noneMatch(one -> one.when() == Case.When.BY_NAME);
-        assertThat(cases(Selection.of(CaseTable.FAMILIES, false, "hundred thousand")))
+        assertThat(cases(Selection.of(CaseTable.FAMILIES, false, List.of("hundred thousand"))))
                 .hasSize(1)
                 .allMatch(one -> !one.isFor(TargetKind.REFERENCE) && one.isFor(TargetKind.OTTLA));
     }
