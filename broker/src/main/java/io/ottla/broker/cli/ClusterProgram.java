@@ -69,8 +69,8 @@ public final class ClusterProgram {
                 "--port",
                 "PORT",
                 Integer.class,
-                "The port of the first node. The others take the ports after it, two for each node. By default, the"
-                        + " first free ones from 9092 on."));
+                "The port of the first node. The other nodes take the next ports, and the controllers those after"
+                        + " them. By default, the first free ones from 9092 on."));
         cluster.addOption(
                 option("--data", "DIR", Path.class, "The folder for settings, logs and data; ./cluster by default."));
         cluster.addOption(option(
