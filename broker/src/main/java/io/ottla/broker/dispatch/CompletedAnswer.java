@@ -14,8 +14,8 @@ public record CompletedAnswer<R>(Responder<R> client, UnaryOperator<R> complete)
     }
 
     @Override
-    public void releaseRequest() {
-        client.releaseRequest();
+    public void awaitFollowers() {
+        client.awaitFollowers();
     }
 
     @Override

@@ -14,6 +14,11 @@ import java.util.function.IntFunction;
 public record MessageResponse(ApiKey key, int version, int correlationId, ApiMessage message) implements ResponseBody {
 
     @Override
+    public int size() {
+        return message.size(version);
+    }
+
+    @Override
     public int externalSize() {
         return message.externalSize(version);
     }

@@ -49,7 +49,8 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
     }
 
     @Override
-    public void releaseRequest() {
+    public void awaitFollowers() {
+        exchange.expectAnswerSoon();
         exchange.releaseFrame();
     }
 

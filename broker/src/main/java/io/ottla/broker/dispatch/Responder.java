@@ -5,7 +5,7 @@ package io.ottla.broker.dispatch;
  * any thread. Only the first of these calls counts. A connection sends its answers in the order of the requests.
  *
  * <p>The request's buffers, such as the records of a Produce request, are valid until the answer, or until {@link
- * #releaseRequest}.
+ * #awaitFollowers}.
  *
  * @param <R> the response message. It belongs to the responder once it has been passed to {@link #send} or {@link
  *     #sendThrottled}
@@ -19,8 +19,11 @@ public interface Responder<R> {
         work.run();
     }
 
-    /** Frees the request's buffers before the answer. Nothing may read the buffers after this call. */
-    default void releaseRequest() {}
+    /**
+     * Tells that the request's records are written, and that its answer waits only for followers. Frees the request's
+     * buffers, so nothing may read them after this call.
+     */
+    default void awaitFollowers() {}
 
     /**
      * Sets an action to run when another request of the connection waits for this answer. For example, a follower's

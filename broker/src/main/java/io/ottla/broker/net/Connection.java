@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One client's connection. It keeps the requests in flight in their order, sends the answers in that order, and decides
- * when to read on. Owned by its I/O loop. Other threads may call only {@link #answered}, and {@link #begin} in
- * {@linkplain #offload offloaded} work.
+ * when to read on. Owned by its I/O loop. Other threads may call only {@link #answered}, {@link #direct}, and
+ * {@link #begin} in {@linkplain #offload offloaded} work.
  *
  * <p>The connection reads only while there is room for more requests. There is no room while too many requests or
  * responses are in memory, or while the threads that own the partitions are overloaded.
@@ -45,6 +45,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private final ResponseWriter writer;
     /** Null on a listener without logins. */
     private final Login login;
+
+    /** Null on a listener with encryption. */
+    private DirectSender direct;
 
     private final Queue<Exchange> inFlight = new ArrayDeque<>();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
@@ -105,6 +108,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         return network.slowRequests();
     }
 
+    /** Lets other threads write small responses to the socket. Only for a connection without encryption. */
+    void allowDirectAnswers() {
+        direct = new DirectSender(info, channel, loop, network.metrics().bytesOut(), this::sentDirectly);
+    }
+
+    DirectSender direct() {
+        return direct;
+    }
+
     FrameReader reader() {
         return reader;
     }
@@ -159,16 +171,24 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         beginBurst();
         network.metrics().bytesIn().add(frame.readableBytes());
         Exchange exchange = new Exchange(this, frame, System.currentTimeMillis(), System.nanoTime());
+        if (!inFlight.isEmpty() && inFlight.peek().isSent()) {
+            inFlight.remove().end();
+        }
         Exchange head = inFlight.peek();
         if (head != null) {
             head.nextArrived();
         }
-        inFlight.add(exchange);
+        enqueue(exchange);
         handle(exchange, () -> {
             if (login == null || login.admits(exchange)) {
                 network.handler().handle(exchange);
             }
         });
+    }
+
+    private void enqueue(Exchange exchange) {
+        recallSocket();
+        inFlight.add(exchange);
     }
 
     private void handle(Exchange exchange, Runnable work) {
@@ -202,7 +222,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     /** Closes the connection once earlier requests have been answered. */
     private void closeWhenAnswered(String why) {
         Exchange last = new Exchange(this, Unpooled.EMPTY_BUFFER, System.currentTimeMillis(), System.nanoTime());
-        inFlight.add(last);
+        enqueue(last);
         last.answer(new Answer.Close(why));
     }
 
@@ -232,6 +252,22 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         writer.flush();
         resumeReading();
         endIfAnswered();
+        if (mayLendSocket() && inFlight.peek().lendSocket() && inFlight.peek().isAnswerNear()) {
+            loop.pollFor(info);
+        }
+    }
+
+    /** True if nothing is left to do after the next answer: no other answer to send, no pause to end, no closing. */
+    private boolean mayLendSocket() {
+        boolean onlyWaits = inFlight.size() == 1 && writer.unsentResponses() == 0;
+        return direct != null && onlyWaits && !paused && !endsWhenAnswered && !ended;
+    }
+
+    /** Called when {@link #mayLendSocket} is about to become false. */
+    private void recallSocket() {
+        if (!inFlight.isEmpty()) {
+            inFlight.peek().recallSocket();
+        }
     }
 
     /** Reads on if there is room. */
@@ -260,6 +296,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     private void pause() {
         paused = true;
+        recallSocket();
         channel.config().setAutoRead(false);
     }
 
@@ -333,6 +370,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
             end();
         }
         mute(send.throttleTimeMs());
+    }
+
+    private void sentDirectly() {
+        lastActiveNs = System.nanoTime();
+        sendAnswers();
     }
 
     private void responsesSent() {

@@ -4,23 +4,32 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.ottla.broker.session.Session;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * One request in flight: its bytes, and the place for its answer. Any thread may answer. The connection's I/O loop owns
- * the other state.
+ * the other state, except for the volatile fields.
  */
 public final class Exchange {
+    /** Takes the place of a response that the socket has taken whole. */
+    private static final Answer SENT = new Answer.Nothing(0);
+
     private final Connection connection;
-    private final AtomicReference<Answer> answer = new AtomicReference<>();
+    private final AtomicBoolean isAnswered = new AtomicBoolean();
     private final long receivedAtMs;
     private final long receivedAtNs;
     private final int frameBytes;
     private final Session session;
     private ByteBuf frame;
-    private Runnable whenAnswered = () -> {};
+    /** Null unless the request holds memory on the heap that is counted. */
+    private Runnable whenAnswered;
+
     private Runnable whenNextArrives = () -> {};
+    private volatile boolean isAnswerNear;
+    private volatile boolean hasSocket;
+    private volatile Answer answer;
 
     Exchange(Connection connection, ByteBuf frame, long receivedAtMs, long receivedAtNs) {
         this.connection = connection;
@@ -87,6 +96,15 @@ public final class Exchange {
         }
     }
 
+    /** Tells that the answer may come within a fraction of a millisecond: see {@link BusyPoll}. For any thread. */
+    public void expectAnswerSoon() {
+        isAnswerNear = true;
+    }
+
+    boolean isAnswerNear() {
+        return isAnswerNear;
+    }
+
     /**
      * Runs slow {@code work} of this request outside the I/O loop, so other connections need not wait. The connection's
      * next request is handled after the work. A caller outside the I/O loop runs the work itself.
@@ -130,7 +148,33 @@ public final class Exchange {
     /** Called when the answer has been encoded or dropped. */
     void end() {
         release();
-        whenAnswered.run();
+        if (whenAnswered != null) {
+            whenAnswered.run();
+        }
+    }
+
+    /**
+     * Lets the thread that answers this request write to the socket, with a {@link DirectSender}. The loop may learn of
+     * the answer only seconds later. So this does nothing while the request holds memory that others may wait for.
+     *
+     * @return true if this call has lent the socket
+     */
+    boolean lendSocket() {
+        boolean lends = !hasSocket && frame == null && whenAnswered == null;
+        if (lends) {
+            hasSocket = true;
+        }
+        return lends;
+    }
+
+    /** Makes the answer wake the loop. A write that has begun goes on. */
+    void recallSocket() {
+        hasSocket = false;
+    }
+
+    /** True if the request has the socket, and its answer leaves nothing to do. */
+    boolean isSent() {
+        return hasSocket && SENT.equals(answer);
     }
 
     /**
@@ -139,13 +183,25 @@ public final class Exchange {
      * @return false when the request was answered before
      */
     public boolean answer(Answer given) {
-        if (!answer.compareAndSet(null, given)) {
+        if (!isAnswered.compareAndSet(false, true)) {
             if (given instanceof Answer.Send late) {
                 FileData.discard(late.body());
             }
             return false;
         }
-        connection.answered();
+        DirectSender direct = connection.direct();
+        if (hasSocket && given instanceof Answer.Send send && direct.begin(send)) {
+            Optional<Answer> rest = direct.send(send.body());
+            answer = rest.orElse(SENT);
+            direct.end();
+            // The loop may have recalled the socket during the write, and then gone to sleep.
+            if (rest.isPresent() || !hasSocket) {
+                connection.answered();
+            }
+        } else {
+            answer = given;
+            connection.answered();
+        }
         return true;
     }
 
@@ -174,6 +230,6 @@ public final class Exchange {
 
     /** The answer; null while there is none. */
     Answer answer() {
-        return answer.get();
+        return answer;
     }
 }

@@ -3,21 +3,31 @@ package io.ottla.broker.net;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.AbstractEventExecutor;
 import io.ottla.broker.net.frame.FrameAssembler;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** The connections of one I/O loop, with their common buffer and timers. Used by that loop only. */
+/** The connections of one I/O loop, with their common buffer and timers. Used by that loop, unless a method says otherwise. */
 final class IoLoop {
     private static final int SCRATCH_BYTES = 64 * 1024;
 
     /** The interval at which connections that wait for memory check again. */
     private static final long ROOM_POLL_MS = 1;
 
+    /**
+     * The number of responses that other threads may send while the loop sleeps. For more of them, waking the loop pays
+     * off: it sends them while the other threads go on with their work.
+     */
+    static final int DIRECT_ANSWERS_MAX = 4;
+
     private final EventLoop eventLoop;
+    private final Semaphore directAnswers = new Semaphore(DIRECT_ANSWERS_MAX);
+    private final BusyPoll busyPoll = new BusyPoll();
     private final ByteBuf scratch;
     private final Set<Connection> connections = new LinkedHashSet<>();
     private Set<Connection> waitingForRoom = new LinkedHashSet<>();
@@ -59,6 +69,37 @@ final class IoLoop {
             pollScheduled = true;
             LoopTimers.after(eventLoop, ROOM_POLL_MS, TimeUnit.MILLISECONDS, this::resumeWaiting);
         }
+    }
+
+    /** Called by other threads. True if the caller may send a response. It must then call {@link #endDirect}. */
+    boolean beginDirect() {
+        return directAnswers.tryAcquire();
+    }
+
+    /** Runs {@code task} when the loop wakes up for another reason. Called by the thread that has sent a response. */
+    void endDirect(Runnable task) {
+        ((AbstractEventExecutor) eventLoop).lazyExecute(() -> {
+            directAnswers.release();
+            task.run();
+        });
+    }
+
+    /** Notes that a connection's only request waits for followers. The loop may then stay awake for a moment. */
+    void pollFor(ConnectionInfo connection) {
+        if (busyPoll.begins(connection.id(), System.nanoTime())) {
+            pollAgain();
+        }
+    }
+
+    /** A timer that is due at once runs after a look at the sockets. A plain task would keep the loop from them. */
+    private void pollAgain() {
+        LoopTimers.after(eventLoop, 0, TimeUnit.NANOSECONDS, () -> {
+            if (busyPoll.goesOn(System.nanoTime())) {
+                // The thread that brings the answer may need this processor.
+                Thread.yield();
+                pollAgain();
+            }
+        });
     }
 
     /** Starts closing connections that are silent for longer than {@code maxIdleMs}. */

@@ -341,6 +341,7 @@ public final class NetworkServer implements AutoCloseable {
                 TlsSetup.encrypt(channel.pipeline(), listener.tls().get(), connection);
             } else {
                 channel.config().setRecvByteBufAllocator(connection.reader());
+                connection.allowDirectAnswers();
             }
             channel.pipeline().addLast(connection.reader(), connection);
         }

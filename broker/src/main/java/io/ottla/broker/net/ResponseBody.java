@@ -4,8 +4,11 @@ import io.ottla.wire.io.EncodedMessage;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 
-/** A response that can encode itself. Called on the connection's I/O loop. */
+/** A response that can encode itself. Used by one thread at a time. */
 public interface ResponseBody {
+    /** The size of the response in bytes, with its record data. The header need not be counted. */
+    int size();
+
     /** The size of the record data that is sent from files, in bytes. */
     int externalSize();
 

@@ -3,7 +3,8 @@
  * knows only one thing of Kafka's protocol: a frame begins with its length in four bytes.
  *
  * <p>Each connection belongs to one I/O loop, and only that loop touches its state. Other threads answer requests by
- * passing the answer to the loop.
+ * passing the answer to the loop, or write a small one to the socket themselves ({@link
+ * io.ottla.broker.net.DirectSender}).
  *
  * <p>The broker reads further requests from a connection while earlier ones are in flight, within
  * {@link io.ottla.broker.net.InFlightLimits}. At a limit, it stops reading until there is room again. The client

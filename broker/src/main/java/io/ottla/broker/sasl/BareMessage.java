@@ -15,6 +15,11 @@ final class BareMessage implements ResponseBody {
     }
 
     @Override
+    public int size() {
+        return message.length;
+    }
+
+    @Override
     public int externalSize() {
         return 0;
     }

@@ -30,7 +30,7 @@ public final class Answered<R extends ApiMessage> implements Responder<R> {
     }
 
     @Override
-    public void releaseRequest() {
+    public void awaitFollowers() {
         released = true;
     }
 

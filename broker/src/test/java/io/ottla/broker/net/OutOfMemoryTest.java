@@ -73,6 +73,11 @@ class OutOfMemoryTest {
 
     private static final class TooLarge implements ResponseBody {
         @Override
+        public int size() {
+            return Integer.MAX_VALUE;
+        }
+
+        @Override
         public int externalSize() {
             return 0;
         }

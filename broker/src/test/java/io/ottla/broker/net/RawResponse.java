@@ -23,6 +23,11 @@ final class RawResponse implements ResponseBody {
     }
 
     @Override
+    public int size() {
+        return bytes.length;
+    }
+
+    @Override
     public int externalSize() {
         return 0;
     }

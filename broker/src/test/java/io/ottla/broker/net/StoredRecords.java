@@ -82,6 +82,11 @@ final class StoredRecords {
                 .responses(List.of(new FetchableTopicResponse().topic("t").partitions(partitions)));
         return new ResponseBody() {
             @Override
+            public int size() {
+                return response.size(VERSION);
+            }
+
+            @Override
             public int externalSize() {
                 return response.externalSize(VERSION);
             }

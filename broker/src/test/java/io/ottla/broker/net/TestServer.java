@@ -161,6 +161,10 @@ final class TestServer implements AutoCloseable {
         await(() -> requestBytesInFlight() == 0);
     }
 
+    void awaitBadFrame() throws InterruptedException {
+        await(() -> NetworkMetrics.of(metrics).badFrames().sum() > 0);
+    }
+
     private static void await(BooleanSupplier condition) throws InterruptedException {
         long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {

@@ -10,14 +10,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class FollowersWait {
     private final int timeoutMs;
     private final AtomicInteger unwritten;
-    private final Runnable releaseRequest;
+    private final Runnable allWritten;
     private volatile boolean waits;
 
     /** @param timeoutMs how long the producer waits for followers */
-    FollowersWait(int timeoutMs, int batches, Runnable releaseRequest) {
+    FollowersWait(int timeoutMs, int batches, Runnable allWritten) {
         this.timeoutMs = Math.max(0, timeoutMs);
         this.unwritten = new AtomicInteger(batches);
-        this.releaseRequest = releaseRequest;
+        this.allWritten = allWritten;
     }
 
     int timeoutMs() {
@@ -32,7 +32,7 @@ final class FollowersWait {
     /** Counts a batch that is written or refused. Called once for each batch. */
     void countWritten() {
         if (unwritten.decrementAndGet() == 0 && waits) {
-            releaseRequest.run();
+            allWritten.run();
         }
     }
 }

@@ -117,7 +117,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         }
         List<IncomingBatch> batches = sorted.toAppend();
         FollowersWait wait = mayWait(request)
-                ? new FollowersWait(request.timeoutMs(), batches.size(), responder::releaseRequest)
+                ? new FollowersWait(request.timeoutMs(), batches.size(), responder::awaitFollowers)
                 : null;
         TopicTraffic counted = partitions.traffic();
         RequestTraffic traffic = counted == null ? null : new RequestTraffic(counted, batches);

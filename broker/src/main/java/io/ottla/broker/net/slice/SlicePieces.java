@@ -1,4 +1,4 @@
-package io.ottla.broker.net;
+package io.ottla.broker.net.slice;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -13,7 +13,7 @@ import io.ottla.broker.net.tls.TlsEndpoint;
  * taken earlier pieces. A slow client therefore costs the memory of a few pieces, not of a whole response. Used by the
  * connection's I/O loop.
  */
-final class SlicePieces extends ChunkedWriteHandler {
+public final class SlicePieces extends ChunkedWriteHandler {
     /** A piece fills whole records of TLS. */
     static final int PIECE_BYTES = 8 * TlsEndpoint.RECORD_BYTES;
 

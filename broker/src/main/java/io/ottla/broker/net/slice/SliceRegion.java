@@ -1,4 +1,4 @@
-package io.ottla.broker.net;
+package io.ottla.broker.net.slice;
 
 import io.netty.channel.FileRegion;
 import io.netty.util.AbstractReferenceCounted;
@@ -11,11 +11,11 @@ import java.nio.channels.WritableByteChannel;
  * connection, {@link SlicePieces} reads it instead. The file is released when the slice is sent or the connection is
  * closed. Used on the connection's I/O loop.
  */
-final class SliceRegion extends AbstractReferenceCounted implements FileRegion {
+public final class SliceRegion extends AbstractReferenceCounted implements FileRegion {
     private final LogSlice slice;
     private long transferred;
 
-    SliceRegion(LogSlice slice) {
+    public SliceRegion(LogSlice slice) {
         this.slice = slice;
     }
 
