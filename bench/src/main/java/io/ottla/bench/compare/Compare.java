@@ -25,7 +25,9 @@ public final class Compare implements Callable<Integer> {
     @Option(names = "--all", description = "all cases: under an hour (the default)")
     private boolean all;
 
-    @Option(names = "--case", description = "only cases with this text in their name or in their family's name; may be repeated")
+    @Option(
+            names = "--case",
+            description = "only cases with this text in their name or in their family's name; may be repeated")
     private List<String> caseNames = List.of();
 
     @Option(names = "--rounds", description = "the largest number of rounds")

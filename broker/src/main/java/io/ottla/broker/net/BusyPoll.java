@@ -7,9 +7,10 @@ import java.util.concurrent.TimeUnit;
  * after the other, and waits for followers that are near. Most of that producer's time would go into waking idle
  * processors, which takes tens of microseconds each time in a virtual machine. Owned by the loop.
  *
- * <p>A poll lasts while the producer's requests follow each other within {@link #GAP_MAX_NS}. So a request costs at most
- * this much CPU time. A poll without a second request is a miss. Each miss in a row doubles the number of requests that
- * get no poll, up to {@link #SKIPPED_MAX}. Requests that are always further apart then cost less than 2 microseconds each.
+ * <p>A poll lasts while the producer's requests follow each other within {@link #GAP_MAX_NS}. So a request costs at
+ * most this much CPU time. A poll without a second request is a miss. Each miss in a row doubles the number of requests
+ * that get no poll, up to {@link #SKIPPED_MAX}. Requests that are always further apart then cost less than two
+ * microseconds each.
  */
 final class BusyPoll {
     static final long GAP_MAX_NS = TimeUnit.MICROSECONDS.toNanos(400);

@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** The connections of one I/O loop, with their common buffer and timers. Used by that loop, unless a method says otherwise. */
+/**
+ * The connections of one I/O loop, with their common buffer and timers. Used by that loop, unless a method says
+ * otherwise.
+ */
 final class IoLoop {
     private static final int SCRATCH_BYTES = 64 * 1024;
 

@@ -19,8 +19,8 @@ import java.util.Optional;
 
 /**
  * Controller command: records the data folders in which a broker keeps its replicas (KIP-858). If a replica's folder is
- * offline, the replica leaves the in-sync replicas. Each partition succeeds or fails by itself. But a new controller may
- * refuse the whole command until it has had a heartbeat of the broker, which then repeats the command.
+ * offline, the replica leaves the in-sync replicas. Each partition succeeds or fails by itself. But a new controller
+ * may refuse the whole command until it has had a heartbeat of the broker, which then repeats the command.
  */
 public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignment> assignments)
         implements Command<List<ErrorCode>> {
