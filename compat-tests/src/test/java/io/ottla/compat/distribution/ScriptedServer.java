@@ -46,20 +46,22 @@ final class ScriptedServer implements AutoCloseable {
         while (!socket.isClosed()) {
             try {
                 Socket connection = socket.accept();
+                // A test may replace the answers as soon as the connection is counted.
+                List<byte[]> script = answers;
                 connections.incrementAndGet();
-                Thread.ofVirtual().start(() -> answer(connection));
+                Thread.ofVirtual().start(() -> answer(connection, script));
             } catch (IOException closed) {
                 return;
             }
         }
     }
 
-    private void answer(Socket connection) {
+    private void answer(Socket connection, List<byte[]> script) {
         try (connection) {
             InputStream in = connection.getInputStream();
             OutputStream out = connection.getOutputStream();
             byte[] request = new byte[REQUEST_BYTES_MAX];
-            for (byte[] answer : answers) {
+            for (byte[] answer : script) {
                 if (in.read(request) < 0) {
                     return;
                 }
