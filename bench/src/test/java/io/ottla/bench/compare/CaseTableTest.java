@@ -33,7 +33,8 @@ class CaseTableTest {
         assertThat(cases(Selection.of(CaseTable.FAMILIES, false, List.of("LZ4, acks=all"))))
                 .hasSize(1);
         assertThat(Selection.of(CaseTable.FAMILIES, false, List.of("upkeep"))).hasSize(1);
-        assertThat(Selection.of(CaseTable.FAMILIES, false, List.of("no such case"))).isEmpty();
+        assertThat(Selection.of(CaseTable.FAMILIES, false, List.of("no such case")))
+                .isEmpty();
     }
 
     @Test
