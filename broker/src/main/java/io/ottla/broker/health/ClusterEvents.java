@@ -7,6 +7,7 @@ import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -62,10 +63,17 @@ public final class ClusterEvents implements ImageListener {
                 events.add(new Event(Level.INFO, "Broker " + id + " is back"));
             }
         }
-        if (reports) {
+        if (reports && !isOnlyBrokerDown(after)) {
             addLeaderless(delta, events);
         }
         return events;
+    }
+
+    /** The stop of a cluster's only broker leaves all partitions without a leader. That is no reason for a warning. */
+    private static boolean isOnlyBrokerDown(ClusterImage image) {
+        Collection<BrokerRegistration> brokers = image.nodes().allBrokers();
+        return brokers.size() == 1
+                && !image.nodes().isActive(brokers.iterator().next().id());
     }
 
     /** Tells if the broker has left. A starting broker is also fenced at first, but has a new epoch. */

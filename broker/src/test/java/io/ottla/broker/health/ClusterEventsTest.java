@@ -10,6 +10,7 @@ import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import io.ottla.wire.record.metadata.PartitionRecord;
 import io.ottla.wire.record.metadata.RegisterBrokerRecord;
 import io.ottla.wire.record.metadata.TopicRecord;
+import io.ottla.wire.record.metadata.UnregisterBrokerRecord;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,10 @@ class ClusterEventsTest {
 
     private void loseLeader() {
         change(2, 11, FENCE, (byte) 0);
+        endLeadership();
+    }
+
+    private void endLeadership() {
         images.apply(new PartitionChangeRecord().topicId(ORDERS).partitionId(0).leader(-1));
     }
 
@@ -110,6 +115,26 @@ class ClusterEventsTest {
     void aCleanStopWithoutLeadershipsIsNoWarning() {
         change(1, 10, FENCE, SHUTDOWN);
         assertThat(news()).containsExactly("INFO Broker 1 has stopped. Replicas on it: 1");
+    }
+
+    @Test
+    void theStopOfTheOnlyBrokerIsNoWarning() {
+        images.apply(new UnregisterBrokerRecord().brokerId(1).brokerEpoch(10));
+        change(2, 11, (byte) 0, SHUTDOWN);
+        endLeadership();
+        assertThat(news()).isEmpty();
+
+        change(2, 11, FENCE, (byte) 0);
+        assertThat(news()).containsExactly("INFO Broker 2 has stopped. Replicas on it: 1");
+    }
+
+    /** This happens when a data folder fails. */
+    @Test
+    void aPartitionThatTheOnlyBrokerLosesWhileItRunsIsReported() {
+        images.apply(new UnregisterBrokerRecord().brokerId(1).brokerEpoch(10));
+        endLeadership();
+
+        assertThat(news()).singleElement().asString().startsWith("WARN Partitions that can be neither read nor");
     }
 
     @Test
