@@ -120,7 +120,8 @@ public final class ClusterEvents implements ImageListener {
             events.add(new Event(
                     Level.WARN,
                     "Partitions that can be neither read nor written: " + names.size() + ", such as " + names.getFirst()
-                            + ". Start the brokers that have complete replicas: " + complete));
+                            + ". Complete replicas are on the brokers " + complete
+                            + ". Start them, or look at their data folders"));
         }
     }
 }

@@ -84,8 +84,8 @@ class ClusterEventsTest {
         assertThat(news())
                 .containsExactly(
                         "WARN Broker 2 is away. Replicas on it: 1. Start it again, or look at its network",
-                        "WARN Partitions that can be neither read nor written: 1, such as orders-0. Start the brokers"
-                                + " that have complete replicas: [2]");
+                        "WARN Partitions that can be neither read nor written: 1, such as orders-0. Complete replicas"
+                                + " are on the brokers [2]. Start them, or look at their data folders");
     }
 
     @Test
@@ -134,7 +134,11 @@ class ClusterEventsTest {
         images.apply(new UnregisterBrokerRecord().brokerId(1).brokerEpoch(10));
         endLeadership();
 
-        assertThat(news()).singleElement().asString().startsWith("WARN Partitions that can be neither read nor");
+        assertThat(news())
+                .singleElement()
+                .asString()
+                .startsWith("WARN Partitions")
+                .endsWith("look at their data folders");
     }
 
     @Test
