@@ -97,11 +97,11 @@ public final class Dispatcher implements RequestHandler {
                 exchange.receivedAtMs(),
                 authorizer.accessOf(principal, exchange.connection(), handler.key()));
         if (exchange.frameBytes() <= handler.quickFrameBytesMax()) {
-            read(exchange, handler, context, bytes);
+            read(exchange, handler, context, bytes, exchange.receivedAtNs());
         } else {
             exchange.offload(() -> {
                 try {
-                    read(exchange, handler, context, bytes);
+                    read(exchange, handler, context, bytes, System.nanoTime());
                 } catch (MalformedMessage e) {
                     refuseToRead(exchange, e);
                 }
@@ -110,8 +110,7 @@ public final class Dispatcher implements RequestHandler {
     }
 
     private <Q extends ApiMessage, R extends ApiMessage> void read(
-            Exchange exchange, ApiHandler<Q, R> handler, RequestContext context, WireReader bytes) {
-        long begunNs = System.nanoTime();
+            Exchange exchange, ApiHandler<Q, R> handler, RequestContext context, WireReader bytes, long begunNs) {
         Q request = handler.read(bytes, context.apiVersion());
         if (!bytes.sharesInput()) {
             exchange.releaseFrame();

@@ -10,6 +10,8 @@ import io.ottla.broker.transaction.ClientProtocol;
 import io.ottla.broker.transaction.TransactionalBatch;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
@@ -70,38 +72,40 @@ final class ProduceRequestSorter {
         ErrorCode forAll = requestError(request);
         List<AppendReply> replies = new ArrayList<>();
         List<IncomingBatch> toAppend = new ArrayList<>();
+        TopicsImage topics = view.image().topics();
         boolean byId = context.apiVersion() >= FIRST_VERSION_BY_TOPIC_ID;
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
-            String name = byId ? view.nameOf(topic.topicId()) : topic.name();
+            TopicImage known = byId ? topics.topic(topic.topicId()) : topics.topic(topic.name());
+            String name = byId ? nameOf(known) : topic.name();
             ErrorCode forTopic = mayWrite(context.access(), name) ? forAll : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
             for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
                 ErrorCode error = forTopic;
                 if (error == ErrorCode.NONE) {
                     error = name == null
                             ? ErrorCode.UNKNOWN_TOPIC_ID
-                            : check(context, request, name, partition.index(), view);
+                            : check(context, request, known, partition.index());
                 }
                 if (error != ErrorCode.NONE) {
                     replies.add(AppendReply.refused(error));
                     continue;
                 }
-                TopicPartition target = new TopicPartition(name, partition.index());
+                TopicPartition target = new TopicPartition(known.name(), partition.index());
                 Incoming incoming = new Incoming(call, target, partition);
-                BatchRules rules = view.settingsOf(name).batches();
+                BatchRules rules = view.settingsOf(known.name()).batches();
                 Optional<Admission> admission = decide(incoming, rules, repackedBytesMax);
                 if (admission.isEmpty()) {
                     return Optional.empty();
                 }
-                toAppend.add(new IncomingBatch(
-                        replies.size(),
-                        target,
-                        view.image().topics().topic(name).id(),
-                        admission.get(),
-                        transaction(incoming)));
+                toAppend.add(
+                        new IncomingBatch(replies.size(), target, known.id(), admission.get(), transaction(incoming)));
                 replies.add(null);
             }
         }
         return Optional.of(new Sorted(replies, toAppend));
+    }
+
+    private static String nameOf(TopicImage topic) {
+        return topic == null ? null : topic.name();
     }
 
     /** @param topic null for an unknown id, which is refused later */
@@ -163,16 +167,17 @@ final class ProduceRequestSorter {
                 ClientProtocol.ofProduce(incoming.call().context().apiVersion()));
     }
 
-    private static ErrorCode check(
-            RequestContext context, ProduceRequest request, String topic, int partition, ClusterView view) {
-        if (!view.has(topic, partition)) {
+    /** @param topic null if the request names an unknown topic */
+    private static ErrorCode check(RequestContext context, ProduceRequest request, TopicImage topic, int partition) {
+        if (topic == null || topic.partition(partition) == null) {
             return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
         }
         short acks = request.acks();
         if (acks < -1 || acks > 1) {
             return ErrorCode.INVALID_REQUIRED_ACKS;
         }
-        boolean internal = InternalTopics.contains(topic) && !context.clientId().equals(ADMIN_CLIENT_ID);
+        boolean internal =
+                InternalTopics.contains(topic.name()) && !context.clientId().equals(ADMIN_CLIENT_ID);
         return internal ? ErrorCode.INVALID_TOPIC_EXCEPTION : ErrorCode.NONE;
     }
 

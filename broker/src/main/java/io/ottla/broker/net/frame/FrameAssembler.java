@@ -179,6 +179,10 @@ public final class FrameAssembler {
     }
 
     private boolean readSize(ByteBuf in) {
+        if (sizeBytesRead == 0 && in.readableBytes() >= SIZE_BYTES) {
+            size = in.readInt();
+            sizeBytesRead = SIZE_BYTES;
+        }
         while (sizeBytesRead < SIZE_BYTES && in.isReadable()) {
             size = size << Byte.SIZE | in.readUnsignedByte();
             sizeBytesRead++;
