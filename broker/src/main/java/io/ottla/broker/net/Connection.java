@@ -12,8 +12,7 @@ import io.ottla.broker.net.frame.FrameReader;
 import io.ottla.broker.net.frame.FrameSink;
 import io.ottla.broker.session.Session;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Queue;
+import java.nio.channels.SocketChannel;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,7 +48,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     /** Null on a listener with encryption. */
     private DirectSender direct;
 
-    private final Queue<Exchange> inFlight = new ArrayDeque<>();
+    private final RequestsInFlight inFlight = new RequestsInFlight();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
 
     private final long acceptedNs = System.nanoTime();
@@ -57,11 +56,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private boolean mustLogIn;
     private long requestBytes;
     private long lastActiveNs = System.nanoTime();
-    private long mutedUntilNs = System.nanoTime();
+    /** The throttle times that are not over. The connection reads nothing while there is one. */
+    private int throttles;
+
     private boolean paused;
     private boolean endsWhenAnswered;
     private boolean ended;
     private boolean inReadBurst;
+    private boolean isResuming;
     /** True if another thread handles a request of this connection. */
     private boolean isOffloaded;
 
@@ -72,7 +74,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         this.network = network;
         this.loop = loop;
         this.reader = new FrameReader(this, channel.alloc(), loop.scratch(), network.maxFrameBytes());
-        this.writer = new ResponseWriter(channel, network, this::responsesSent);
+        this.writer = new ResponseWriter(channel, network, loop::responseBuffer, this::responsesSent);
         this.login = login;
         this.mustLogIn = login != null;
         if (mustLogIn) {
@@ -108,9 +110,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         return network.slowRequests();
     }
 
-    /** Lets other threads write small responses to the socket. Only for a connection without encryption. */
-    void allowDirectAnswers() {
-        direct = new DirectSender(info, channel, loop, network.metrics().bytesOut(), this::sentDirectly);
+    /** Lets small responses pass by the channel's handlers, from any thread. Only without encryption. */
+    void allowDirectAnswers(SocketChannel socket) {
+        writer.allowDirectWrites(socket);
+        direct = new DirectSender(info, socket, loop, network.metrics().bytesOut(), this::sentDirectly);
     }
 
     DirectSender direct() {
@@ -128,7 +131,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         if (endsWhenAnswered || ended) {
             return false;
         }
-        if (isOffloaded || isMuted() || !hasRoom(1)) {
+        if (isOffloaded || throttles > 0 || !hasRoom(1)) {
             pause();
             return false;
         }
@@ -171,24 +174,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         beginBurst();
         network.metrics().bytesIn().add(frame.readableBytes());
         Exchange exchange = new Exchange(this, frame, System.currentTimeMillis(), System.nanoTime());
-        if (!inFlight.isEmpty() && inFlight.peek().isSent()) {
-            inFlight.remove().end();
-        }
-        Exchange head = inFlight.peek();
-        if (head != null) {
-            head.nextArrived();
-        }
-        enqueue(exchange);
+        inFlight.announceNext();
+        inFlight.add(exchange);
         handle(exchange, () -> {
             if (login == null || login.admits(exchange)) {
                 network.handler().handle(exchange);
             }
         });
-    }
-
-    private void enqueue(Exchange exchange) {
-        recallSocket();
-        inFlight.add(exchange);
     }
 
     private void handle(Exchange exchange, Runnable work) {
@@ -222,7 +214,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     /** Closes the connection once earlier requests have been answered. */
     private void closeWhenAnswered(String why) {
         Exchange last = new Exchange(this, Unpooled.EMPTY_BUFFER, System.currentTimeMillis(), System.nanoTime());
-        enqueue(last);
+        inFlight.add(last);
         last.answer(new Answer.Close(why));
     }
 
@@ -252,7 +244,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         writer.flush();
         resumeReading();
         endIfAnswered();
-        if (mayLendSocket() && inFlight.peek().lendSocket() && inFlight.peek().isAnswerNear()) {
+        if (mayLendSocket()
+                && inFlight.oldest().lendSocket()
+                && inFlight.oldest().isAnswerNear()) {
             loop.pollFor(info);
         }
     }
@@ -263,25 +257,38 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         return direct != null && onlyWaits && !paused && !endsWhenAnswered && !ended;
     }
 
-    /** Called when {@link #mayLendSocket} is about to become false. */
-    private void recallSocket() {
-        if (!inFlight.isEmpty()) {
-            inFlight.peek().recallSocket();
+    /** Reads on if there is room. */
+    void resumeReading() {
+        // The answers to kept frames make room for more, and lead here again. The loop keeps the stack flat.
+        if (isResuming || !mayResume()) {
+            return;
+        }
+        isResuming = true;
+        try {
+            boolean tookFrames;
+            do {
+                tookFrames = resumeOnce();
+            } while (tookFrames && mayResume());
+        } finally {
+            isResuming = false;
         }
     }
 
-    /** Reads on if there is room. */
-    void resumeReading() {
+    private boolean mayResume() {
         // A half-read frame is read to its end, even without room. Only then can its memory be freed.
-        if (!paused || ended || isOffloaded || isMuted() || !(reader.isMidFrame() || hasRoom(2))) {
-            return;
-        }
+        return paused && !ended && !isOffloaded && throttles == 0 && (reader.isMidFrame() || hasRoom(2));
+    }
+
+    /** Handles kept frames until the connection pauses again. Returns false if it could take none. */
+    private boolean resumeOnce() {
         paused = false;
         boolean allProcessed = processKeptBytes();
+        boolean tookFrames = inReadBurst;
         endBurst();
         if (allProcessed && !paused) {
             channel.config().setAutoRead(true);
         }
+        return tookFrames;
     }
 
     private boolean processKeptBytes() {
@@ -296,7 +303,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     private void pause() {
         paused = true;
-        recallSocket();
+        inFlight.recallSocket();
         channel.config().setAutoRead(false);
     }
 
@@ -335,10 +342,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     }
 
     private void sendAnswers() {
-        for (Exchange head = inFlight.peek(); head != null && head.answer() != null; head = inFlight.peek()) {
-            inFlight.remove();
-            conclude(head.answer());
-            head.end();
+        for (Exchange next = inFlight.takeAnswered(); next != null; next = inFlight.takeAnswered()) {
+            conclude(next.answer());
+            next.end();
         }
         if (!inReadBurst) {
             flushAndReadOn();
@@ -383,18 +389,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         endIfAnswered();
     }
 
-    private boolean isMuted() {
-        return System.nanoTime() < mutedUntilNs;
-    }
-
     private void mute(int throttleTimeMs) {
         if (throttleTimeMs == 0) {
             return;
         }
-        long durationNs = TimeUnit.MILLISECONDS.toNanos(throttleTimeMs);
-        mutedUntilNs = Math.max(mutedUntilNs, System.nanoTime() + durationNs);
+        throttles++;
         pause();
-        LoopTimers.after(loop.eventLoop(), durationNs, TimeUnit.NANOSECONDS, this::resumeReading);
+        LoopTimers.after(loop.eventLoop(), throttleTimeMs, TimeUnit.MILLISECONDS, () -> {
+            throttles--;
+            resumeReading();
+        });
     }
 
     // Closing.

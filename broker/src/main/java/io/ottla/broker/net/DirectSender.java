@@ -1,7 +1,5 @@
 package io.ottla.broker.net;
 
-import io.netty.channel.Channel;
-import io.netty.channel.nio.AbstractNioChannel;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.wire.io.EncodedMessage;
 import java.io.IOException;
@@ -34,12 +32,12 @@ final class DirectSender {
     private final Runnable sent;
 
     /**
-     * @param channel a channel without encryption
+     * @param socket the socket of a connection without encryption
      * @param sent is called on the loop after each response, when the loop wakes up for another reason
      */
-    DirectSender(ConnectionInfo info, Channel channel, IoLoop loop, Counter bytesOut, Runnable sent) {
+    DirectSender(ConnectionInfo info, SocketChannel socket, IoLoop loop, Counter bytesOut, Runnable sent) {
         this.info = info;
-        this.socket = (SocketChannel) ((AbstractNioChannel.NioUnsafe) channel.unsafe()).ch();
+        this.socket = socket;
         this.loop = loop;
         this.bytesOut = bytesOut;
         this.sent = sent;

@@ -1,6 +1,7 @@
 package io.ottla.broker.net;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.AbstractEventExecutor;
@@ -13,11 +14,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The connections of one I/O loop, with their common buffer and timers. Used by that loop, unless a method says
+ * The connections of one I/O loop, with their common buffers and timers. Used by that loop, unless a method says
  * otherwise.
  */
 final class IoLoop {
     private static final int SCRATCH_BYTES = 64 * 1024;
+    private static final int RESPONSE_BUFFER_BYTES = 16 * 1024;
 
     /** The interval at which connections that wait for memory check again. */
     private static final long ROOM_POLL_MS = 1;
@@ -32,12 +34,20 @@ final class IoLoop {
     private final Semaphore directAnswers = new Semaphore(DIRECT_ANSWERS_MAX);
     private final BusyPoll busyPoll = new BusyPoll();
     private final ByteBuf scratch;
+    private final ByteBufAllocator pool;
     private final Set<Connection> connections = new LinkedHashSet<>();
     private Set<Connection> waitingForRoom = new LinkedHashSet<>();
     private boolean pollScheduled;
 
-    IoLoop(EventLoop eventLoop) {
+    /**
+     * Null until the first response. This buffer comes from the pool, where it keeps one chunk in use. The pool frees
+     * an empty chunk, so each burst of large requests would otherwise allocate a chunk and fill it with zeros.
+     */
+    private ByteBuf ownResponseBuffer;
+
+    IoLoop(EventLoop eventLoop, ByteBufAllocator pool) {
         this.eventLoop = eventLoop;
+        this.pool = pool;
         // Not pooled: otherwise a loop without connections would hold a whole chunk of the pool.
         this.scratch = Unpooled.directBuffer(SCRATCH_BYTES, SCRATCH_BYTES);
     }
@@ -48,6 +58,20 @@ final class IoLoop {
 
     ByteBuf scratch() {
         return scratch;
+    }
+
+    /**
+     * An empty buffer for small responses, with room for {@code bytes} at least. The caller must release it. It is the
+     * loop's own buffer, unless that is in use or too small.
+     */
+    ByteBuf responseBuffer(int bytes) {
+        if (ownResponseBuffer == null) {
+            ownResponseBuffer = pool.directBuffer(RESPONSE_BUFFER_BYTES, RESPONSE_BUFFER_BYTES);
+        }
+        if (bytes <= RESPONSE_BUFFER_BYTES && ownResponseBuffer.refCnt() == 1) {
+            return ownResponseBuffer.retain().clear();
+        }
+        return pool.directBuffer(Math.max(bytes, RESPONSE_BUFFER_BYTES));
     }
 
     void add(Connection connection) {
@@ -138,6 +162,10 @@ final class IoLoop {
     /** Frees the loop's memory when the server closes. */
     void release() {
         scratch.release();
+        if (ownResponseBuffer != null) {
+            ownResponseBuffer.release();
+            ownResponseBuffer = null;
+        }
     }
 
     private void resumeWaiting() {

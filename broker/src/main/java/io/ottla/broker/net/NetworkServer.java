@@ -9,6 +9,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -86,7 +87,7 @@ public final class NetworkServer implements AutoCloseable {
         this.group = eventLoops(settings.ioThreads());
         for (EventExecutor executor : group) {
             EventLoop eventLoop = (EventLoop) executor;
-            loops.put(eventLoop, new IoLoop(eventLoop));
+            loops.put(eventLoop, new IoLoop(eventLoop, allocator));
         }
     }
 
@@ -316,6 +317,10 @@ public final class NetworkServer implements AutoCloseable {
         serverChannels.clear();
     }
 
+    private static java.nio.channels.SocketChannel socketOf(Channel channel) {
+        return (java.nio.channels.SocketChannel) ((AbstractNioChannel.NioUnsafe) channel.unsafe()).ch();
+    }
+
     /** Sets up a new connection. */
     private final class ConnectionSetup extends ChannelInitializer<SocketChannel> {
         private final ListenAddress listener;
@@ -341,7 +346,7 @@ public final class NetworkServer implements AutoCloseable {
                 TlsSetup.encrypt(channel.pipeline(), listener.tls().get(), connection);
             } else {
                 channel.config().setRecvByteBufAllocator(connection.reader());
-                connection.allowDirectAnswers();
+                connection.allowDirectAnswers(socketOf(channel));
             }
             channel.pipeline().addLast(connection.reader(), connection);
         }

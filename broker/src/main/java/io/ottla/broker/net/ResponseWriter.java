@@ -14,6 +14,7 @@ import io.ottla.storage.log.LogSlice;
 import io.ottla.wire.io.EncodedMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.GatheringByteChannel;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -22,12 +23,13 @@ import java.util.function.IntFunction;
  * Encodes and sends the responses of one connection, in the given order, with as few buffers and system calls as
  * possible. Small responses share buffers until {@link #flush}. Record data of more than {@link #COPIED_BYTES_MAX} goes
  * from the page cache to the socket, unless the connection is encrypted. Owned by the connection's I/O loop.
+ *
+ * <p>Most small responses find the socket ready, and no earlier response waiting. They go straight from the loop's own
+ * buffer to the socket. Netty's pool and queue would add several percent to the cost of a small request.
  */
 final class ResponseWriter {
     /** Record data of up to this size is copied, because that costs less than an additional system call. */
     static final int COPIED_BYTES_MAX = 16 * 1024;
-
-    private static final int GATHER_BYTES = 16 * 1024;
 
     /** The time that a client has to read the last responses before the connection is closed. */
     private static final long LINGER_MS = 10_000;
@@ -35,7 +37,11 @@ final class ResponseWriter {
     private final Channel channel;
     private final Counter bytesOut;
     private final Backpressure backpressure;
+    private final IntFunction<ByteBuf> buffers;
     private final Runnable responsesSent;
+    /** Null if the bytes must pass the channel's handlers, as with TLS. */
+    private GatheringByteChannel socket;
+
     private ByteBuf gathered;
     private int gatheredResponses;
     private int unsentResponses;
@@ -48,13 +54,20 @@ final class ResponseWriter {
     /**
      * Creates the writer of one connection.
      *
+     * @param buffers returns an empty buffer for small responses, with room for the given number of bytes at least
      * @param responsesSent is called when the socket has taken one or more responses
      */
-    ResponseWriter(Channel channel, NetworkContext network, Runnable responsesSent) {
+    ResponseWriter(Channel channel, NetworkContext network, IntFunction<ByteBuf> buffers, Runnable responsesSent) {
         this.channel = channel;
         this.bytesOut = network.metrics().bytesOut();
         this.backpressure = network.backpressure();
+        this.buffers = buffers;
         this.responsesSent = responsesSent;
+    }
+
+    /** Lets small responses pass by the channel's handlers. */
+    void allowDirectWrites(GatheringByteChannel channelSocket) {
+        socket = channelSocket;
     }
 
     /** The number of responses that were written here but not yet taken by the socket. */
@@ -100,11 +113,31 @@ final class ResponseWriter {
 
     /** Passes the queued responses to the socket. */
     void flush() {
-        if (flushNeeded) {
-            flushNeeded = false;
+        if (!flushNeeded) {
+            return;
+        }
+        flushNeeded = false;
+        boolean noneIsAhead = gathered != null && unsentResponses == gatheredResponses;
+        if (socket != null && noneIsAhead && writeDirectly()) {
+            discard();
+            gatheredResponses = 0;
+            unsentResponses = 0;
+            responsesSent.run();
+        } else {
             writeGathered();
             channel.flush();
         }
+    }
+
+    /** Writes as much of the gathered responses as the socket takes at once. Returns true if that was all. */
+    private boolean writeDirectly() {
+        try {
+            bytesOut.add(gathered.readBytes(socket, gathered.readableBytes()));
+        } catch (IOException e) {
+            // The channel meets the same failure, and closes the connection.
+            return false;
+        }
+        return !gathered.isReadable();
     }
 
     /** Closes the connection when the socket has taken all responses, or after a time limit. */
@@ -149,7 +182,7 @@ final class ResponseWriter {
             writeGathered();
         }
         if (gathered == null) {
-            gathered = channel.alloc().directBuffer(Math.max(bytes, GATHER_BYTES));
+            gathered = buffers.apply(bytes);
         }
         return gathered.nioBuffer(gathered.writerIndex(), bytes);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,20 @@ class BackpressureTest {
                 FrameClient client = server.connect()) {
             client.sendTogether(List.of("1", "2", "3", "4", "5", "6", "7", "last"));
             assertThat(client.readText()).isEqualTo("done");
+        }
+    }
+
+    /** Each answer makes room for the next request. A call for each of them would overflow the loop's stack. */
+    @Test
+    void aConnectionAtItsLimitGetsThroughThousandsOfRequestsFromOneRead() throws Exception {
+        List<String> requests = Collections.nCopies(8_000, "echo");
+        try (TestServer server = new TestServer(new InFlightLimits(1, PLENTY, PLENTY));
+                FrameClient client = server.connect()) {
+            client.sendTogether(requests);
+
+            for (String request : requests) {
+                assertThat(client.readText()).isEqualTo(request);
+            }
         }
     }
 
@@ -257,6 +272,25 @@ class BackpressureTest {
             client.send("too much");
             long startNs = System.nanoTime();
             server.next().answer(new Answer.Send(new RawResponse(new byte[] {42}), 300));
+            assertThat(client.read()).containsExactly(42);
+
+            client.send("echo");
+
+            assertThat(client.readText()).isEqualTo("echo");
+            assertThat(System.nanoTime() - startNs).isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(300));
+        }
+    }
+
+    @Test
+    void aShortThrottleTimeLeavesALongerOneInForce() throws Exception {
+        try (TestServer server = new TestServer();
+                FrameClient client = server.connect()) {
+            client.sendTogether(List.of("far too much", "too much"));
+            Exchange first = server.next();
+            Exchange second = server.next();
+            long startNs = System.nanoTime();
+            first.answer(new Answer.Nothing(300));
+            second.answer(new Answer.Send(new RawResponse(new byte[] {42}), 1));
             assertThat(client.read()).containsExactly(42);
 
             client.send("echo");

@@ -2,6 +2,7 @@ package io.ottla.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
@@ -31,7 +32,7 @@ class LostResponseTest {
                 NetworkMetrics.of(new MetricsRegistry()),
                 1 << 20,
                 null);
-        ResponseWriter writer = new ResponseWriter(channel, network, () -> {});
+        ResponseWriter writer = new ResponseWriter(channel, network, Unpooled::buffer, () -> {});
 
         writer.write(RawResponse.of("answer").body());
         writer.flush();
