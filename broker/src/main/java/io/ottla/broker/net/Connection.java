@@ -110,7 +110,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         return network.slowRequests();
     }
 
-    /** Lets small responses pass by the channel's handlers, from any thread. Only without encryption. */
+    /** Lets small responses bypass the channel's handlers, from any thread. Only without encryption. */
     void allowDirectAnswers(SocketChannel socket) {
         writer.allowDirectWrites(socket);
         direct = new DirectSender(info, socket, loop, network.metrics().bytesOut(), this::sentDirectly);

@@ -25,7 +25,7 @@ import java.util.function.IntFunction;
  * from the page cache to the socket, unless the connection is encrypted. Owned by the connection's I/O loop.
  *
  * <p>Most small responses find the socket ready, and no earlier response waiting. They go straight from the loop's own
- * buffer to the socket. Netty's pool and queue would add several percent to the cost of a small request.
+ * buffer to the socket, which costs less than the way through Netty's pool and queue.
  */
 final class ResponseWriter {
     /** Record data of up to this size is copied, because that costs less than an additional system call. */
@@ -65,7 +65,7 @@ final class ResponseWriter {
         this.responsesSent = responsesSent;
     }
 
-    /** Lets small responses pass by the channel's handlers. */
+    /** Lets small responses bypass the channel's handlers. */
     void allowDirectWrites(GatheringByteChannel channelSocket) {
         socket = channelSocket;
     }
