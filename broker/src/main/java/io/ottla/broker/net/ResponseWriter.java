@@ -193,7 +193,9 @@ final class ResponseWriter {
             int responses = gatheredResponses;
             gathered = null;
             gatheredResponses = 0;
-            writePart(bytes, bytes.readableBytes(), responses);
+            bytesOut.add(bytes.readableBytes());
+            // Even a tiny response holds its whole buffer while it waits.
+            writePart(bytes, bytes.capacity(), responses);
         }
     }
 
@@ -207,6 +209,7 @@ final class ResponseWriter {
             switch (parts.get(index)) {
                 case EncodedMessage.BytesPart part -> {
                     int count = part.bytes().remaining();
+                    bytesOut.add(count);
                     writePart(memory.next(count), count, responses);
                 }
                 case EncodedMessage.ExternalPart part -> {
@@ -227,7 +230,6 @@ final class ResponseWriter {
     private void writePart(Object part, int memoryBytes, int responses) {
         unsentBytes += memoryBytes;
         backpressure.addUnread(memoryBytes);
-        bytesOut.add(memoryBytes);
         channel.write(part).addListener(done -> {
             if (!done.isSuccess()) {
                 // The response may be incomplete. The client could not tell where the next response begins.

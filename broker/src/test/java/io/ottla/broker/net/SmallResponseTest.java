@@ -64,10 +64,23 @@ final class SmallResponseTest {
         peer.send("one", "two");
 
         assertThat(peer.writer.unsentResponses()).isEqualTo(2);
-        assertThat(peer.writer.unsentBytes()).isEqualTo(5);
         peer.drain();
         peer.assertReceived("one", "two");
         assertThat(network.metrics().bytesOut().sum()).isEqualTo(14);
+    }
+
+    @Test
+    void waitingResponsesCountWithAllTheMemoryThatTheyHold() throws Exception {
+        peer.roomBytes = 0;
+
+        peer.send("one");
+        peer.send("two");
+
+        int heldBytes =
+                peer.queued.stream().mapToInt(part -> part.bytes().capacity()).sum();
+        assertThat(peer.writer.unsentBytes()).isEqualTo(heldBytes).isGreaterThan(1_000);
+        peer.drain();
+        assertThat(peer.writer.unsentBytes()).isZero();
     }
 
     @Test
