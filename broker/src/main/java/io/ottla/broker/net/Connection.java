@@ -111,8 +111,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     }
 
     /** Lets small responses bypass the channel's handlers, from any thread. Only without encryption. */
-    void allowDirectAnswers(SocketChannel socket) {
-        writer.allowDirectWrites(socket);
+    void bypassHandlers(SocketChannel socket) {
+        writer.bypassHandlers(socket);
         direct = new DirectSender(info, socket, loop, network.metrics().bytesOut(), this::sentDirectly);
     }
 

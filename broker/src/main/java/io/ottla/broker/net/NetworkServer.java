@@ -346,7 +346,7 @@ public final class NetworkServer implements AutoCloseable {
                 TlsSetup.encrypt(channel.pipeline(), listener.tls().get(), connection);
             } else {
                 channel.config().setRecvByteBufAllocator(connection.reader());
-                connection.allowDirectAnswers(socketOf(channel));
+                connection.bypassHandlers(socketOf(channel));
             }
             channel.pipeline().addLast(connection.reader(), connection);
         }

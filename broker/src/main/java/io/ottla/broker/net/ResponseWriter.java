@@ -66,7 +66,7 @@ final class ResponseWriter {
     }
 
     /** Lets small responses bypass the channel's handlers. */
-    void allowDirectWrites(GatheringByteChannel channelSocket) {
+    void bypassHandlers(GatheringByteChannel channelSocket) {
         socket = channelSocket;
     }
 
@@ -118,9 +118,8 @@ final class ResponseWriter {
         }
         flushNeeded = false;
         boolean noneIsAhead = gathered != null && unsentResponses == gatheredResponses;
-        if (socket != null && noneIsAhead && writeDirectly()) {
-            discard();
-            gatheredResponses = 0;
+        if (socket != null && noneIsAhead && writeToSocket()) {
+            releaseGathered();
             unsentResponses = 0;
             responsesSent.run();
         } else {
@@ -130,7 +129,7 @@ final class ResponseWriter {
     }
 
     /** Writes as much of the gathered responses as the socket takes at once. Returns true if that was all. */
-    private boolean writeDirectly() {
+    private boolean writeToSocket() {
         try {
             bytesOut.add(gathered.readBytes(socket, gathered.readableBytes()));
         } catch (IOException e) {
@@ -150,9 +149,14 @@ final class ResponseWriter {
     /** Frees the memory of the responses that were not flushed before the connection was closed. */
     void discard() {
         if (gathered != null) {
-            gathered.release();
-            gathered = null;
+            releaseGathered();
         }
+    }
+
+    private void releaseGathered() {
+        gathered.release();
+        gathered = null;
+        gatheredResponses = 0;
     }
 
     private void closeNow() {

@@ -153,7 +153,7 @@ final class SmallResponseTest {
         private int reportsOfSending;
 
         private Peer() {
-            writer.allowDirectWrites(this);
+            writer.bypassHandlers(this);
         }
 
         private void countReport() {
