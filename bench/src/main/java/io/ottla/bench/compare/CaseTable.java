@@ -148,14 +148,24 @@ final class CaseTable {
             of("1,000 partitions", ALL, new PartitionsStep(1_000), manyPartitions()),
             of("10,000 partitions", ALL, new PartitionsStep(10_000), manyPartitions()));
 
+    /** Where three nodes share few cores, the latency changes from second to second. So it is measured for longer. */
+    private static final String ONE_FOR_LONG = ONE + " --producers=1 --seconds=15";
+
+    private static final IdlePartitionsStep IDLE = new IdlePartitionsStep(10_000);
+
     private static final Family CLUSTER = family(
             "Three nodes, each partition on all of them, acks=all",
             2,
             of("cluster, batches of 64 KiB", BY_NAME, onCluster(BATCHES), cpuMb(1 / 4.0), MB),
             of("cluster, 64 in flight", BY_NAME, onCluster(PIPELINED), cpuRequest(1 / 5.0), REQUESTS),
-            of("cluster, one in flight", BY_NAME, onCluster(ONE + " --producers=1"), P50_CLUSTER, CPU_REQUEST),
-            of("cluster, 10,000 idle", BY_NAME, new IdlePartitionsStep(10_000), Row.of(Measure.CPU_CORES), MEMORY),
-            of("cluster, 64 in flight beside 10,000 idle", BY_NAME, onCluster(PIPELINED), CPU_REQUEST, REQUESTS));
+            of("cluster, one in flight", BY_NAME, onCluster(ONE_FOR_LONG), P50_CLUSTER, CPU_REQUEST),
+            of("cluster, 10,000 idle", BY_NAME, IDLE, Row.of(Measure.CPU_CORES), MEMORY),
+            of(
+                    "cluster, 10,000 idle, 64 in flight",
+                    BY_NAME,
+                    IDLE.beside(onCluster(PIPELINED)),
+                    CPU_REQUEST,
+                    REQUESTS));
 
     /** The reason why Kafka is not measured with very many partitions. */
     private static final String NO_REFERENCE = "not measured: Kafka keeps a file open for each partition";

@@ -27,11 +27,7 @@ final class IdlePartitionsStep implements Step {
     @Override
     public Map<Measure, Double> measure(Turn turn) throws IOException, InterruptedException {
         List<Target> nodes = turn.cluster().nodes();
-        for (Target node : nodes) {
-            try (BrokerClient client = Brokers.client(node)) {
-                client.topic("idle-" + node.settings().port(), partitions / nodes.size(), Map.of());
-            }
-        }
+        createMissing(nodes);
         Thread.sleep(CALM_AFTER_MS);
         List<Long> pids = nodes.stream().map(Target::pid).toList();
         long startNanos = System.nanoTime();
@@ -42,6 +38,22 @@ final class IdlePartitionsStep implements Step {
         values.put(Measure.CPU_CORES, cpuMs / ((System.nanoTime() - startNanos) / 1e6));
         values.put(Measure.RESIDENT_MIB, ProcessUsage.of(pids).residentKib() / KIB_PER_MIB);
         return values;
+    }
+
+    /** Returns a step that measures {@code load} on a cluster with these idle partitions. */
+    Step beside(Step load) {
+        return turn -> {
+            createMissing(turn.cluster().nodes());
+            return load.measure(turn);
+        };
+    }
+
+    private void createMissing(List<Target> nodes) throws IOException, InterruptedException {
+        for (Target node : nodes) {
+            try (BrokerClient client = Brokers.client(node)) {
+                client.topic("idle-" + node.settings().port(), partitions / nodes.size(), Map.of());
+            }
+        }
     }
 
     /** Leaves out the JIT compilers. They still compile the code that created the partitions. */

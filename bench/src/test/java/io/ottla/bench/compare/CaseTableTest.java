@@ -39,9 +39,9 @@ class CaseTableTest {
 
     @Test
     void severalNamesSelectTheCasesOfEach() {
-        assertThat(cases(Selection.of(CaseTable.FAMILIES, false, List.of("cluster, one", "cluster, batches"))))
+        assertThat(cases(Selection.of(CaseTable.FAMILIES, false, List.of("cluster, one", "cluster, 64"))))
                 .extracting(Case::name)
-                .containsExactly("cluster, batches of 64 KiB", "cluster, one in flight");
+                .containsExactly("cluster, 64 in flight", "cluster, one in flight");
     }
 
     @Test
