@@ -163,16 +163,14 @@ public final class ImageFollower {
     }
 
     /**
-     * Tells if the controller must learn the folder of a replica that stays here. It need not know the folder of a
-     * partition's only replica. It forgets the folder of a replica that a reassignment removes. Another reassignment
-     * may have added the replica again in the same change.
+     * Tells if the controller must learn the folder of a replica that stays here. It forgets the folder of a replica
+     * that a reassignment removes. Another reassignment may have added the replica again in the same change.
      */
     private static boolean mustReportFolder(ImageDelta.Changed changed, int partition, ClusterView view) {
         PartitionRegistration before = changed.before().partition(partition);
         PartitionRegistration after = changed.after().partition(partition);
-        return before.replicas().size() == 1
-                || (after.directoryOf(view.nodeId()).equals(DirectoryIds.UNASSIGNED)
-                        && !before.directoryOf(view.nodeId()).equals(DirectoryIds.UNASSIGNED));
+        return after.directoryOf(view.nodeId()).equals(DirectoryIds.UNASSIGNED)
+                && !before.directoryOf(view.nodeId()).equals(DirectoryIds.UNASSIGNED);
     }
 
     /**

@@ -2,7 +2,6 @@ package io.ottla.broker.logs;
 
 import io.ottla.broker.partition.ClusterView;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
-import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
@@ -22,8 +21,8 @@ final class ReplicaDirs {
      * Finds the replicas for which the cluster's metadata names a wrong folder, for example after a disk was replaced.
      * Such a replica cannot become leader until the controller knows the right folder.
      *
-     * <p>Also finds the replicas for which the metadata names no folder, if their partition has other replicas. After
-     * the loss of an unknown folder, the replica's new, empty log could lead, and the other replicas would delete their
+     * <p>Also finds the replicas for which the metadata names no folder. Such a replica could lead while its folder is
+     * offline. After the loss of the folder, its new, empty log could lead, and other replicas would delete their
      * records.
      *
      * @param deleting partitions whose logs are being deleted. New partitions may have the same names
@@ -42,26 +41,15 @@ final class ReplicaDirs {
 
     /** Like {@link #misplaced(ClusterView, LogDirs, Set)}, for one partition of {@code topic}. */
     static Optional<Assignment> misplaced(ClusterView view, LogDirs dirs, TopicImage topic, int id) {
-        Optional<Uuid> known = recorded(topic.partition(id), view.nodeId());
-        if (known.isEmpty()) {
+        PartitionRegistration partition = topic.partition(id);
+        if (!view.hosts(partition)) {
             return Optional.empty();
         }
+        Uuid recorded = partition.directoryOf(view.nodeId());
         return dirs.dirOf(new TopicPartition(topic.name(), id))
                 .map(LogDir::id)
-                .filter(actual -> !actual.equals(known.get()))
+                .filter(actual -> !actual.equals(recorded))
                 .map(actual -> new Assignment(actual, topic.id(), id));
-    }
-
-    private static Optional<Uuid> recorded(PartitionRegistration partition, int brokerId) {
-        if (!partition.replicas().contains(brokerId)) {
-            return Optional.empty();
-        }
-        // The metadata names LOST after the failure of a single log. If a restart has repaired the log, the controller
-        // must learn its folder.
-        return Optional.of(partition.directoryOf(brokerId))
-                .filter(id -> id.equals(DirectoryIds.LOST)
-                        || !DirectoryIds.isReserved(id)
-                        || partition.replicas().size() > 1);
     }
 
     /** The replicas in a data folder that has failed, except those of deleted topics. */

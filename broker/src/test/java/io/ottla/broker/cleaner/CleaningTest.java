@@ -87,7 +87,7 @@ class CleaningTest {
         });
         broker.advance(200_000);
         assertThat(deleted).isTrue();
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
         assertThat(folders()).isEmpty();
     }
 
@@ -106,7 +106,7 @@ class CleaningTest {
                 .isFalse();
         assertThat(readAll(requests, "other", 0)).hasSizeLessThan(25);
         assertThat(requests.append("topic", 0, keyed(1)).errorCode()).isEqualTo(ErrorCode.NONE.code());
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
     }
 
     @Test

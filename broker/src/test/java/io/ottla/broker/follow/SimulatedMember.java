@@ -156,7 +156,7 @@ final class SimulatedMember {
     SimulatedDisk end(boolean losesPower) {
         ended = true;
         SimulatedDisk left = losesPower ? broker.disk.afterPowerLoss() : broker.disk.afterKill();
-        for (LogDir failed : broker.offlineDirs) {
+        for (LogDir failed : broker.failures.dirs) {
             RepairedDir.removeDoubles(left, failed.path());
         }
         return left;
@@ -181,10 +181,10 @@ final class SimulatedMember {
     }
 
     private void reportFailedDirs() {
-        if (failedDirsTold < broker.offlineDirs.size()) {
-            Uuid failed = broker.offlineDirs.get(failedDirsTold++).id();
-            directories.report(List.copyOf(broker.lostReplicas));
-            broker.lostReplicas.clear();
+        if (failedDirsTold < broker.failures.dirs.size()) {
+            Uuid failed = broker.failures.dirs.get(failedDirsTold++).id();
+            directories.report(List.copyOf(broker.failures.reported));
+            broker.failures.reported.clear();
             directories.whenTaken(() -> membership.logDirFailed(failed));
         }
     }
@@ -221,12 +221,12 @@ final class SimulatedMember {
 
     /** True if a data folder has failed. The broker can use it again after its next start. */
     boolean lacksDir() {
-        return !broker.offlineDirs.isEmpty();
+        return !broker.failures.dirs.isEmpty();
     }
 
     /** True if all data folders have failed. The process then ends. */
     boolean lacksAllDirs() {
-        return broker.noneLeft.isPresent();
+        return broker.failures.last.isPresent();
     }
 
     /** Sets the time of day back, or forward if {@code ms} is negative. */

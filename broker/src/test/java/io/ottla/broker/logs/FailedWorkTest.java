@@ -29,7 +29,7 @@ class FailedWorkTest {
         broker.createTopic("other", 1);
         breakFlushesOf("safe");
         assertThat(append("safe")).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
         assertThat(append("other")).isEqualTo(ErrorCode.NONE);
     }
 
@@ -58,7 +58,7 @@ class FailedWorkTest {
                         : Optional.empty());
         broker.stop();
         assertThat(broker.disk.list(dir)).doesNotContain(MARKER);
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
     }
 
     @Test

@@ -37,7 +37,7 @@ class FullDiskTest {
         broker.advance(120_000);
         assertThat(append("topic", 1)).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
         assertThat(Records.values(requests.read("topic", 0, 0).records())).hasSize(1);
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
 
         broker.disk.limitSpace(Long.MAX_VALUE);
         broker.advance(1_000);
@@ -66,7 +66,7 @@ class FullDiskTest {
         broker.leaveRoomFor(0);
         broker.createTopic("topic", 1);
         assertThat(append("topic", 0)).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
         broker.disk.limitSpace(Long.MAX_VALUE);
         broker.advance(5_000);
         assertThat(append("topic", 0)).isEqualTo(ErrorCode.NONE);
@@ -90,7 +90,7 @@ class FullDiskTest {
 
         Disk.Space space = broker.disk.space(target);
         assertThat(space.usableBytes()).isGreaterThanOrEqualTo(SpaceReserve.DEFAULT.bytesOf(space.totalBytes()));
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
     }
 
     @Test
@@ -103,7 +103,7 @@ class FullDiskTest {
         broker.leaveRoomFor(0);
         broker.advanceShardsOnly(500);
         broker.settle();
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
         assertThat(errorOf(answered.response())).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
         broker.disk.limitSpace(Long.MAX_VALUE);
         broker.advance(2_000);
@@ -124,7 +124,7 @@ class FullDiskTest {
                         ? Optional.of(new DiskFullException("No space left on device", null))
                         : Optional.empty());
         broker.advance(RETENTION_INTERVAL_MS);
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
         assertThat(log.logStartOffset()).isPositive();
         assertThat(broker.disk.list(log.folder())).doesNotContain("00000000000000000000.log");
     }
@@ -142,7 +142,7 @@ class FullDiskTest {
                 ? Optional.of(new DiskFullException("No space left on device", null))
                 : Optional.empty());
         broker.advance(RETENTION_INTERVAL_MS);
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
         broker.disk.heal();
         assertThat(append("topic", 0)).isEqualTo(ErrorCode.NONE);
         broker.advance(RETENTION_INTERVAL_MS);
@@ -159,7 +159,7 @@ class FullDiskTest {
         broker.deleteTopic(deleted);
         assertThat(broker.disk.space(dir).usableBytes()).isPositive();
         assertThat(broker.disk.list(dir)).noneMatch(name -> name.startsWith("topic"));
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
     }
 
     @Test
@@ -170,7 +170,7 @@ class FullDiskTest {
         append("topic", 1);
         broker.leaveRoomFor(0);
         broker.stop();
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
         SimulatedDisk left = broker.disk.afterPowerLoss();
         SimulatedBroker after = broker.startAgain(left);
         assertThat(after.partition("topic", 0).log().logEndOffset()).isEqualTo(1);
@@ -207,7 +207,7 @@ class FullDiskTest {
         broker.settle();
         broker.holdCopies(false);
         broker.advance(2_000);
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
         assertThat(dirOfTopic()).isEqualTo(from);
 
         broker.disk.limitSpace(Long.MAX_VALUE);

@@ -55,7 +55,7 @@ class MoveTest {
         assertThat(broker.disk.list(from)).noneMatch(name -> name.startsWith("topic"));
         startAgain(broker.disk.afterKill());
         assertThat(readAll()).isEqualTo(all());
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
     }
 
     @Test
@@ -100,8 +100,8 @@ class MoveTest {
                 : Optional.empty());
         order("topic", 0, other(from));
         broker.advance(200_000);
-        assertThat(broker.lostReplicas)
-                .containsOnlyOnce(new Assignment(broker.offlineDirs.getFirst().id(), topic, 0));
+        assertThat(broker.failures.lost())
+                .containsOnlyOnce(new Assignment(broker.failures.dirs.getFirst().id(), topic, 0));
         startAgain(broker.disk.afterKill());
         assertThat(readAll()).isEqualTo(all());
     }
@@ -130,8 +130,8 @@ class MoveTest {
         Uuid topic = broker.createTopic("topic", 1, SMALL_SEGMENTS);
         append(20);
         moveDuringFailureOf(broker.partition("topic", 0).log().folder().getParent());
-        assertThat(broker.offlineDirs).hasSize(1);
-        assertThat(broker.lostReplicas)
+        assertThat(broker.failures.dirs).hasSize(1);
+        assertThat(broker.failures.lost())
                 .isNotEmpty()
                 .noneMatch(lost -> lost.topicId().equals(topic));
         assertThat(readAll()).isEqualTo(all());
@@ -143,9 +143,9 @@ class MoveTest {
         Uuid topic = broker.createTopic("topic", 1);
         broker.apply(new PartitionChangeRecord().topicId(topic).partitionId(0).directories(List.of(new Uuid(7, 7))));
         List<Integer> failuresBefore = new ArrayList<>();
-        broker.service.reportMisplaced(replicas -> failuresBefore.add(broker.offlineDirs.size()));
+        broker.service.reportMisplaced(replicas -> failuresBefore.add(broker.failures.dirs.size()));
         moveDuringFailureOf(broker.partition("topic", 0).log().folder().getParent());
-        assertThat(broker.offlineDirs).hasSize(1);
+        assertThat(broker.failures.dirs).hasSize(1);
         assertThat(failuresBefore).containsOnly(0);
     }
 
@@ -154,8 +154,8 @@ class MoveTest {
         Uuid topic = broker.createTopic("topic", 1, SMALL_SEGMENTS);
         append(20);
         moveDuringFailureOf(other(broker.partition("topic", 0).log().folder().getParent()));
-        Uuid failed = broker.offlineDirs.getFirst().id();
-        assertThat(broker.lostReplicas).containsOnlyOnce(new Assignment(failed, topic, 0));
+        Uuid failed = broker.failures.dirs.getFirst().id();
+        assertThat(broker.failures.lost()).containsOnlyOnce(new Assignment(failed, topic, 0));
     }
 
     /** The log moves before the keeper, which owns the data folders, learns that {@code failing} has failed. */

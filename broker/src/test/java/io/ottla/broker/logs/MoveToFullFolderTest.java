@@ -56,7 +56,7 @@ class MoveToFullFolderTest {
         assertThat(last).isGreaterThan(10);
         for (int refused = 1; refused <= last; refused++) {
             moveWithRefused(refused, refusal);
-            assertThat(broker.offlineDirs).as("refused operation %d", refused).isEmpty();
+            assertThat(broker.failures.dirs).as("refused operation %d", refused).isEmpty();
             assertThat(requests.append("topic", 0, Records.batch(broker.nowMs(), "value"))
                             .errorCode())
                     .as("refused operation %d", refused)

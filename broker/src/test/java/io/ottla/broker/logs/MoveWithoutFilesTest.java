@@ -30,7 +30,7 @@ class MoveWithoutFilesTest {
         assertThat(last).isGreaterThan(10);
         for (int first = 1; first < last; first++) {
             Path to = moveWithShortageFrom(first);
-            assertThat(broker.offlineDirs)
+            assertThat(broker.failures.dirs)
                     .as("no file can be opened from operation %d on", first)
                     .isEmpty();
             assertThat(broker.partition("topic", 0).log().folder().getParent())

@@ -268,7 +268,7 @@ final class MovingLog {
             folder = partition().log().folder();
             moves++;
         }
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
         PartitionLog log = partition().log();
         long undecidedFrom = log.producers().firstUndecidedOffset().orElse(log.logEndOffset());
         assertThat(log.lastStableOffset()).isEqualTo(Math.max(log.logStartOffset(), undecidedFrom));

@@ -57,7 +57,7 @@ class OrderDuringSwapTest {
             broker.advance(5_000);
 
             assertThat(codes).hasSize(orders.length).containsOnly(ErrorCode.NONE);
-            assertThat(broker.offlineDirs).isEmpty();
+            assertThat(broker.failures.dirs).isEmpty();
             assertThat(folder()).as("ordered after %d steps", stepsBefore).isEqualTo(orders[orders.length - 1]);
         }
         assertThat(swaps).isEqualTo(1);

@@ -30,7 +30,7 @@ class OutOfFilesTest {
         assertThat(requests.read("topic", 0, 0).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
         // Long enough for every periodic task to meet the shortage.
         broker.advance(700_000);
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
 
         allowOpenFiles(Integer.MAX_VALUE);
         assertThat(append("topic")).isEqualTo(ErrorCode.NONE);
@@ -57,7 +57,7 @@ class OutOfFilesTest {
                         .getFirst()
                         .errorCode())
                 .isZero();
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
     }
 
     @Test
@@ -95,7 +95,7 @@ class OutOfFilesTest {
         allowOpenFiles(Integer.MAX_VALUE);
         broker.advance(5_000);
         assertThat(append("topic")).isEqualTo(ErrorCode.NONE);
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
     }
 
     @Test

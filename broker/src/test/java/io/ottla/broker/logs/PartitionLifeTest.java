@@ -281,7 +281,7 @@ class PartitionLifeTest {
         assertThat(append(0, "a")).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
 
         broker.disk.heal();
-        assertThat(broker.offlineDirs).extracting(dir -> dir.path()).containsExactly(failing);
+        assertThat(broker.failures.dirs).extracting(dir -> dir.path()).containsExactly(failing);
         int lost = 0;
         for (int partition = 0; partition < 4; partition++) {
             ErrorCode error = append(partition, "b");
@@ -331,7 +331,7 @@ class PartitionLifeTest {
         assertThat(ErrorCode.forCode(requests.append("safe", 0, Records.batch(broker.nowMs(), "a"))
                         .errorCode()))
                 .isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
-        assertThat(broker.offlineDirs).hasSize(1);
+        assertThat(broker.failures.dirs).hasSize(1);
     }
 
     private ErrorCode append(String value) {

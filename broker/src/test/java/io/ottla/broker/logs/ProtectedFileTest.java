@@ -53,7 +53,7 @@ class ProtectedFileTest {
         for (int partition = 1; partition < 4; partition++) {
             assertThat(append(started, partition)).isEqualTo(ErrorCode.NONE);
         }
-        assertThat(started.offlineDirs).isEmpty();
+        assertThat(started.failures.dirs).isEmpty();
     }
 
     @Test
@@ -62,7 +62,7 @@ class ProtectedFileTest {
         broker.disk.protect(file, true);
         broker.deleteTopic(broker.partition("topic", 0).topicId());
         broker.advance(120_000);
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
     }
 
     @Test
@@ -72,11 +72,11 @@ class ProtectedFileTest {
                 ? Optional.of(new IOException("Input/output error"))
                 : Optional.empty());
         append(broker, 0);
-        assertThat(broker.noneLeft).isEmpty();
+        assertThat(broker.failures.last).isEmpty();
         for (int partition = 1; partition < 4; partition++) {
             append(broker, partition);
         }
-        assertThat(broker.noneLeft.orElseThrow()).hasMessageContaining("Input/output error");
+        assertThat(broker.failures.last.orElseThrow()).hasMessageContaining("Input/output error");
     }
 
     private static ErrorCode append(SimulatedBroker broker, int partition) {

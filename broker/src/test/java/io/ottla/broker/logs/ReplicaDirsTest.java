@@ -18,16 +18,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests which replicas the broker reports to the controller. It reports replicas whose log or data folder has failed,
- * and replicas for which the metadata names a wrong folder. The broker has two data folders.
+ * and replicas for which the metadata names a wrong folder, or none. The broker has two data folders.
  */
 class ReplicaDirsTest {
     private final SimulatedBroker broker = SimulatedBroker.start(1);
     private final Uuid topic = broker.createTopic("topic", 2);
     private final List<Assignment> reported = new ArrayList<>();
+
+    /** Records the folders of the first topic, as the controller does. */
+    @BeforeEach
+    void recordFolders() {
+        for (Assignment replica : misplaced()) {
+            record(replica.partitionId(), replica.directory());
+        }
+        reported.clear();
+    }
 
     private List<Assignment> misplaced() {
         reported.clear();
@@ -37,14 +47,21 @@ class ReplicaDirsTest {
     }
 
     private void record(Uuid directory) {
-        broker.apply(new PartitionChangeRecord().topicId(topic).partitionId(1).directories(List.of(directory)));
+        record(1, directory);
+    }
+
+    private void record(int partition, Uuid directory) {
+        broker.apply(new PartitionChangeRecord()
+                .topicId(topic)
+                .partitionId(partition)
+                .directories(List.of(directory)));
         broker.publishWithoutSettling();
         broker.settle();
     }
 
     @Test
     void aReplicaWhoseFolderHasANewIdIsReported() {
-        assertThat(misplaced()).as("without a recorded folder").isEmpty();
+        assertThat(misplaced()).isEmpty();
 
         record(new Uuid(7, 7));
         List<Assignment> found = misplaced();
@@ -83,7 +100,8 @@ class ReplicaDirsTest {
         broker.apply(new PartitionChangeRecord()
                 .topicId(topicId)
                 .partitionId(partition)
-                .replicas(List.of(SimulatedBroker.NODE_ID, 2)));
+                .replicas(List.of(SimulatedBroker.NODE_ID, 2))
+                .directories(List.of(DirectoryIds.UNASSIGNED, DirectoryIds.UNASSIGNED)));
     }
 
     /** If the controller did not know the folder, the replica could lead with an empty log after its loss. */
@@ -102,8 +120,7 @@ class ReplicaDirsTest {
     /** A cluster with an old {@code metadata.version} has not taken the first report. */
     @Test
     void aReplicaIsReportedAgainAfterAnUpgradeOfTheCluster() {
-        addReplica(topic, 1);
-        broker.publishWithoutSettling();
+        record(DirectoryIds.MIGRATING);
         List<Assignment> before = misplaced();
         assertThat(before).hasSize(1);
         reported.clear();
@@ -115,16 +132,13 @@ class ReplicaDirsTest {
         assertThat(reported).isEqualTo(before);
     }
 
+    /** If the controller did not know the folder, the replica would lead while the folder is offline. */
     @Test
-    void anOnlyReplicaIsReportedWhenAnotherIsAdded() {
-        assertThat(misplaced()).isEmpty();
-
-        addReplica(topic, 1);
-        broker.publishWithoutSettling();
-        broker.settle();
+    void theOnlyReplicaOfANewPartitionIsReported() {
+        Uuid alone = broker.createTopic("alone", 1);
 
         assertThat(reported).hasSize(1).noneMatch(replica -> DirectoryIds.isReserved(replica.directory()));
-        assertThat(reported.getFirst().partitionId()).isEqualTo(1);
+        assertThat(reported.getFirst().topicId()).isEqualTo(alone);
     }
 
     @Test
@@ -171,9 +185,9 @@ class ReplicaDirsTest {
 
         broker.createTopic("more", 2);
 
-        assertThat(broker.offlineDirs).hasSize(1);
-        assertThat(broker.lostReplicas)
-                .containsExactly(new Assignment(broker.offlineDirs.getFirst().id(), topic, 1));
+        assertThat(broker.failures.dirs).hasSize(1);
+        assertThat(broker.failures.lost())
+                .containsExactly(new Assignment(broker.failures.dirs.getFirst().id(), topic, 1));
     }
 
     private void failFolderOfPartition1() {
@@ -199,8 +213,8 @@ class ReplicaDirsTest {
         createTopicAgain();
         broker.settle();
 
-        assertThat(broker.offlineDirs).hasSize(1);
-        assertThat(broker.lostReplicas).isEmpty();
+        assertThat(broker.failures.dirs).hasSize(1);
+        assertThat(broker.failures.lost()).isEmpty();
         assertThat(broker.partition("topic", 1)).isNotNull();
     }
 
@@ -213,8 +227,8 @@ class ReplicaDirsTest {
         createTopicAgain();
         broker.settle();
 
-        assertThat(broker.lostReplicas)
-                .containsExactly(new Assignment(broker.offlineDirs.getFirst().id(), topic, 1));
+        assertThat(broker.failures.lost())
+                .containsExactly(new Assignment(broker.failures.dirs.getFirst().id(), topic, 1));
         assertThat(broker.partition("topic", 1)).isNotNull();
     }
 }

@@ -52,7 +52,7 @@ class ReturningReplicaTest {
         List<Assignment> reported = new ArrayList<>();
         broker.service.reportMisplaced(reported::addAll);
         broker.settle();
-        assertThat(reported).isEmpty();
+        reported.clear();
 
         reassign(OTHER);
         reassign(OTHER, SimulatedBroker.NODE_ID);
@@ -109,8 +109,8 @@ class ReturningReplicaTest {
         reassign(OTHER, SimulatedBroker.NODE_ID);
         broker.settle();
 
-        assertThat(broker.lostReplicas)
-                .containsExactly(new Assignment(broker.offlineDirs.getFirst().id(), topic, 0));
+        assertThat(broker.failures.lost())
+                .containsExactly(new Assignment(broker.failures.dirs.getFirst().id(), topic, 0));
         assertThat(broker.partition("topic", 0)).isNull();
     }
 }

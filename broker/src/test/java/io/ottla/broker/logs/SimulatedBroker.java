@@ -11,7 +11,6 @@ import io.ottla.broker.session.Principal;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.configdef.BrokerConfigs;
-import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageBuilder;
 import io.ottla.controller.image.ImageDelta;
@@ -24,7 +23,6 @@ import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.dirs.OpenRequest;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
@@ -66,13 +64,9 @@ public final class SimulatedBroker {
     public final SimulatedDisk disk;
     public final Shards shards;
     public final PartitionService service;
-    public final List<LogDir> offlineDirs = new ArrayList<>();
-    /** The replicas in failed data folders that were reported to the controller. */
-    public final List<Assignment> lostReplicas = new ArrayList<>();
+    public final FolderFailures failures = new FolderFailures();
     /** The rights of all clients. */
     public Access access = Access.UNLIMITED;
-    /** The failure of the last data folder; empty while one is online. */
-    public Optional<StorageFailure> noneLeft = Optional.empty();
 
     /** The random id of this start. The broker's registration contains it. */
     public final Uuid incarnationId;
@@ -130,7 +124,7 @@ public final class SimulatedBroker {
                 dirs,
                 new LogEnvironments(dirs, random, shardCount, OPEN_FILES, 1L << 30),
                 threads,
-                offlineDirs());
+                failures);
         String recoveryPointMs = setup.configs().getOrDefault("log.flush.offset.checkpoint.interval.ms", "60000");
         this.service = new PartitionService(
                 store,
@@ -143,21 +137,6 @@ public final class SimulatedBroker {
 
     /** The topics that the broker knew when it last stopped, and those whose deletion is in the metadata log. */
     private record Past(TopicsImage topics, Set<Uuid> deletedTopics) {}
-
-    private OfflineDirs offlineDirs() {
-        return new OfflineDirs() {
-            @Override
-            public void failed(LogDir dir, List<Assignment> lost) {
-                offlineDirs.add(dir);
-                lostReplicas.addAll(lost);
-            }
-
-            @Override
-            public void noneLeft(StorageFailure last) {
-                noneLeft = Optional.of(last);
-            }
-        };
-    }
 
     /** Starts a broker on an empty disk. */
     public static SimulatedBroker start(int shards) {

@@ -26,7 +26,7 @@ class UnreadableFolderTest {
 
         assertThat(after.partition("topic", 1 - unreadable)).isNotNull();
         assertThat(after.partition("topic", unreadable)).isNull();
-        assertThat(after.offlineDirs)
+        assertThat(after.failures.dirs)
                 .extracting(dir -> dir.path())
                 .containsExactly(file.getParent().getParent());
     }

@@ -36,7 +36,7 @@ class UnrecoveredLogsTest {
     void theTopicCanBeDeletedToMakeRoom() {
         broker.deleteTopic(id);
         broker.advance(2_000);
-        assertThat(broker.offlineDirs).isEmpty();
+        assertThat(broker.failures.dirs).isEmpty();
         assertThat(broker.partition("neighbour", 0)).isNotNull();
     }
 

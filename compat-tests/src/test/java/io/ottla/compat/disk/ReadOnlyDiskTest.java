@@ -16,8 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,8 +28,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * One of two data folders is on a disk that becomes read-only under load. An ext4 disk can do so after an I/O error.
- * The folder goes offline, and the broker serves the other folder. After a repair and a restart, both folders have
- * their acknowledged records. Only records that the failing disk took after the error may be missing.
+ * The folder goes offline, its partition loses its leader, and the broker serves the other folder. A restart changes
+ * nothing about that. After a repair and a restart, both folders have their acknowledged records. Only records that the
+ * failing disk took after the error may be missing.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ReadOnlyDiskTest {
@@ -62,10 +65,11 @@ class ReadOnlyDiskTest {
                         Duration.ofSeconds(30),
                         () -> failing + " to be offline",
                         () -> Folders.of(target, failing).error() instanceof KafkaStorageException);
-                try (Producer<String, String> producer = Clients.producer(target, Map.of())) {
-                    acknowledged.send(producer, onGood);
-                }
-                assertThat(target.isRunning()).isTrue();
+                expectOnlyOneLeader(target, onGood);
+
+                target.stop();
+                target.start();
+                expectOnlyOneLeader(target, onGood);
 
                 target.stop();
                 disk.mountAgain();
@@ -78,6 +82,27 @@ class ReadOnlyDiskTest {
                 }
             }
         }
+    }
+
+    /** Waits until {@code served} is the only partition of its topic with a leader, and writes to it. */
+    private void expectOnlyOneLeader(Target target, TopicPartition served) throws Exception {
+        try (Admin admin = Clients.admin(target)) {
+            Await.until(
+                    Duration.ofSeconds(30),
+                    () -> "only " + served + " to have a leader",
+                    () -> withLeader(admin, served.topic()).equals(List.of(served.partition())));
+        }
+        try (Producer<String, String> producer = Clients.producer(target, Map.of())) {
+            acknowledged.send(producer, served);
+        }
+    }
+
+    private static List<Integer> withLeader(Admin admin, String topic) {
+        return Clients.get(admin.describeTopics(List.of(topic)).allTopicNames()).get(topic).partitions().stream()
+                .filter(partition ->
+                        partition.leader() != null && !partition.leader().isEmpty())
+                .map(TopicPartitionInfo::partition)
+                .toList();
     }
 
     /**

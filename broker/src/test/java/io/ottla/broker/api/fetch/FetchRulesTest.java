@@ -207,6 +207,6 @@ class FetchRulesTest {
         broker.advance(70_000);
 
         assertThat(broker.disk.openFiles()).isZero();
-        assertThat(List.copyOf(broker.offlineDirs)).isEmpty();
+        assertThat(List.copyOf(broker.failures.dirs)).isEmpty();
     }
 }
