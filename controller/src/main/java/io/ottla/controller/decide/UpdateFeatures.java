@@ -70,7 +70,26 @@ public record UpdateFeatures(List<Update> updates, boolean validateOnly) impleme
                         new FeatureLevelRecord().name(update.feature()).featureLevel(update.level()), 0));
             }
         }
+        records.addAll(changesOfPartitions(input));
         return validateOnly ? Decision.reply(new Done()) : Decision.atomic(records, new Done(), kraftVersion);
+    }
+
+    /** These records come last: they may need the {@code metadata.version} that another update sets. */
+    private List<VersionedRecord> changesOfPartitions(DecisionInput input) {
+        return updates.stream()
+                .filter(update -> update.feature().equals(FeaturesImage.ELIGIBLE_LEADER_REPLICAS_VERSION))
+                .findFirst()
+                .map(update -> EligibleReplicas.switched(update.level() > 0, versionAfter(input), input.image()))
+                .orElse(List.of());
+    }
+
+    /** The {@code metadata.version} once the updates are written. */
+    private MetadataVersion versionAfter(DecisionInput input) {
+        return updates.stream()
+                .filter(update -> update.feature().equals(MetadataVersion.FEATURE))
+                .findFirst()
+                .map(update -> new MetadataVersion(update.level()))
+                .orElse(input.version());
     }
 
     private Optional<String> problem(Update update, DecisionInput input) {
@@ -148,12 +167,7 @@ public record UpdateFeatures(List<Update> updates, boolean validateOnly) impleme
     }
 
     private Optional<String> elrDependency(Update update, DecisionInput input) {
-        short metadataVersion = updates.stream()
-                .filter(other -> other.feature().equals(MetadataVersion.FEATURE))
-                .findFirst()
-                .map(Update::level)
-                .orElse(input.version().level());
-        return update.level() == 0 || metadataVersion >= ELR_DEPENDS_ON
+        return update.level() == 0 || versionAfter(input).level() >= ELR_DEPENDS_ON
                 ? Optional.empty()
                 : invalid(
                         update,

@@ -6,9 +6,13 @@ import io.ottla.controller.decide.DecidingCluster;
 import io.ottla.controller.decide.FenceStaleBroker;
 import io.ottla.controller.decide.IncrementalAlterConfigs;
 import io.ottla.controller.decide.RegisterBroker;
+import io.ottla.controller.decide.UpdateFeatures;
+import io.ottla.controller.decide.UpdateFeatures.Update;
+import io.ottla.controller.decide.UpdateFeatures.UpgradeType;
 import io.ottla.controller.decide.partition.AlterPartition.Member;
 import io.ottla.controller.decide.partition.AlterPartition.Proposal;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.FeaturesImage;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
@@ -186,6 +190,56 @@ final class BrokerFailuresTest {
         restart(1, true);
         restart(2, true);
         expect("no leader, isr [3], elr []");
+        restart(3, false);
+        expect("leader 3, isr [3], elr []");
+    }
+
+    private void switchElr(int level) {
+        UpgradeType type = level == 0 ? UpgradeType.SAFE_DOWNGRADE : UpgradeType.UPGRADE;
+        cluster.accept(new UpdateFeatures(
+                List.of(new Update(FeaturesImage.ELIGIBLE_LEADER_REPLICAS_VERSION, (short) level, type)), false));
+    }
+
+    @Test
+    void theLastLeaderLeadsAgainIfElrWasSwitchedOnAfterItsCrash() {
+        begin(DecidingCluster.withoutElr());
+        crash(1);
+        crash(2);
+        crash(3);
+        switchElr(1);
+
+        restart(1, false);
+        expect("no leader, isr [3], elr []");
+        restart(3, false);
+        expect("leader 3, isr [3], elr [], recovering");
+    }
+
+    @Test
+    void eligibleReplicasMayLeadAfterElrWasSwitchedOff() {
+        begin(DecidingCluster.latest());
+        stop(1);
+        stop(2);
+        stop(3);
+        switchElr(0);
+
+        restart(1, true);
+        expect("no leader, isr [2, 3], elr []");
+        restart(2, true);
+        expect("leader 2, isr [2], elr []");
+    }
+
+    @Test
+    void theLastKnownLeaderLeadsAgainAfterElrWasSwitchedOff() {
+        begin(DecidingCluster.latest());
+        crash(1);
+        crash(2);
+        crash(3);
+        restart(2, false);
+        restart(3, false, new Uuid(99, 50));
+        expect("no leader, isr [], elr []");
+        switchElr(0);
+
+        crash(3);
         restart(3, false);
         expect("leader 3, isr [3], elr []");
     }
