@@ -26,6 +26,7 @@ import io.ottla.broker.logs.PartitionService;
 import io.ottla.broker.membership.DirectoryReports;
 import io.ottla.broker.membership.Introduction;
 import io.ottla.broker.membership.Membership;
+import io.ottla.broker.membership.RegisteredDirs;
 import io.ottla.broker.membership.RunningVoters;
 import io.ottla.broker.metadata.NodeAddresses;
 import io.ottla.broker.net.NetworkServer;
@@ -54,14 +55,12 @@ import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.wire.io.ApiMessage;
-import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -309,6 +308,7 @@ final class BrokerRole {
         follower.service().partitions().changeInSyncThrough(new InSyncCommands(commands, node.id(), this::brokerEpoch));
         Membership member = join();
         addStops(member);
+        reportMisplaced();
         node.progress().complete();
         letClientsIn();
     }
@@ -401,8 +401,16 @@ final class BrokerRole {
             node.progress().awaitPatiently(follower.opened(), "getting the cluster's metadata and opening the logs");
             node.progress().awaitPatiently(joined, "joining the cluster");
         }
-        follower.service().reportMisplaced(directoryReports::report);
         return member;
+    }
+
+    /** Waits a limited time for the controller, since a replica that has changed its folder may lead only afterwards. */
+    private void reportMisplaced() throws InterruptedException {
+        CompletableFuture<Void> taken = new CompletableFuture<>();
+        follower.service()
+                .reportMisplaced(
+                        directoryReports::report, () -> directoryReports.whenTaken(() -> taken.complete(null)));
+        node.progress().awaitAtMost(taken, settings.controller().brokerSessionTimeoutMs(), "reporting data folders");
     }
 
     /** Asks the active controller to let the broker stop. Waits no longer than the broker's session. */
@@ -488,12 +496,5 @@ final class BrokerRole {
     private long brokerEpoch() {
         Membership known = membership.getNow(null);
         return known == null ? -1 : known.epoch();
-    }
-
-    /** The data folders as they were opened, for the registration. Those that fail later are reported one by one. */
-    private record RegisteredDirs(List<Uuid> ids, OptionalLong cleanShutdownEpoch) {
-        static RegisteredDirs of(LogDirs dirs) {
-            return new RegisteredDirs(dirs.online().stream().map(LogDir::id).toList(), dirs.cleanShutdownBrokerEpoch());
-        }
     }
 }

@@ -56,6 +56,18 @@ final class StartProgress {
         await(done, what);
     }
 
+    /** Waits for a step that may also end after the start, for {@code patienceMs} at most. */
+    void awaitAtMost(CompletableFuture<Void> done, long patienceMs, String what) throws InterruptedException {
+        step = what;
+        try {
+            CompletableFuture.anyOf(started, done).get(patienceMs, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException notYet) {
+            LOG.info("Still {}; the start goes on meanwhile", what);
+        } catch (ExecutionException failed) {
+            // The start has failed, and complete() reports that.
+        }
+    }
+
     /** Waits for a step, for {@value #PATIENCE_S} seconds at most. */
     void await(CompletableFuture<Void> done, String what) throws TimeoutException, InterruptedException {
         step = what;

@@ -1,5 +1,7 @@
 package io.ottla.broker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.net.FrameClient;
@@ -22,16 +24,23 @@ class ReplacedFolderTest {
     /** A version in which a Metadata request names its topics. So the broker can create a missing one. */
     private static final int BY_NAME = 12;
 
+    /** A broker that does not wait for the leader may still have one in time, but hardly in each start. */
+    private static final int REPLACEMENTS = 5;
+
     @TempDir
     private Path data;
 
     @Test
-    void thePartitionsHaveALeaderInTheNewFolder() throws IOException {
+    void thePartitionsHaveALeaderInTheNewFolderWhenTheBrokerIsReady() throws IOException {
         try (Ottla broker = start("first")) {
-            awaitLeader("topic", broker);
+            while (!hasLeader("topic", broker)) {
+                Thread.onSpinWait();
+            }
         }
-        try (Ottla broker = start("second")) {
-            awaitLeader("topic", broker);
+        for (int folder = 0; folder < REPLACEMENTS; folder++) {
+            try (Ottla broker = start("next-" + folder)) {
+                assertThat(hasLeader("topic", broker)).isTrue();
+            }
         }
     }
 
@@ -43,19 +52,18 @@ class ReplacedFolderTest {
                 .build());
     }
 
-    /** Creates the topic if it is missing, and returns as soon as its partition has a leader. */
-    private static void awaitLeader(String topic, Ottla broker) throws IOException {
+    /** Creates the topic if it is missing, and tells if its partition has a leader. */
+    private static boolean hasLeader(String topic, Ottla broker) throws IOException {
         int port = broker.endpoints().getFirst().port();
         try (FrameClient client = new FrameClient(new InetSocketAddress("localhost", port))) {
             MetadataRequest ask = new MetadataRequest().topics(List.of(new MetadataRequestTopic().name(topic)));
-            List<MetadataResponsePartition> partitions;
-            do {
-                client.send(Calls.request(ApiKey.METADATA, BY_NAME, 1, ask));
-                partitions = Calls.response(client.read(), ApiKey.METADATA, BY_NAME, 1, MetadataResponse::read)
-                        .topics()
-                        .getFirst()
-                        .partitions();
-            } while (partitions.isEmpty() || partitions.getFirst().leaderId() < 0);
+            client.send(Calls.request(ApiKey.METADATA, BY_NAME, 1, ask));
+            List<MetadataResponsePartition> partitions = Calls.response(
+                            client.read(), ApiKey.METADATA, BY_NAME, 1, MetadataResponse::read)
+                    .topics()
+                    .getFirst()
+                    .partitions();
+            return !partitions.isEmpty() && partitions.getFirst().leaderId() >= 0;
         }
     }
 }

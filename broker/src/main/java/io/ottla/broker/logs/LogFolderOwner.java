@@ -419,11 +419,9 @@ final class LogFolderOwner {
         }
     }
 
-    /** Reports a replica whose log has failed, so that another replica can lead. */
+    /** Reports a replica whose log has failed. Another replica then leads, or the partition counts as offline. */
     void reportFailed(Uuid topicId, int partition) {
-        if (isCopied(topicId, partition, views.current())) {
-            folderReports.accept(List.of(new Assignment(DirectoryIds.LOST, topicId, partition)));
-        }
+        folderReports.accept(List.of(new Assignment(DirectoryIds.LOST, topicId, partition)));
     }
 
     // Checkpoints.

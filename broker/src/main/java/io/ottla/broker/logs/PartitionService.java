@@ -85,7 +85,15 @@ public final class PartitionService {
      * can lead. All reports are made on the {@link KeeperThread}.
      */
     public void reportMisplaced(Consumer<List<Assignment>> reports) {
-        keeper.execute(() -> store.logs().reportMisplaced(reports));
+        reportMisplaced(reports, () -> {});
+    }
+
+    /** Like {@link #reportMisplaced(Consumer)}, and calls {@code then} after the first report. */
+    public void reportMisplaced(Consumer<List<Assignment>> reports, Runnable then) {
+        keeper.execute(() -> {
+            store.logs().reportMisplaced(reports);
+            then.run();
+        });
     }
 
     /** Applies changes of the cluster's image. */

@@ -143,11 +143,6 @@ class ReplicaDirsTest {
 
     @Test
     void aReplicaWhoseLogHasFailedIsReportedAsLost() {
-        addReplica(topic, 1);
-        broker.publishWithoutSettling();
-        misplaced();
-        reported.clear();
-
         Partition partition = broker.partition("topic", 1);
         PartitionTable table = broker.service.partitions().tableOf(partition.name());
         table.shard()
