@@ -8,7 +8,6 @@ import io.ottla.broker.partition.Partitions;
 import io.ottla.broker.partition.TopicSettings;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
-import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
@@ -53,6 +52,7 @@ final class LogFolderOwner {
     private final Partitions partitions;
     private final KeeperThread keeper;
     private final OfflineDirs offlineDirs;
+    private final ReplicaDirs replicaDirs;
     /** The number of running deletions for each partition name. */
     private final Map<TopicPartition, Integer> deleting = new HashMap<>();
 
@@ -85,6 +85,7 @@ final class LogFolderOwner {
         this.partitions = partitions;
         this.keeper = keeper;
         this.offlineDirs = offlineDirs;
+        this.replicaDirs = new ReplicaDirs(dirs);
         this.applied = views.current();
         this.recovery = new StartupRecovery(dirs, views, partitions, keeper, recoverers, new StartupRecovery.Owner() {
             @Override
@@ -100,6 +101,11 @@ final class LogFolderOwner {
             @Override
             public void openingFailed(TopicPartition name) {
                 LogFolderOwner.this.openingFailed(name);
+            }
+
+            @Override
+            public void reportFailed(Uuid topicId, int partition) {
+                LogFolderOwner.this.reportFailed(topicId, partition);
             }
 
             @Override
@@ -285,11 +291,12 @@ final class LogFolderOwner {
             table.lifecycle()
                     .remove(name, topicId, turn)
                     .ifPresent(partition -> partition.log().abandon());
-            keeper.execute(() -> recovery.whenIdle(name, () -> deleted(name, delayMs)));
+            keeper.execute(() -> recovery.whenIdle(name, () -> deleted(name, topicId, delayMs)));
         });
     }
 
-    private void deleted(TopicPartition name, long delayMs) {
+    private void deleted(TopicPartition name, Uuid topicId, long delayMs) {
+        replicaDirs.deleted(topicId, name.partition());
         discard(name, delayMs);
         if (deleting.merge(name, -1, Integer::sum) > 0) {
             return;
@@ -347,9 +354,9 @@ final class LogFolderOwner {
                 lost.removeIf(deleting::containsKey);
                 lost.stream().filter(cancelMove.negate()).forEach(swapping::add);
                 lost.removeIf(swapping::contains);
-                List<Assignment> inDir = ReplicaDirs.lost(applied, dir, lost);
+                List<Assignment> inDir = replicaDirs.lost(applied, dir, lost);
                 failureReports.add(() -> {
-                    List<Assignment> places = ReplicaDirs.misplaced(applied, dirs, deleting.keySet());
+                    List<Assignment> places = replicaDirs.misplaced(applied, deleting.keySet());
                     places.addAll(inDir);
                     offlineDirs.failed(dir, places);
                 });
@@ -406,7 +413,7 @@ final class LogFolderOwner {
 
     /** Repeats these reports. The controller refuses them while the cluster has an old {@code metadata.version}. */
     void reportMisplaced() {
-        folderReports.accept(ReplicaDirs.misplaced(applied, dirs, deleting.keySet()));
+        folderReports.accept(replicaDirs.misplaced(applied, deleting.keySet()));
     }
 
     /** Reports the data folder of a replica if the controller must learn it. */
@@ -414,14 +421,13 @@ final class LogFolderOwner {
         ClusterView view = views.current();
         TopicImage topic = view.image().topics().topic(topicId);
         if (topic != null) {
-            ReplicaDirs.misplaced(view, dirs, topic, partition)
-                    .ifPresent(found -> folderReports.accept(List.of(found)));
+            replicaDirs.misplaced(view, topic, partition).ifPresent(found -> folderReports.accept(List.of(found)));
         }
     }
 
     /** Reports a replica whose log has failed. Another replica then leads, or the partition counts as offline. */
     void reportFailed(Uuid topicId, int partition) {
-        folderReports.accept(List.of(new Assignment(DirectoryIds.LOST, topicId, partition)));
+        folderReports.accept(List.of(replicaDirs.failed(topicId, partition)));
     }
 
     // Checkpoints.

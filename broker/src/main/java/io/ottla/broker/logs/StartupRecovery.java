@@ -75,6 +75,9 @@ final class StartupRecovery {
         /** Tells the partition's shard that its log cannot be opened. */
         void openingFailed(TopicPartition name);
 
+        /** Tells the controller that a log stays offline until the next start. */
+        void reportFailed(Uuid topicId, int partition);
+
         /** Writes a checkpoint file of a data folder. */
         void write(OffsetCheckpoint checkpoint, LogDir dir);
     }
@@ -229,6 +232,9 @@ final class StartupRecovery {
         owner.openingFailed(log.known().found().partition());
         if (log.again()) {
             keeper.later(PAUSE_MS, () -> recoverAgain(log.known()));
+        } else {
+            owner.reportFailed(
+                    log.known().topicId(), log.known().found().partition().partition());
         }
     }
 

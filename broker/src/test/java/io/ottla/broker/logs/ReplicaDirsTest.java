@@ -2,6 +2,8 @@ package io.ottla.broker.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.api.Records;
+import io.ottla.broker.api.Requests;
 import io.ottla.broker.partition.Partition;
 import io.ottla.broker.partition.PartitionTable;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
@@ -9,6 +11,7 @@ import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.NoPermissionException;
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.FeatureLevelRecord;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
@@ -143,14 +146,58 @@ class ReplicaDirsTest {
 
     @Test
     void aReplicaWhoseLogHasFailedIsReportedAsLost() {
+        failLogOfPartition1();
+
+        assertThat(reported).containsExactly(new Assignment(DirectoryIds.LOST, topic, 1));
+    }
+
+    @Test
+    void aReplicaWhoseLogHasFailedStaysLost() {
+        failLogOfPartition1();
+        record(DirectoryIds.LOST);
+
+        assertThat(misplaced()).isEmpty();
+    }
+
+    @Test
+    void aFailedReplicaIsNoLongerLostWithANewLog() {
+        failLogOfPartition1();
+        for (int replica : List.of(2, SimulatedBroker.NODE_ID)) {
+            broker.apply(new PartitionChangeRecord()
+                    .topicId(topic)
+                    .partitionId(1)
+                    .replicas(List.of(replica))
+                    .isr(List.of(replica))
+                    .leader(replica)
+                    .directories(List.of(DirectoryIds.UNASSIGNED)));
+            broker.publishWithoutSettling();
+            broker.settle();
+        }
+
+        assertThat(misplaced()).hasSize(1).noneMatch(replica -> DirectoryIds.isReserved(replica.directory()));
+    }
+
+    @Test
+    void aReplicaWhoseLogCannotBeOpenedAtTheStartIsReportedAsLost() {
+        Path segment = broker.partition("topic", 1).log().folder().resolve("00000000000000000000.log");
+        new Requests(broker).append("topic", 1, Records.batch(broker.nowMs(), "x"));
+        SimulatedDisk left = broker.disk.afterKill();
+        left.protect(segment, true);
+        SimulatedBroker restarted = broker.startAgain(left);
+
+        restarted.service.reportMisplaced(reported::addAll);
+        restarted.settle();
+
+        assertThat(reported).containsExactly(new Assignment(DirectoryIds.LOST, topic, 1));
+    }
+
+    private void failLogOfPartition1() {
         Partition partition = broker.partition("topic", 1);
         PartitionTable table = broker.service.partitions().tableOf(partition.name());
         table.shard()
                 .send(turn ->
                         table.failures().failed(partition, new IllegalStateException("the log is damaged"), turn));
         broker.settle();
-
-        assertThat(reported).containsExactly(new Assignment(DirectoryIds.LOST, topic, 1));
     }
 
     @Test
