@@ -3,6 +3,7 @@ package io.ottla.broker.follow;
 import io.ottla.broker.partition.Partition;
 import io.ottla.broker.partition.PartitionTable;
 import io.ottla.broker.peer.Outcome;
+import io.ottla.broker.replica.ReplicaId;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
@@ -86,7 +87,7 @@ final class LeaderFetcher {
             session.restart();
         }
         CopiedPartition fresh = new CopiedPartition(partition);
-        copied.put(ReplicaId.of(partition), fresh);
+        copied.put(partition.id(), fresh);
         begin(fresh, turn);
     }
 
@@ -111,13 +112,13 @@ final class LeaderFetcher {
     }
 
     void remove(Partition partition) {
-        ReplicaId replica = ReplicaId.of(partition);
+        ReplicaId replica = partition.id();
         copied.remove(replica);
         session.exclude(replica);
     }
 
     private boolean isCurrent(CopiedPartition one) {
-        return copied.get(ReplicaId.of(one.partition())) == one;
+        return copied.get(one.partition().id()) == one;
     }
 
     /**
@@ -199,7 +200,7 @@ final class LeaderFetcher {
         if (fault.isPresent()) {
             retryLater(one, fault.get(), turn);
         } else if (one.partition().awaitsFlush()) {
-            session.exclude(ReplicaId.of(one.partition()));
+            session.exclude(one.partition().id());
             begin(one, turn);
         } else {
             one.succeeded();
@@ -214,7 +215,7 @@ final class LeaderFetcher {
             session.include(one);
             return;
         }
-        session.exclude(ReplicaId.of(one.partition()));
+        session.exclude(one.partition().id());
         turn.timers().at(nowMs + pauseMs, thenMs -> {
             if (isCurrent(one)) {
                 askAgain(one, 0, thenMs, turn);
@@ -274,12 +275,12 @@ final class LeaderFetcher {
         }
         ErrorCode error = ErrorCode.forCode(data.errorCode());
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
-            session.exclude(ReplicaId.of(one.partition()));
+            session.exclude(one.partition().id());
             repair.offsetOutOfRange(one, turn, done -> repaired(one, done, turn));
         } else if (error != ErrorCode.NONE) {
             retryLater(one, error.toString(), turn);
         } else if (data.divergingEpoch().epoch() >= 0) {
-            session.exclude(ReplicaId.of(one.partition()));
+            session.exclude(one.partition().id());
             repair.diverged(one, data.divergingEpoch(), turn, done -> repaired(one, done, turn));
         } else {
             append(one, data, turn);
@@ -324,7 +325,7 @@ final class LeaderFetcher {
         if (one.failed() == FAILURES_TO_TELL) {
             LOG.warn("Cannot copy {} from broker {}, and tries again: {}", one.partition(), leader, why);
         }
-        session.exclude(ReplicaId.of(one.partition()));
+        session.exclude(one.partition().id());
         turn.timers().at(turn.nowMs() + one.pauseMs(settings.backoffMs()), nowMs -> {
             if (isCurrent(one)) {
                 begin(one, turn);

@@ -1,5 +1,6 @@
 package io.ottla.broker.follow;
 
+import io.ottla.broker.replica.ReplicaId;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchRequest.FetchPartition;
@@ -57,7 +58,7 @@ final class LeaderSession {
 
     /** Adds a partition, or notes that its position has changed. */
     void include(CopiedPartition copied) {
-        ReplicaId replica = ReplicaId.of(copied.partition());
+        ReplicaId replica = copied.partition().id();
         wanted.put(replica, copied);
         changed.add(replica);
     }

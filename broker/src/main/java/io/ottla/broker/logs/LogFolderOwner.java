@@ -427,7 +427,7 @@ final class LogFolderOwner {
 
     /** Reports a replica whose log has failed. Another replica then leads, or the partition counts as offline. */
     void reportFailed(Uuid topicId, int partition) {
-        folderReports.accept(List.of(replicaDirs.failed(topicId, partition)));
+        folderReports.accept(List.of(replicaDirs.markFailed(topicId, partition)));
     }
 
     // Checkpoints.

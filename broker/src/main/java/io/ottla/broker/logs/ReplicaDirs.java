@@ -1,6 +1,7 @@
 package io.ottla.broker.logs;
 
 import io.ottla.broker.partition.ClusterView;
+import io.ottla.broker.replica.ReplicaId;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
@@ -22,23 +23,21 @@ import java.util.Set;
  */
 final class ReplicaDirs {
     private final LogDirs dirs;
-    private final Set<Replica> failed = new HashSet<>();
-
-    private record Replica(Uuid topicId, int partition) {}
+    private final Set<ReplicaId> failed = new HashSet<>();
 
     ReplicaDirs(LogDirs dirs) {
         this.dirs = dirs;
     }
 
     /** Notes that a log has failed although its data folder works, and returns the report of that. */
-    Assignment failed(Uuid topicId, int partition) {
-        failed.add(new Replica(topicId, partition));
+    Assignment markFailed(Uuid topicId, int partition) {
+        failed.add(new ReplicaId(topicId, partition));
         return new Assignment(DirectoryIds.LOST, topicId, partition);
     }
 
     /** Notes that a log is deleted. The replica may come back to this broker with a new log. */
     void deleted(Uuid topicId, int partition) {
-        failed.remove(new Replica(topicId, partition));
+        failed.remove(new ReplicaId(topicId, partition));
     }
 
     /**
@@ -83,7 +82,7 @@ final class ReplicaDirs {
 
     private boolean hasFailed(TopicImage topic, int id) {
         // The first test spares a start the hash code of a record, for which Java has to generate code.
-        return !failed.isEmpty() && failed.contains(new Replica(topic.id(), id));
+        return !failed.isEmpty() && failed.contains(new ReplicaId(topic.id(), id));
     }
 
     /** The replicas in a data folder that has failed, except those of deleted topics and those that failed before. */

@@ -1,13 +1,13 @@
 package io.ottla.broker.membership;
 
 import io.ottla.broker.activecontroller.BrokerCommands;
+import io.ottla.broker.replica.ReplicaId;
 import io.ottla.broker.shard.Shard;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.Uuid;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,8 +37,6 @@ public final class DirectoryReports {
     private final Queue<Assignment> waiting = new ArrayDeque<>();
     private final List<Runnable> whenTaken = new ArrayList<>();
     private boolean isSending;
-
-    private record Replica(Uuid topicId, int partition) {}
 
     public DirectoryReports(Shard owner, BrokerCommands controller, int brokerId, LongSupplier brokerEpoch) {
         this.owner = owner;
@@ -100,9 +98,9 @@ public final class DirectoryReports {
      */
     private List<Assignment> next() {
         List<Assignment> next = new ArrayList<>();
-        Set<Replica> replicas = new HashSet<>();
+        Set<ReplicaId> replicas = new HashSet<>();
         for (Assignment replica : waiting) {
-            if (next.size() == REPLICAS_MAX || !replicas.add(new Replica(replica.topicId(), replica.partitionId()))) {
+            if (next.size() == REPLICAS_MAX || !replicas.add(new ReplicaId(replica.topicId(), replica.partitionId()))) {
                 break;
             }
             next.add(replica);

@@ -2,6 +2,7 @@ package io.ottla.broker.partition;
 
 import io.ottla.broker.replica.FlushGate;
 import io.ottla.broker.replica.FollowerId;
+import io.ottla.broker.replica.ReplicaId;
 import io.ottla.broker.replica.Replication;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.TopicPartition;
@@ -95,6 +96,10 @@ public final class Partition {
 
     public Uuid topicId() {
         return topicId;
+    }
+
+    public ReplicaId id() {
+        return new ReplicaId(topicId, name.partition());
     }
 
     /**

@@ -27,7 +27,7 @@ public final class InSyncChanges {
     private final Shard home;
     private final ToController controller;
     /** The changes for the next request. A partition has one at most, since only its newest change can succeed. */
-    private final Map<PartitionKey, Asked> waiting = new LinkedHashMap<>();
+    private final Map<ReplicaId, Asked> waiting = new LinkedHashMap<>();
 
     private boolean inFlight;
 
@@ -38,8 +38,6 @@ public final class InSyncChanges {
      *     change before it is sent
      */
     public record Asked(Uuid topicId, int partition, InSyncChange change, Consumer<InSyncAnswer> answer) {}
-
-    private record PartitionKey(Uuid topicId, int partition) {}
 
     /** Sends changes to the active controller, in AlterPartition requests. */
     @FunctionalInterface
@@ -65,7 +63,7 @@ public final class InSyncChanges {
     public void ask(Asked change) {
         try {
             home.send(turn -> {
-                waiting.put(new PartitionKey(change.topicId(), change.partition()), change);
+                waiting.put(new ReplicaId(change.topicId(), change.partition()), change);
                 // All changes that arrive in this burst go into one request.
                 turn.atEndOfBurst(end -> sendNext());
             });
