@@ -136,8 +136,8 @@ public final class Gather<A> {
         gather.home = parts.getFirst().shard;
         gather.partsLeft = parts.size();
         parts.getFirst().shard.send(new PartMessage<>(parts.getFirst(), work));
-        for (Part<A> part : parts.subList(1, parts.size())) {
-            part.send(work);
+        for (int index = 1; index < parts.size(); index++) {
+            parts.get(index).send(work);
         }
     }
 

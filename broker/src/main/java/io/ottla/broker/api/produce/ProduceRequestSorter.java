@@ -70,8 +70,9 @@ final class ProduceRequestSorter {
         ProduceRequest request = call.request();
         ClusterView view = call.view();
         ErrorCode forAll = requestError(request);
-        List<AppendReply> replies = new ArrayList<>();
-        List<IncomingBatch> toAppend = new ArrayList<>();
+        int partitions = partitions(request);
+        List<AppendReply> replies = new ArrayList<>(partitions);
+        List<IncomingBatch> toAppend = new ArrayList<>(partitions);
         TopicsImage topics = view.image().topics();
         boolean byId = context.apiVersion() >= FIRST_VERSION_BY_TOPIC_ID;
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {

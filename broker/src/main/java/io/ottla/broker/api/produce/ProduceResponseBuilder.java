@@ -53,7 +53,8 @@ final class ProduceResponseBuilder {
                     .topicId(topic.topicId())
                     .partitionResponses(partitions));
         }
-        return new ProduceResponse().responses(topics).nodeEndpoints(new ArrayList<>(leaders.values()));
+        ProduceResponse response = new ProduceResponse().responses(topics);
+        return leaders.isEmpty() ? response : response.nodeEndpoints(new ArrayList<>(leaders.values()));
     }
 
     private PartitionProduceResponse partition(int index, AppendReply reply) {
