@@ -213,8 +213,7 @@ final class BrokerRole {
             @Override
             public void failed(LogDir dir, List<Assignment> replicas) {
                 var unused = membership.thenAccept(known -> {
-                    // Without a link, no other broker can take over.
-                    link.ifPresent(any -> directoryReports.report(replicas));
+                    directoryReports.report(replicas);
                     directoryReports.whenTaken(() -> known.logDirFailed(dir.id()));
                 });
             }
@@ -408,8 +407,8 @@ final class BrokerRole {
     private void reportMisplaced() throws InterruptedException {
         CompletableFuture<Void> taken = new CompletableFuture<>();
         follower.service()
-                .reportMisplaced(
-                        directoryReports::report, () -> directoryReports.whenTaken(() -> taken.complete(null)));
+                .reportMisplaced(directoryReports::report)
+                .thenRun(() -> directoryReports.whenTaken(() -> taken.complete(null)));
         node.progress().awaitAtMost(taken, settings.controller().brokerSessionTimeoutMs(), "reporting data folders");
     }
 

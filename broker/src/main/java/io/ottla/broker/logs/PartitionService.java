@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -83,17 +84,16 @@ public final class PartitionService {
      * Reports the replicas whose data folder is not the one in the cluster's metadata. The first report has all that
      * there are now. Later reports name a replica that has moved, or one whose log has failed, so that another replica
      * can lead. All reports are made on the {@link KeeperThread}.
+     *
+     * @return completes after the first report
      */
-    public void reportMisplaced(Consumer<List<Assignment>> reports) {
-        reportMisplaced(reports, () -> {});
-    }
-
-    /** Like {@link #reportMisplaced(Consumer)}, and calls {@code then} after the first report. */
-    public void reportMisplaced(Consumer<List<Assignment>> reports, Runnable then) {
+    public CompletionStage<Void> reportMisplaced(Consumer<List<Assignment>> reports) {
+        CompletableFuture<Void> reported = new CompletableFuture<>();
         keeper.execute(() -> {
             store.logs().reportMisplaced(reports);
-            then.run();
+            reported.complete(null);
         });
+        return reported;
     }
 
     /** Applies changes of the cluster's image. */
