@@ -420,8 +420,9 @@ final class LogFolderOwner {
     void reportFolder(Uuid topicId, int partition) {
         ClusterView view = views.current();
         TopicImage topic = view.image().topics().topic(topicId);
-        if (topic != null) {
-            replicaDirs.misplaced(view, topic, partition).ifPresent(found -> folderReports.accept(List.of(found)));
+        List<Assignment> found = topic == null ? List.of() : replicaDirs.misplaced(view, topic, partition);
+        if (!found.isEmpty()) {
+            folderReports.accept(found);
         }
     }
 

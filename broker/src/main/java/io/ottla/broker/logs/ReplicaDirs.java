@@ -10,11 +10,14 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.wire.io.Uuid;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the replicas of this broker whose data folders must be reported to the controller. A replica whose log has
@@ -22,6 +25,8 @@ import java.util.Set;
  * {@link KeeperThread}.
  */
 final class ReplicaDirs {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaDirs.class);
+
     private final LogDirs dirs;
     private final Set<ReplicaId> failed = new HashSet<>();
 
@@ -55,7 +60,7 @@ final class ReplicaDirs {
         for (TopicImage topic : view.image().topics().all()) {
             for (int id : topic.partitions().keySet()) {
                 if (!deleting.contains(new TopicPartition(topic.name(), id))) {
-                    misplaced(view, topic, id).ifPresent(found::add);
+                    found.addAll(misplaced(view, topic, id));
                 }
             }
         }
@@ -63,21 +68,40 @@ final class ReplicaDirs {
     }
 
     /** Like {@link #misplaced(ClusterView, Set)}, for one partition of {@code topic}. */
-    Optional<Assignment> misplaced(ClusterView view, TopicImage topic, int id) {
+    List<Assignment> misplaced(ClusterView view, TopicImage topic, int id) {
         PartitionRegistration partition = topic.partition(id);
         if (!view.hosts(partition)) {
-            return Optional.empty();
+            return List.of();
         }
         Uuid recorded = partition.directoryOf(view.nodeId());
-        return folderOf(topic, id)
-                .filter(actual -> !actual.equals(recorded))
-                .map(actual -> new Assignment(actual, topic.id(), id));
+        boolean isRecordedAsLost = recorded.equals(DirectoryIds.LOST);
+        if (hasFailed(topic, id)) {
+            return isRecordedAsLost ? List.of() : List.of(new Assignment(DirectoryIds.LOST, topic.id(), id));
+        }
+        TopicPartition name = new TopicPartition(topic.name(), id);
+        Optional<LogDir> dir = dirs.dirOf(name);
+        if (dir.isEmpty() || dir.get().id().equals(recorded)) {
+            return List.of();
+        }
+        Assignment actual = new Assignment(dir.get().id(), topic.id(), id);
+        return isRecordedAsLost ? returnFromLost(actual, dir.get(), name) : List.of(actual);
     }
 
-    private Optional<Uuid> folderOf(TopicImage topic, int id) {
-        return hasFailed(topic, id)
-                ? Optional.of(DirectoryIds.LOST)
-                : dirs.dirOf(new TopicPartition(topic.name(), id)).map(LogDir::id);
+    /**
+     * The reports for a replica whose log works again. The controller takes a replica that comes from {@code LOST} as
+     * repaired, and may let it lead. If the log is a new one, the other replicas would then delete their records. The
+     * request has no field for this difference. So a blank log is first reported in a folder that does not exist. To the
+     * controller, it then looks like a log on a replaced disk.
+     */
+    private List<Assignment> returnFromLost(Assignment actual, LogDir dir, TopicPartition name) {
+        try {
+            return dir.hasBlankLog(name)
+                    ? List.of(new Assignment(dirs.newId(), actual.topicId(), actual.partitionId()), actual)
+                    : List.of(actual);
+        } catch (IOException unreadable) {
+            LOG.error("Could not read the folder of {} in {}, so the replica stays offline", name, dir, unreadable);
+            return List.of();
+        }
     }
 
     private boolean hasFailed(TopicImage topic, int id) {

@@ -7,9 +7,11 @@ import io.ottla.broker.api.Requests;
 import io.ottla.broker.partition.Partition;
 import io.ottla.broker.partition.PartitionTable;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.wire.io.Uuid;
@@ -215,10 +217,53 @@ class ReplicaDirsTest {
     }
 
     @Test
-    void theFolderOfAReplicaThatIsRecordedAsLostIsReported() {
+    void aRepairedLogIsReportedInItsFolder() {
+        new Requests(broker).append("topic", 1, Records.batch(broker.nowMs(), "x"));
+        Assignment actual = recordedPlace(1);
         record(DirectoryIds.LOST);
 
-        assertThat(misplaced()).hasSize(1).allMatch(replica -> !DirectoryIds.isReserved(replica.directory()));
+        assertThat(misplaced()).containsExactly(actual);
+    }
+
+    @Test
+    void aLogWhoseRecordsWereDeletedIsNotBlank() throws IOException {
+        new Requests(broker).append("topic", 1, Records.batch(broker.nowMs(), "x"));
+        Path folder = broker.partition("topic", 1).log().folder();
+        broker.disk.delete(folder.resolve("00000000000000000000.log"));
+        broker.disk
+                .open(folder.resolve("00000000000000000001.log"), Disk.Mode.CREATE)
+                .close();
+        Assignment actual = recordedPlace(1);
+        record(DirectoryIds.LOST);
+
+        assertThat(misplaced()).containsExactly(actual);
+    }
+
+    @Test
+    void aBlankLogInPlaceOfAFailedOneIsFirstReportedInAFolderThatDoesNotExist() {
+        Assignment actual = recordedPlace(1);
+        record(DirectoryIds.LOST);
+
+        List<Assignment> reports = misplaced();
+
+        assertThat(reports).hasSize(2).endsWith(actual);
+        assertThat(reports.getFirst().directory())
+                .isNotIn(recordedPlace(0).directory(), actual.directory())
+                .matches(id -> !DirectoryIds.isReserved(id));
+    }
+
+    @Test
+    void aReplicaStaysLostIfItsFolderCannotBeRead() {
+        record(DirectoryIds.LOST);
+        broker.disk.limitOpenFiles(0);
+
+        assertThat(misplaced()).isEmpty();
+    }
+
+    private Assignment recordedPlace(int partition) {
+        ClusterImage image = broker.service.views().current().image();
+        return new Assignment(
+                image.topics().partition(topic, partition).directoryOf(SimulatedBroker.NODE_ID), topic, partition);
     }
 
     @Test

@@ -147,12 +147,11 @@ public final class PartitionUpdates {
         IntPredicate hasRecords =
                 id -> id != replica && !partition.addingReplicas().contains(id) && acceptable.test(id);
         // These replicas have all records, even if they cannot lead yet. One may still be recovering its log.
-        ReplicaList awaited = partition.elr().union(partition.lastKnownElr()).without(replica);
-        // LOST is recorded when a single log has failed. A restart may have repaired this log, so the replica may still
-        // have its records.
-        boolean isLast = others.isEmpty()
-                && awaited.isEmpty()
-                && !partition.directoryOf(replica).equals(DirectoryIds.LOST);
+        ReplicaList awaited =
+                others.union(partition.elr()).union(partition.lastKnownElr()).without(replica);
+        // A replica that comes from LOST has a repaired log. For a new log, the broker reports another folder first.
+        boolean isEmpty = !partition.directoryOf(replica).equals(DirectoryIds.LOST);
+        boolean isLast = isEmpty && awaited.isEmpty();
         PartitionChange.Target none = target.with(ReplicaList.EMPTY);
         ReplicaList away = othersAway(topic, partition, replica);
         // No replica has all records. A log that lacks some is better than an empty one.
@@ -161,10 +160,9 @@ public final class PartitionUpdates {
             add(topic, partitionId, new PartitionChange(partition, none, replica, hasRecords, unclean));
         } else if (isLast && !away.isEmpty()) {
             await(away, topic, partitionId, none, replica);
-        } else if (partition.lastKnownElr().size() > 1
-                && partition.lastKnownElr().contains(replica)) {
-            // The partition waited for this replica or another one. Only the others can have records now.
-            await(partition.lastKnownElr().without(replica), topic, partitionId, none, replica);
+        } else if (isEmpty && !isLast && partition.lastKnownElr().contains(replica) && !allowsUnclean(topic)) {
+            // Only the others can have records now. They stay the better choice even if they return from a crash.
+            await(awaited, topic, partitionId, none, replica);
         } else {
             add(topic, partitionId, new PartitionChange(partition, wanted, replica, acceptable, rules(topic)));
         }

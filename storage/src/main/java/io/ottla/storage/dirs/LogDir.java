@@ -5,6 +5,7 @@ import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.SpaceReserve;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,6 +68,23 @@ public final class LogDir {
         } catch (IOException refused) {
             throw new StorageFailure(path, "reading the free space", refused);
         }
+    }
+
+    /**
+     * True if the log of a partition in this folder ends at offset 0. A log whose records were deleted ends later.
+     */
+    public boolean hasBlankLog(TopicPartition partition) throws IOException {
+        Path folder = path.resolve(PartitionFolder.nameOf(partition));
+        for (String name : disk.list(folder)) {
+            Optional<SegmentFileName> segment =
+                    SegmentFileName.parse(name).filter(file -> file.kind() == SegmentFileName.Kind.LOG);
+            if (segment.isPresent()
+                    && (segment.get().baseOffset() > 0
+                            || disk.stat(folder.resolve(name)).sizeBytes() > 0)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** True if so little space is left that clients' records are refused, or soon will be. */

@@ -178,6 +178,48 @@ final class AssignReplicasToDirsTest {
         assertThat(cluster.partition("t", 0).isr()).isEqualTo(ReplicaList.of(2));
     }
 
+    @Test
+    void theLastLeaderLeadsAgainWithARepairedLog() {
+        failLogOfOnlyInSyncReplica();
+
+        assign(FIRST, topic, 0);
+
+        assertThat(cluster.partition("t", 0).leader()).isEqualTo(1);
+    }
+
+    /** The broker tells of a new log by the report of a folder that it does not have. */
+    @Test
+    void anotherReplicaLeadsIfAFailedLogWasReplacedByAnEmptyOne() {
+        failLogOfOnlyInSyncReplica();
+
+        assign(new Uuid(55, 66), topic, 0);
+        assertThat(cluster.partition("t", 0).leader()).isEqualTo(PartitionRegistration.NO_LEADER);
+        assign(FIRST, topic, 0);
+
+        assertThat(cluster.partition("t", 0).leader()).isEqualTo(2);
+    }
+
+    private void failLogOfOnlyInSyncReplica() {
+        cluster.apply(new PartitionChangeRecord().topicId(topic).partitionId(0).isr(List.of(1)));
+        assign(DirectoryIds.LOST, topic, 0);
+        assertThat(cluster.partition("t", 0).leader()).isEqualTo(PartitionRegistration.NO_LEADER);
+    }
+
+    /** A crash removes replica 2 from the ELR. The last known leader is elected then. */
+    @Test
+    void anEmptyLogIsNoLongerTheLastKnownLeaderWhileAnEligibleReplicaIsAway() {
+        cluster.setTopicConfig("t", "min.insync.replicas", "2");
+        cluster.accept(cluster.heartbeat(2, true, false));
+        assign(new Uuid(55, 66), topic, 0);
+        assertThat(cluster.partition("t", 0).lastKnownElr()).isEqualTo(ReplicaList.of(1));
+
+        assign(SECOND, topic, 0);
+
+        assertThat(cluster.partition("t", 0).leader()).isEqualTo(PartitionRegistration.NO_LEADER);
+        assertThat(cluster.partition("t", 0).elr()).isEqualTo(ReplicaList.of(2));
+        assertThat(cluster.partition("t", 0).lastKnownElr()).isEqualTo(ReplicaList.of(2));
+    }
+
     /** The brokers 2 and 3 are down. Broker 1 led last, and has returned with an empty log. */
     private Uuid waitForTwoReplicas() {
         cluster.withTopic("u", List.of(List.of(1, 2, 3)));
