@@ -18,11 +18,12 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs, at the active controller, which brokers leave the cluster and return, and which partitions are left without a
- * leader. Called on the controller's thread.
+ * Logs, at the active controller, which brokers leave the cluster and return, which partitions are left without a
+ * leader, and which get a leader that may lack records. Called on the controller's thread.
  */
 public final class ClusterEvents implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterEvents.class);
+    private static final int NAMES_MAX = 50;
 
     private final BooleanSupplier isActive;
     /** The brokers that have left: they have stopped, or the controller hears nothing from them. */
@@ -65,6 +66,7 @@ public final class ClusterEvents implements ImageListener {
         }
         if (reports && !isOnlyBrokerDown(after)) {
             addLeaderless(delta, events);
+            addUnclean(delta, events);
         }
         return events;
     }
@@ -122,6 +124,29 @@ public final class ClusterEvents implements ImageListener {
                     "Partitions that can be neither read nor written: " + names.size() + ", such as " + names.getFirst()
                             + ". Complete replicas are on the brokers " + complete
                             + ". Start them, or look at their data folders"));
+        }
+    }
+
+    /** Leaves out partitions with a single replica: after each crash, it returns by an unclean election. */
+    private static void addUnclean(ImageDelta delta, List<Event> events) {
+        List<String> names = new ArrayList<>();
+        for (ImageDelta.TopicDelta change : delta.topics().values()) {
+            if (change instanceof ImageDelta.Changed changed) {
+                for (int id : changed.partitions()) {
+                    PartitionRegistration earlier = changed.before().partition(id);
+                    PartitionRegistration now = changed.after().partition(id);
+                    if (earlier != null && now.replicas().size() > 1 && ClusterHealth.isUnclean(earlier, now)) {
+                        names.add(changed.after().name() + "-" + id);
+                    }
+                }
+            }
+        }
+        if (!names.isEmpty()) {
+            events.add(new Event(
+                    Level.WARN,
+                    "Partitions whose new leader may lack committed records (unclean election): " + names.size()
+                            + (names.size() > NAMES_MAX ? ", such as " : ", namely ")
+                            + String.join(", ", names.subList(0, Math.min(names.size(), NAMES_MAX)))));
         }
     }
 }

@@ -71,7 +71,7 @@ public final class ClusterHealth implements ImageListener {
     }
 
     /** True if the new leader may lack committed records. It was neither in the ISR nor in the ELR. */
-    private static boolean isUnclean(PartitionRegistration before, PartitionRegistration after) {
+    static boolean isUnclean(PartitionRegistration before, PartitionRegistration after) {
         return after.leaderEpoch() > before.leaderEpoch()
                 && after.leaderRecoveryState() == LeaderRecoveryState.RECOVERING
                 && !before.isr().contains(after.leader())

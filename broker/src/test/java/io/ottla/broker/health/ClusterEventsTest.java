@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageBuilder;
+import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
@@ -139,6 +140,39 @@ class ClusterEventsTest {
                 .asString()
                 .startsWith("WARN Partitions")
                 .endsWith("look at their data folders");
+    }
+
+    @Test
+    void anUncleanElectionIsReported() {
+        electUncleanly(1);
+
+        assertThat(news())
+                .containsExactly("WARN Partitions whose new leader may lack committed records (unclean election): 1,"
+                        + " namely orders-0");
+    }
+
+    @Test
+    void theReturnOfASingleReplicaFromACrashIsNoWarning() {
+        images.apply(new PartitionChangeRecord()
+                .topicId(ORDERS)
+                .partitionId(0)
+                .replicas(List.of(2))
+                .isr(List.of())
+                .leader(-1));
+        news();
+
+        electUncleanly(2);
+
+        assertThat(news()).isEmpty();
+    }
+
+    private void electUncleanly(int leader) {
+        images.apply(new PartitionChangeRecord()
+                .topicId(ORDERS)
+                .partitionId(0)
+                .leader(leader)
+                .isr(List.of(leader))
+                .leaderRecoveryState(LeaderRecoveryState.RECOVERING.code()));
     }
 
     @Test
