@@ -136,7 +136,7 @@ public final class PartitionUpdates {
      * Like {@link #alter}, but {@code replica} may have lost records. It is removed from the eligible leader replicas
      * (ELR), and also from the in-sync replicas if another replica is in sync.
      *
-     * <p>If the brokers of all other replicas are down, the partition waits for one of them. An empty log must not lead
+     * <p>If all other replicas are offline, the partition waits for one of them. An empty log must not lead
      * meanwhile: the other replicas would delete their records on their return.
      */
     public void alterAfterLoss(TopicImage topic, int partitionId, PartitionChange.Target target, int replica) {
@@ -168,7 +168,7 @@ public final class PartitionUpdates {
         }
     }
 
-    /** Records {@code others} as the last known leaders. The first of them whose broker returns will lead. */
+    /** Records {@code others} as the last known leaders. The first of them that returns will lead. */
     private void await(ReplicaList others, TopicImage topic, int partitionId, PartitionChange.Target target, int lost) {
         PartitionRegistration partition = topic.partition(partitionId);
         add(topic, partitionId, new PartitionChange(partition, target, lost, id -> false, rules(topic)))
@@ -176,7 +176,7 @@ public final class PartitionUpdates {
     }
 
     /**
-     * The other replicas whose brokers are down, and may return with records. Empty if the partition must not wait for
+     * The other replicas that may return with records: their brokers are down, or their logs or folders have failed. Empty if the partition must not wait for
      * them: the topic allows unclean elections, or the cluster does not record last known leaders.
      */
     private ReplicaList othersAway(TopicImage topic, PartitionRegistration partition, int replica) {
@@ -188,7 +188,7 @@ public final class PartitionUpdates {
                 .filter(id -> id != replica
                         && !partition.addingReplicas().contains(id)
                         && image.nodes().broker(id) != null
-                        && !image.nodes().isActive(id));
+                        && !(image.nodes().isActive(id) && image.nodes().isOnline(id, partition.directoryOf(id))));
     }
 
     /** Raises only the partition epoch. The controller then refuses proposals with the old epoch. */

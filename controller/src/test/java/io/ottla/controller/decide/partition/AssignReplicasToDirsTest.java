@@ -199,6 +199,24 @@ final class AssignReplicasToDirsTest {
         assertThat(cluster.partition("t", 0).leader()).isEqualTo(2);
     }
 
+    @Test
+    void anEmptyLogDoesNotLeadWhileTheLogOfTheOtherReplicaHasFailed() {
+        assignAtBroker2(DirectoryIds.LOST);
+        failLogOfOnlyInSyncReplica();
+
+        assign(new Uuid(55, 66), topic, 0);
+        assign(FIRST, topic, 0);
+        assertThat(cluster.partition("t", 0).leader()).isEqualTo(PartitionRegistration.NO_LEADER);
+
+        assignAtBroker2(DecidingCluster.directory(2));
+        assertThat(cluster.partition("t", 0).leader()).isEqualTo(2);
+    }
+
+    private void assignAtBroker2(Uuid directory) {
+        long epochOf2 = cluster.image().nodes().broker(2).epoch();
+        cluster.accept(new AssignReplicasToDirs(2, epochOf2, List.of(new Assignment(directory, topic, 0))));
+    }
+
     private void failLogOfOnlyInSyncReplica() {
         cluster.apply(new PartitionChangeRecord().topicId(topic).partitionId(0).isr(List.of(1)));
         assign(DirectoryIds.LOST, topic, 0);
