@@ -136,8 +136,10 @@ public final class PartitionUpdates {
      * Like {@link #alter}, but {@code replica} may have lost records. It is removed from the eligible leader replicas
      * (ELR), and also from the in-sync replicas if another replica is in sync.
      *
-     * <p>If all other replicas are offline, the partition waits for one of them. An empty log must not lead
-     * meanwhile: the other replicas would delete their records on their return.
+     * <p>If all other replicas are offline, the partition waits for one of them. An empty log must not lead meanwhile:
+     * the other replicas would delete their records on their return.
+     *
+     * <p>The metadata has no place to note an empty log. A replica that lost its log before counts as having some.
      */
     public void alterAfterLoss(TopicImage topic, int partitionId, PartitionChange.Target target, int replica) {
         PartitionRegistration partition = topic.partition(partitionId);
@@ -176,8 +178,9 @@ public final class PartitionUpdates {
     }
 
     /**
-     * The other replicas that may return with records: their brokers are down, or their logs or folders have failed. Empty if the partition must not wait for
-     * them: the topic allows unclean elections, or the cluster does not record last known leaders.
+     * The other replicas that may return with records: their brokers are down, or their logs or folders have failed.
+     * Empty if the partition must not wait for them: the topic allows unclean elections, or the cluster does not record
+     * last known leaders.
      */
     private ReplicaList othersAway(TopicImage topic, PartitionRegistration partition, int replica) {
         if (!image.features().hasEligibleLeaderReplicas() || allowsUnclean(topic)) {
