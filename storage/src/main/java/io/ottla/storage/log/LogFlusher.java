@@ -12,7 +12,9 @@ import java.util.Optional;
 /** Tracks up to which offset a log is on disk, and creates each {@link FlushTask}. Belongs to the log's thread. */
 final class LogFlusher {
     private final LogState log;
-    private final List<Path> unflushedFiles = new ArrayList<>(0);
+    /** All idle logs share one empty list. */
+    private List<Path> unflushedFiles = List.of();
+
     private long recoveryPoint;
     private long decidedOffset;
     /** After a flush of all closed segments, {@link #decidedOffset} is at least this. */
@@ -88,7 +90,14 @@ final class LogFlusher {
 
     /** Includes a producer snapshot in the next flush. */
     void noteSnapshot(Path snapshot) {
-        unflushedFiles.add(snapshot);
+        noteUnflushed(List.of(snapshot));
+    }
+
+    private void noteUnflushed(List<Path> files) {
+        if (unflushedFiles.isEmpty()) {
+            unflushedFiles = new ArrayList<>();
+        }
+        unflushedFiles.addAll(files);
     }
 
     /**
@@ -193,7 +202,7 @@ final class LogFlusher {
         if (metadataUnflushed) {
             files.add(log.folder.resolve(PartitionLog.METADATA_FILE_NAME));
         }
-        unflushedFiles.clear();
+        unflushedFiles = List.of();
         metadataUnflushed = false;
         return List.copyOf(files);
     }
@@ -216,7 +225,7 @@ final class LogFlusher {
             if (task.names().epochs().isPresent()) {
                 log.epochs.noteUnwritten();
             }
-            unflushedFiles.addAll(task.names().smallFiles());
+            noteUnflushed(task.names().smallFiles());
             rolled = true;
         }
         if (task.isDone() && task.generation() == generation) {

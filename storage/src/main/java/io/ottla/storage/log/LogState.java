@@ -45,10 +45,10 @@ final class LogState {
     LogState(RecoveredLog found, LogConfig config, LogEnvironment environment) {
         RecoveredFiles files = found.files();
         this.partition = found.partition();
-        this.folder = files.folder();
+        this.folder = withoutCaches(files.folder());
         this.environment = environment;
         this.config = config;
-        this.space = environment.gaugeOf(logDir());
+        this.space = environment.gaugeOf(logDirOf(files.folder()));
         this.producers = found.producers();
         this.snapshots = new ProducerSnapshotFiles(environment.disk(), folder, files.snapshots());
         for (SegmentFacts facts : files.segments()) {
@@ -73,6 +73,14 @@ final class LogState {
             // Recovery may have rebuilt index files, which are not on disk yet.
             segments.all().forEach(LogSegment::noteIndexesUnforced);
         }
+    }
+
+    /**
+     * Copies a path. A path caches its text and the positions of its names once they were used. That would add about
+     * 100 bytes to each idle log.
+     */
+    private static Path withoutCaches(Path path) {
+        return path.resolveSibling(path.getFileName());
     }
 
     /**
@@ -106,6 +114,10 @@ final class LogState {
 
     /** The data folder that holds the partition's folder. */
     Path logDir() {
+        return logDirOf(folder);
+    }
+
+    private static Path logDirOf(Path folder) {
         return folder.toAbsolutePath().getParent();
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Searches a log for records by timestamp. Belongs to the log's thread. */
+/** Searches a log for records by timestamp. Made for one search, on the log's thread. */
 public final class OffsetSearch {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetSearch.class);
 

@@ -40,7 +40,6 @@ public final class PartitionLog {
     private final LogAppender appender;
     private final LogReader reader;
     private final ColdReads coldReads;
-    private final OffsetSearch search;
     private final LogTruncation truncation;
     private final LogCompactor compactor;
     private final LogGuard guard;
@@ -55,7 +54,6 @@ public final class PartitionLog {
         this.coldReads = new ColdReads(log, flusher);
         this.truncation = new LogTruncation(log, flusher);
         this.guard = new LogGuard(log, appender, truncation);
-        this.search = new OffsetSearch(log, guard);
         this.compactor =
                 new LogCompactor(log, flusher, reader, guard, found.checkpoint().cleanedOffset());
     }
@@ -105,7 +103,7 @@ public final class PartitionLog {
     }
 
     public OffsetSearch search() {
-        return search;
+        return new OffsetSearch(log, guard);
     }
 
     public LogCompactor compactor() {

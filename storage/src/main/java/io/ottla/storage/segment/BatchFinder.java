@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds batches in a segment's {@code .log} file: the offset index says where to start, and a scan finds the batch from
- * there. Each index entry holds the position and the last offset of a batch. Wrong entries are skipped. Owned by a
- * {@link LogSegment}, which passes the file's size to each call.
+ * there. Each index entry holds the position and the last offset of a batch. Wrong entries are skipped. A
+ * {@link LogSegment} makes one for each search, and passes the file's size to each call.
  *
  * <p>Older versions of Kafka wrote one entry for several batches. Such an entry has the position of the first batch,
  * and the last offset of the last batch.

@@ -26,7 +26,6 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     private final long rollJitterMs;
     private final LogFile log;
     private final SegmentIndexes indexes;
-    private final BatchFinder batches;
     private int sizeBytes;
     private long firstTimestamp = UNKNOWN;
 
@@ -47,7 +46,10 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         this.sizeBytes = facts.sizeBytes();
         this.log = new LogFile(pool, folder, new SegmentFileName(baseOffset, Kind.LOG, stage));
         this.indexes = new SegmentIndexes(log, facts);
-        this.batches = new BatchFinder(log, indexes.offsets(), baseOffset);
+    }
+
+    private BatchFinder batches() {
+        return new BatchFinder(log, indexes.offsets(), baseOffset);
     }
 
     /** Creates the files of a new segment. */
@@ -159,7 +161,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     public long firstTimestamp() throws IOException {
         if (firstTimestamp == UNKNOWN) {
             BatchScan scan = log.pool().scan();
-            if (!batches.start(scan, baseOffset - 1, sizeBytes)) {
+            if (!batches().start(scan, baseOffset - 1, sizeBytes)) {
                 return RecordBatch.NO_TIMESTAMP;
             }
             firstTimestamp = scan.batch().maxTimestamp();
@@ -220,7 +222,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
      * later; empty when the segment has none.
      */
     public Optional<BatchPlace> find(long offset, long timestamp) throws IOException {
-        return batches.find(offset, timestamp, sizeBytes);
+        return batches().find(offset, timestamp, sizeBytes);
     }
 
     /** The position of the batch that {@link #find} finds; the end of the segment when there is none. */
@@ -264,7 +266,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
      * @throws CorruptLogException when a batch on the way is damaged
      */
     public long readNextOffset() throws IOException {
-        return batches.nextOffset(sizeBytes);
+        return batches().nextOffset(sizeBytes);
     }
 
     /**
@@ -274,7 +276,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     public void forEachBatch(long offset, long endOffset, BatchVisitor visitor) throws IOException {
         BatchScan scan =
                 new BatchScan(ByteBuffer.allocate(Math.clamp(sizeBytes, RecordBatch.HEADER_SIZE, LONG_SCAN_BYTES)));
-        boolean found = batches.start(scan, offset, sizeBytes);
+        boolean found = batches().start(scan, offset, sizeBytes);
         scan.reportDamagedMarkers(offset, endOffset, visitor);
         while (found && scan.batch().baseOffset() < endOffset) {
             if (scan.batch().lastOffset() >= offset) {
@@ -358,7 +360,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
      */
     private void noteTimestampsFrom(long offset) throws IOException {
         BatchScan scan = log.pool().scan();
-        boolean found = batches.start(scan, offset, sizeBytes);
+        boolean found = batches().start(scan, offset, sizeBytes);
         while (found) {
             indexes.noteTimestamp(scan.batch());
             found = scan.advance();
