@@ -139,7 +139,8 @@ public final class PartitionUpdates {
      * <p>If all other replicas are offline, the partition waits for one of them. An empty log must not lead meanwhile:
      * the other replicas would delete their records on their return.
      *
-     * <p>The metadata has no place to note an empty log. A replica that lost its log before counts as having some.
+     * <p>The metadata has no place to note an empty log. So the other replicas count as having records, even if they
+     * lost their logs before.
      */
     public void alterAfterLoss(TopicImage topic, int partitionId, PartitionChange.Target target, int replica) {
         PartitionRegistration partition = topic.partition(partitionId);
@@ -152,8 +153,8 @@ public final class PartitionUpdates {
         ReplicaList awaited =
                 others.union(partition.elr()).union(partition.lastKnownElr()).without(replica);
         // A replica that comes from LOST has a repaired log. For a new log, the broker reports another folder first.
-        boolean isEmpty = !partition.directoryOf(replica).equals(DirectoryIds.LOST);
-        boolean isLast = isEmpty && awaited.isEmpty();
+        boolean hasNewLog = !partition.directoryOf(replica).equals(DirectoryIds.LOST);
+        boolean isLast = hasNewLog && awaited.isEmpty();
         PartitionChange.Target none = target.with(ReplicaList.EMPTY);
         ReplicaList away = othersAway(topic, partition, replica);
         // No replica has all records. A log that lacks some is better than an empty one.
@@ -162,7 +163,7 @@ public final class PartitionUpdates {
             add(topic, partitionId, new PartitionChange(partition, none, replica, hasRecords, unclean));
         } else if (isLast && !away.isEmpty()) {
             await(away, topic, partitionId, none, replica);
-        } else if (isEmpty && !isLast && partition.lastKnownElr().contains(replica) && !allowsUnclean(topic)) {
+        } else if (hasNewLog && !isLast && partition.lastKnownElr().contains(replica) && !allowsUnclean(topic)) {
             // Only the others can have records now. They stay the better choice even if they return from a crash.
             await(awaited, topic, partitionId, none, replica);
         } else {
