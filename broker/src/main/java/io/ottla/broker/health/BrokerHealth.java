@@ -10,6 +10,7 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.controller.image.ImageDelta.ChangedPartition;
 import io.ottla.controller.image.PartitionRegistration;
 import java.util.function.ToLongFunction;
 
@@ -65,17 +66,13 @@ public final class BrokerHealth implements ImageListener {
                         () -> lagOf(broker));
             }
         }
-        delta.topics().values().forEach(change -> {
-            if (change instanceof ImageDelta.Changed changed) {
-                for (int id : changed.partitions()) {
-                    count(changed.before().partition(id), changed.after().partition(id), self);
-                }
-            }
-        });
+        for (ChangedPartition partition : delta.changedPartitions()) {
+            count(partition.before(), partition.after(), self);
+        }
     }
 
     private void count(PartitionRegistration before, PartitionRegistration after, int self) {
-        if (before == null || after.leader() != self) {
+        if (after.leader() != self) {
             return;
         }
         // Does not count a replica that a reassignment has removed.

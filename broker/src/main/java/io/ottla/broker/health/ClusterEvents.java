@@ -4,6 +4,7 @@ import io.ottla.controller.ImageListener;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.controller.image.ImageDelta.ChangedPartition;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import java.util.ArrayList;
@@ -65,8 +66,9 @@ public final class ClusterEvents implements ImageListener {
             }
         }
         if (reports && !isOnlyBrokerDown(after)) {
-            addLeaderless(delta, events);
-            addUnclean(delta, events);
+            List<ChangedPartition> changed = delta.changedPartitions();
+            addLeaderless(changed, events);
+            addUnclean(changed, events);
         }
         return events;
     }
@@ -102,20 +104,15 @@ public final class ClusterEvents implements ImageListener {
         return count;
     }
 
-    private static void addLeaderless(ImageDelta delta, List<Event> events) {
+    private static void addLeaderless(List<ChangedPartition> changed, List<Event> events) {
         List<String> names = new ArrayList<>();
         Set<Integer> complete = new TreeSet<>();
-        for (ImageDelta.TopicDelta change : delta.topics().values()) {
-            if (change instanceof ImageDelta.Changed changed) {
-                for (int id : changed.partitions()) {
-                    PartitionRegistration earlier = changed.before().partition(id);
-                    PartitionRegistration now = changed.after().partition(id);
-                    if (earlier != null && earlier.hasLeader() && !now.hasLeader()) {
-                        names.add(changed.after().name() + "-" + id);
-                        complete.addAll(now.isr().toList());
-                        complete.addAll(now.elr().toList());
-                    }
-                }
+        for (ChangedPartition partition : changed) {
+            PartitionRegistration now = partition.after();
+            if (partition.before().hasLeader() && !now.hasLeader()) {
+                names.add(partition.name());
+                complete.addAll(now.isr().toList());
+                complete.addAll(now.elr().toList());
             }
         }
         if (!names.isEmpty()) {
@@ -128,19 +125,11 @@ public final class ClusterEvents implements ImageListener {
     }
 
     /** Leaves out partitions with a single replica: after each crash, it returns by an unclean election. */
-    private static void addUnclean(ImageDelta delta, List<Event> events) {
-        List<String> names = new ArrayList<>();
-        for (ImageDelta.TopicDelta change : delta.topics().values()) {
-            if (change instanceof ImageDelta.Changed changed) {
-                for (int id : changed.partitions()) {
-                    PartitionRegistration earlier = changed.before().partition(id);
-                    PartitionRegistration now = changed.after().partition(id);
-                    if (earlier != null && now.replicas().size() > 1 && ClusterHealth.isUnclean(earlier, now)) {
-                        names.add(changed.after().name() + "-" + id);
-                    }
-                }
-            }
-        }
+    private static void addUnclean(List<ChangedPartition> changed, List<Event> events) {
+        List<String> names = changed.stream()
+                .filter(partition -> partition.after().replicas().size() > 1 && ClusterHealth.isUnclean(partition))
+                .map(ChangedPartition::name)
+                .toList();
         if (!names.isEmpty()) {
             events.add(new Event(
                     Level.WARN,

@@ -8,6 +8,7 @@ import io.ottla.controller.Metadata;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.controller.image.ImageDelta.ChangedPartition;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.PartitionRegistration;
 import java.util.function.Predicate;
@@ -58,20 +59,17 @@ public final class ClusterHealth implements ImageListener {
 
     @Override
     public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
-        delta.topics().values().forEach(change -> {
-            if (change instanceof ImageDelta.Changed changed) {
-                for (int id : changed.partitions()) {
-                    PartitionRegistration earlier = changed.before().partition(id);
-                    if (earlier != null && isUnclean(earlier, changed.after().partition(id)) && isActive()) {
-                        uncleanElections.increment();
-                    }
-                }
+        for (ChangedPartition partition : delta.changedPartitions()) {
+            if (isUnclean(partition) && isActive()) {
+                uncleanElections.increment();
             }
-        });
+        }
     }
 
     /** True if the new leader may lack committed records. It was neither in the ISR nor in the ELR. */
-    static boolean isUnclean(PartitionRegistration before, PartitionRegistration after) {
+    static boolean isUnclean(ChangedPartition partition) {
+        PartitionRegistration before = partition.before();
+        PartitionRegistration after = partition.after();
         return after.leaderEpoch() > before.leaderEpoch()
                 && after.leaderRecoveryState() == LeaderRecoveryState.RECOVERING
                 && !before.isr().contains(after.leader())

@@ -144,11 +144,34 @@ class ClusterEventsTest {
 
     @Test
     void anUncleanElectionIsReported() {
-        electUncleanly(1);
+        electUncleanly(0, 1);
 
         assertThat(news())
                 .containsExactly("WARN Partitions whose new leader may lack committed records (unclean election): 1,"
                         + " namely orders-0");
+    }
+
+    @Test
+    void aWarningNamesFiftyPartitionsAtMost() {
+        for (int id = 1; id <= 50; id++) {
+            images.apply(new PartitionRecord()
+                    .topicId(ORDERS)
+                    .partitionId(id)
+                    .replicas(List.of(2, 1))
+                    .isr(List.of(2))
+                    .leader(2));
+        }
+        assertThat(news()).isEmpty();
+
+        for (int id = 0; id <= 50; id++) {
+            electUncleanly(id, 1);
+        }
+
+        assertThat(news())
+                .singleElement()
+                .asString()
+                .contains("(unclean election): 51, such as orders-0, orders-1, ")
+                .endsWith(", orders-49");
     }
 
     @Test
@@ -161,15 +184,15 @@ class ClusterEventsTest {
                 .leader(-1));
         news();
 
-        electUncleanly(2);
+        electUncleanly(0, 2);
 
         assertThat(news()).isEmpty();
     }
 
-    private void electUncleanly(int leader) {
+    private void electUncleanly(int partition, int leader) {
         images.apply(new PartitionChangeRecord()
                 .topicId(ORDERS)
-                .partitionId(0)
+                .partitionId(partition)
                 .leader(leader)
                 .isr(List.of(leader))
                 .leaderRecoveryState(LeaderRecoveryState.RECOVERING.code()));

@@ -1,6 +1,8 @@
 package io.ottla.controller.image;
 
 import io.ottla.wire.io.Uuid;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
@@ -36,6 +38,31 @@ public record ImageDelta(
     public record Changed(TopicImage before, TopicImage after, SortedSet<Integer> partitions) implements TopicDelta {}
 
     public record Deleted(TopicImage topic) implements TopicDelta {}
+
+    /** A partition that exists in both images, and differs between them. */
+    public record ChangedPartition(String topic, int id, PartitionRegistration before, PartitionRegistration after) {
+        /** The name in logs and messages, such as {@code orders-0}. */
+        public String name() {
+            return topic + "-" + id;
+        }
+    }
+
+    /** The changed partitions, without new and deleted ones. Those of one topic are sorted by id. */
+    public List<ChangedPartition> changedPartitions() {
+        List<ChangedPartition> found = new ArrayList<>();
+        for (TopicDelta change : topics.values()) {
+            if (change instanceof Changed changed) {
+                for (int id : changed.partitions()) {
+                    PartitionRegistration before = changed.before().partition(id);
+                    TopicImage topic = changed.after();
+                    if (before != null) {
+                        found.add(new ChangedPartition(topic.name(), id, before, topic.partition(id)));
+                    }
+                }
+            }
+        }
+        return found;
+    }
 
     /** Tells if the configuration of a broker changed, either its own or the default for all brokers. */
     public boolean configuresBroker(int id) {
