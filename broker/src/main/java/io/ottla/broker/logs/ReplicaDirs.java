@@ -12,6 +12,7 @@ import io.ottla.storage.dirs.LogDirs;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,8 @@ final class ReplicaDirs {
                 }
             }
         }
+        // A request holds one report for each replica. In this order, few requests are needed.
+        found.sort(Comparator.comparing(report -> isOwn(report.directory())));
         return found;
     }
 
@@ -84,20 +87,35 @@ final class ReplicaDirs {
             return List.of();
         }
         Assignment actual = new Assignment(dir.get().id(), topic.id(), id);
-        return isRecordedAsLost ? returnFromLost(actual, dir.get(), name) : List.of(actual);
+        boolean isRecordedAsGone = !DirectoryIds.isReserved(recorded) && !isOwn(recorded);
+        boolean mayBeTakenWrongly =
+                isRecordedAsLost || (isRecordedAsGone && partition.replicas().size() > 1);
+        return mayBeTakenWrongly ? tellIfBlank(actual, isRecordedAsLost, dir.get(), name) : List.of(actual);
+    }
+
+    private boolean isOwn(Uuid directory) {
+        return dirs.online().stream().anyMatch(dir -> dir.id().equals(directory));
     }
 
     /**
-     * The reports for a replica whose log works again. The controller takes a replica that comes from {@code LOST} as
-     * repaired, and may let it lead. If the log is a new one, the other replicas would then delete their records. The
-     * request has no field for this difference. So a blank log is first reported in a folder that does not exist. To the
-     * controller, it then looks like a log on a replaced disk.
+     * The reports for a replica that was offline. An empty log must not lead, because the other replicas would delete
+     * their records. The request has no field for this, so the controller goes by the folder that the replica leaves.
+     *
+     * <ul>
+     *   <li>{@code LOST} means a repaired log. A log that an operator has moved out of a former data folder is first
+     *       reported there.
+     *   <li>A folder that does not exist means a new log on a replaced disk. An empty log in place of a failed one is
+     *       first reported in such a folder.
+     * </ul>
      */
-    private List<Assignment> returnFromLost(Assignment actual, LogDir dir, TopicPartition name) {
+    private List<Assignment> tellIfBlank(Assignment actual, boolean isRecordedAsLost, LogDir dir, TopicPartition name) {
         try {
-            return dir.hasBlankLog(name)
-                    ? List.of(new Assignment(dirs.newId(), actual.topicId(), actual.partitionId()), actual)
-                    : List.of(actual);
+            boolean isBlank = dir.hasBlankLog(name);
+            if (isBlank != isRecordedAsLost) {
+                return List.of(actual);
+            }
+            Uuid first = isBlank ? dirs.newId() : DirectoryIds.LOST;
+            return List.of(new Assignment(first, actual.topicId(), actual.partitionId()), actual);
         } catch (IOException unreadable) {
             LOG.error("Could not read the folder of {} in {}, so the replica stays offline", name, dir, unreadable);
             return List.of();

@@ -252,6 +252,42 @@ class ReplicaDirsTest {
                 .matches(id -> !DirectoryIds.isReserved(id));
     }
 
+    /** An operator has moved the logs out of a data folder, and has removed the folder from {@code log.dirs}. */
+    @Test
+    void logsWithRecordsFromAFormerFolderAreFirstReportedAsLost() {
+        Assignment first = recordedPlace(0);
+        Assignment second = recordedPlace(1);
+        for (int partition = 0; partition < 2; partition++) {
+            new Requests(broker).append("topic", partition, Records.batch(broker.nowMs(), "x"));
+            recordInFormerFolder(partition);
+        }
+
+        assertThat(misplaced())
+                .containsExactly(
+                        new Assignment(DirectoryIds.LOST, topic, 0),
+                        new Assignment(DirectoryIds.LOST, topic, 1),
+                        first,
+                        second);
+    }
+
+    @Test
+    void aBlankLogOnAReplacedDiskIsReportedInItsFolder() {
+        Assignment actual = recordedPlace(1);
+        recordInFormerFolder(1);
+
+        assertThat(misplaced()).containsExactly(actual);
+    }
+
+    private void recordInFormerFolder(int partition) {
+        broker.apply(new PartitionChangeRecord()
+                .topicId(topic)
+                .partitionId(partition)
+                .replicas(List.of(SimulatedBroker.NODE_ID, 2))
+                .directories(List.of(new Uuid(7, 7), new Uuid(8, 8))));
+        broker.publishWithoutSettling();
+        broker.settle();
+    }
+
     @Test
     void aReplicaStaysLostIfItsFolderCannotBeRead() {
         record(DirectoryIds.LOST);
