@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
@@ -23,8 +24,10 @@ import java.util.function.IntPredicate;
  *   <li>A leader that is in the ISR stays. Otherwise the first replica in the ISR leads. If the ISR is empty, the ELR
  *       is used instead.
  *   <li>If the ISR and the ELR are empty, the last known leader returns. If this leader has lost its log, the first
- *       other replica that returns leads ({@link PartitionUpdates#alterAfterLoss}).
+ *       other replica that returns leads ({@link PartitionUpdates#alterAfterLoss}). While its log has failed,
+ *       the partition waits for the repair.
  *   <li>If these rules find no leader, and the election is {@link Election#UNCLEAN}, any replica may lead.
+ *       In place of a failed log, the other last known leaders have priority.
  * </ol>
  *
  * After an election by one of the last two rules, the leader is marked as recovering.
@@ -175,16 +178,25 @@ public record PartitionChange(
             return new Elected(clean.get(0), false);
         }
         ReplicaList lastKnown = partition.lastKnownElr().filter(acceptable);
-        if (rules.hasElr() && elr.isEmpty() && target.isr().isEmpty() && !lastKnown.isEmpty()) {
+        boolean isNoneComplete = rules.hasElr() && elr.isEmpty() && target.isr().isEmpty();
+        if (isNoneComplete && !lastKnown.isEmpty() && !awaitsRepair()) {
             return new Elected(lastKnown.get(0), true);
         }
         if (rules.election() == Election.UNCLEAN) {
-            ReplicaList any = replicas.filter(acceptable);
+            ReplicaList any = (awaitsRepair() ? lastKnown.union(replicas) : replicas).filter(acceptable);
             if (!any.isEmpty()) {
                 return new Elected(any.get(0), true);
             }
         }
         return new Elected(PartitionRegistration.NO_LEADER, false);
+    }
+
+    /** True if the log of the last known leader has failed. */
+    boolean awaitsRepair() {
+        ReplicaList lastKnown = partition.lastKnownElr();
+        return !lastKnown.isEmpty()
+                && partition.replicas().contains(lastKnown.get(0))
+                && target.directories().apply(lastKnown.get(0)).equals(DirectoryIds.LOST);
     }
 
     private boolean mayLead(int id, ReplicaList elr) {

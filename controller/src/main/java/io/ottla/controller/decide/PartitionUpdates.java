@@ -147,8 +147,8 @@ public final class PartitionUpdates {
         ReplicaList others = target.isr().without(replica);
         PartitionChange.Target wanted = others.isEmpty() ? target : target.with(others);
         IntPredicate acceptable = usable(image.nodes()::isActive, partition, wanted);
-        IntPredicate hasRecords =
-                id -> id != replica && !partition.addingReplicas().contains(id) && acceptable.test(id);
+        ReplicaList successors = successors(partition, replica);
+        IntPredicate hasRecords = id -> successors.contains(id) && acceptable.test(id);
         // These replicas have all records, even if they cannot lead yet. One may still be recovering its log.
         ReplicaList awaited =
                 others.union(partition.elr()).union(partition.lastKnownElr()).without(replica);
@@ -156,9 +156,9 @@ public final class PartitionUpdates {
         boolean hasNewLog = !partition.directoryOf(replica).equals(DirectoryIds.LOST);
         boolean isLast = hasNewLog && awaited.isEmpty();
         PartitionChange.Target none = target.with(ReplicaList.EMPTY);
-        ReplicaList away = othersAway(topic, partition, replica);
+        ReplicaList away = away(successors, topic, partition);
         // No replica has all records. A log that lacks some is better than an empty one.
-        if (isLast && !partition.replicas().filter(hasRecords).isEmpty()) {
+        if (isLast && !successors.filter(acceptable).isEmpty()) {
             PartitionChange.Rules unclean = rules(topic).with(PartitionChange.Election.UNCLEAN);
             add(topic, partitionId, new PartitionChange(partition, none, replica, hasRecords, unclean));
         } else if (isLast && !away.isEmpty()) {
@@ -166,9 +166,22 @@ public final class PartitionUpdates {
         } else if (hasNewLog && !isLast && partition.lastKnownElr().contains(replica) && !allowsUnclean(topic)) {
             // Only the others can have records now. They stay the better choice even if they return from a crash.
             await(awaited, topic, partitionId, none, replica);
-        } else {
+        } else if (hasNewLog) {
             add(topic, partitionId, new PartitionChange(partition, wanted, replica, acceptable, rules(topic)));
+        } else {
+            addAndRemember(
+                    topic, partitionId, new PartitionChange(partition, wanted, replica, acceptable, rules(topic)));
         }
+    }
+
+    /**
+     * The replicas that may lead in place of a lost log. Those that a reassignment adds may have copied little so far.
+     * They count only if there are no others.
+     */
+    private static ReplicaList successors(PartitionRegistration partition, int lost) {
+        ReplicaList others = partition.replicas().without(lost);
+        ReplicaList older = others.filter(id -> !partition.addingReplicas().contains(id));
+        return older.isEmpty() ? others : older;
     }
 
     /** Records {@code others} as the last known leaders. The first of them that returns will lead. */
@@ -179,20 +192,16 @@ public final class PartitionUpdates {
     }
 
     /**
-     * The other replicas that may return with records: their brokers are down, or their logs or folders have failed.
+     * The replicas that may return with records: their brokers are down, or their logs or folders have failed.
      * Empty if the partition must not wait for them: the topic allows unclean elections, or the cluster does not record
      * last known leaders.
      */
-    private ReplicaList othersAway(TopicImage topic, PartitionRegistration partition, int replica) {
+    private ReplicaList away(ReplicaList replicas, TopicImage topic, PartitionRegistration partition) {
         if (!image.features().hasEligibleLeaderReplicas() || allowsUnclean(topic)) {
             return ReplicaList.EMPTY;
         }
-        return partition
-                .replicas()
-                .filter(id -> id != replica
-                        && !partition.addingReplicas().contains(id)
-                        && image.nodes().broker(id) != null
-                        && !(image.nodes().isActive(id) && image.nodes().isOnline(id, partition.directoryOf(id))));
+        return replicas.filter(id -> image.nodes().broker(id) != null
+                && !(image.nodes().isActive(id) && image.nodes().isOnline(id, partition.directoryOf(id))));
     }
 
     /** Raises only the partition epoch. The controller then refuses proposals with the old epoch. */
@@ -236,7 +245,10 @@ public final class PartitionUpdates {
                     IntPredicate acceptable = usable(active, partition, target);
                     PartitionChange.Target wanted =
                             partition.hasLeader() ? target : target.with(present(isr, acceptable));
-                    add(topic, id, new PartitionChange(partition, wanted, uncleanShutdown, acceptable, rules(topic)));
+                    addAndRemember(
+                            topic,
+                            id,
+                            new PartitionChange(partition, wanted, uncleanShutdown, acceptable, rules(topic)));
                 }
             });
         }
@@ -250,6 +262,23 @@ public final class PartitionUpdates {
     private static ReplicaList present(ReplicaList isr, IntPredicate acceptable) {
         ReplicaList present = isr.filter(acceptable);
         return present.isEmpty() ? isr : present;
+    }
+
+    /**
+     * Adds a change that may remove a replica from the ELR because it may have lost records. While the last leader's log
+     * has failed, this replica is added to the last known leaders. If that log is beyond repair, the replica then leads
+     * before those that had fallen behind.
+     */
+    private void addAndRemember(TopicImage topic, int partitionId, PartitionChange change) {
+        PartitionRegistration partition = change.partition();
+        int replica = change.uncleanShutdown();
+        boolean isSecondBest = partition.elr().contains(replica)
+                && !partition.lastKnownElr().contains(replica)
+                && change.awaitsRepair();
+        add(topic, partitionId, change)
+                .filter(record -> isSecondBest && record.leader() == PartitionRegistration.NO_LEADER_CHANGE)
+                .ifPresent(record -> record.lastKnownElr(
+                        partition.lastKnownElr().union(ReplicaList.of(replica)).toList()));
     }
 
     private Optional<PartitionChangeRecord> add(TopicImage topic, int partitionId, PartitionChange change) {

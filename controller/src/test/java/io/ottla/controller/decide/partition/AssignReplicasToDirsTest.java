@@ -314,6 +314,76 @@ final class AssignReplicasToDirsTest {
         assertThat(cluster.partition("u", 0).leader()).isEqualTo(2);
     }
 
+    /**
+     * Replica 3 has fallen behind, and is the first of the replicas. Replica 2 has all committed records. Then the log
+     * of the leader 1 fails, and broker 2 restarts without a clean stop.
+     */
+    private Uuid failLeaderAndRestartEligibleReplica() {
+        cluster.withTopic("u", List.of(List.of(3, 2, 1)));
+        cluster.setTopicConfig("u", "min.insync.replicas", "2");
+        Uuid other = cluster.image().topics().topic("u").id();
+        cluster.apply(new PartitionChangeRecord()
+                .topicId(other)
+                .partitionId(0)
+                .leader(1)
+                .isr(List.of(1))
+                .eligibleLeaderReplicas(List.of(2)));
+        cluster.accept(cluster.heartbeat(2, true, false));
+        assign(DirectoryIds.LOST, other, 0);
+        restartWithoutCleanStop(2);
+        assertThat(cluster.partition("u", 0).elr()).isEqualTo(ReplicaList.of(1));
+        return other;
+    }
+
+    @Test
+    void aFormerEligibleReplicaLeadsIfTheLastLeadersLogIsBeyondRepair() {
+        Uuid other = failLeaderAndRestartEligibleReplica();
+        restartWithoutCleanStop(1);
+
+        assign(new Uuid(55, 66), other, 0);
+        assign(FIRST, other, 0);
+
+        assertThat(cluster.partition("u", 0).leader()).isEqualTo(2);
+    }
+
+    @Test
+    void aFormerEligibleReplicaWaitsForTheRepairOfTheLastLeadersLog() {
+        Uuid other = failLeaderAndRestartEligibleReplica();
+        restartWithoutCleanStop(1);
+        assertThat(cluster.partition("u", 0).leader()).isEqualTo(PartitionRegistration.NO_LEADER);
+
+        assign(FIRST, other, 0);
+
+        assertThat(cluster.partition("u", 0).leader()).isEqualTo(1);
+    }
+
+    @Test
+    void anUncleanElectionPrefersAFormerEligibleReplica() {
+        failLeaderAndRestartEligibleReplica();
+
+        cluster.accept(new ElectLeaders(ElectLeaders.Kind.UNCLEAN, Optional.empty()));
+
+        assertThat(cluster.partition("u", 0).leader()).isEqualTo(2);
+    }
+
+    private void restartWithoutCleanStop(int broker) {
+        cluster.accept(cluster.heartbeat(broker, true, false));
+        cluster.sessions().expire(broker);
+        cluster.register(broker);
+        cluster.unfence(broker);
+    }
+
+    @Test
+    void aReplicaThatAReassignmentAddsLeadsBeforeAnEmptyLog() {
+        cluster.apply(new PartitionChangeRecord().topicId(topic).partitionId(0).addingReplicas(List.of(2)));
+        failLogOfOnlyInSyncReplica();
+
+        assign(new Uuid(55, 66), topic, 0);
+        assign(FIRST, topic, 0);
+
+        assertThat(cluster.partition("t", 0).leader()).isEqualTo(2);
+    }
+
     @Test
     void unknownPartitionsAndThoseOfOtherBrokersAreRefused() {
         assertThat(assign(SECOND, new Uuid(4, 4), 0)).isEqualTo(ErrorCode.UNKNOWN_TOPIC_ID);
