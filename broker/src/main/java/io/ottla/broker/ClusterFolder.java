@@ -35,8 +35,9 @@ final class ClusterFolder {
                 || !settings.node().isController();
         if (settings.node().newClusterId().isEmpty() || !knowsVoters) {
             throw new DataFolderException("The data folder " + folder
-                    + " is empty, and the settings name other nodes. Run 'ottla format' first, with the same cluster id"
-                    + " on all nodes. If a node has data already, take the cluster.id in its meta.properties");
+                    + " is missing or empty, and the settings name other nodes. Run 'ottla format' first, with the same"
+                    + " cluster id on all nodes. If a node has data already, take the cluster.id in its"
+                    + " meta.properties");
         }
         FormatOptions options = new FormatOptions(
                 folder,
