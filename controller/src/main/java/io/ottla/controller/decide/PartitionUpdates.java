@@ -184,7 +184,10 @@ public final class PartitionUpdates {
         return older.isEmpty() ? others : older;
     }
 
-    /** Records {@code others} as the last known leaders. The first of them that returns will lead. */
+    /**
+     * Records {@code others} as the last known leaders. Any of them leads on its return, unless the log of the first has
+     * failed.
+     */
     private void await(ReplicaList others, TopicImage topic, int partitionId, PartitionChange.Target target, int lost) {
         PartitionRegistration partition = topic.partition(partitionId);
         add(topic, partitionId, new PartitionChange(partition, target, lost, id -> false, rules(topic)))
@@ -200,8 +203,11 @@ public final class PartitionUpdates {
         if (!image.features().hasEligibleLeaderReplicas() || allowsUnclean(topic)) {
             return ReplicaList.EMPTY;
         }
-        return replicas.filter(id -> image.nodes().broker(id) != null
+        ReplicaList away = replicas.filter(id -> image.nodes().broker(id) != null
                 && !(image.nodes().isActive(id) && image.nodes().isOnline(id, partition.directoryOf(id))));
+        // Failed logs come last. A failed log in the first place makes the others wait for its repair.
+        return away.filter(id -> !partition.directoryOf(id).equals(DirectoryIds.LOST))
+                .union(away);
     }
 
     /** Raises only the partition epoch. The controller then refuses proposals with the old epoch. */

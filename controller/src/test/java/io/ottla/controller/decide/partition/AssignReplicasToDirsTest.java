@@ -275,6 +275,22 @@ final class AssignReplicasToDirsTest {
     }
 
     @Test
+    void aReturningReplicaDoesNotWaitForALogThatFailedEarlier() {
+        cluster.withTopic("u", List.of(List.of(1, 2, 3)));
+        Uuid other = cluster.image().topics().topic("u").id();
+        long epochOf2 = cluster.image().nodes().broker(2).epoch();
+        cluster.accept(new AssignReplicasToDirs(2, epochOf2, List.of(new Assignment(DirectoryIds.LOST, other, 0))));
+        cluster.accept(cluster.heartbeat(3, true, false));
+        assign(new Uuid(55, 66), other, 0);
+        assign(SECOND, other, 0);
+        assertThat(cluster.partition("u", 0).leader()).isEqualTo(PartitionRegistration.NO_LEADER);
+
+        cluster.unfence(3);
+
+        assertThat(cluster.partition("u", 0).leader()).isEqualTo(3);
+    }
+
+    @Test
     void aSecondEmptyLogDoesNotEndTheWaitForTheLastReplicaWithRecords() {
         Uuid other = waitForTwoReplicas();
         Uuid replaced = new Uuid(55, 66);
