@@ -138,7 +138,8 @@ final class LogFolderOwner {
      */
     List<FutureFolder> openFound(ClusterView view, Supplier<Set<Uuid>> deletedTopics) {
         follow(view);
-        List<FutureFolder> unfinished = dirs.futures().settle(this::takeOffline);
+        List<FutureFolder> unfinished =
+                dirs.futures().settle(name -> replicaDirs.isLostReplica(view, name), this::takeOffline);
         List<FoundPartition> known = new ArrayList<>();
         List<FoundPartition> unknown = new ArrayList<>();
         for (FoundPartition found : find(view)) {

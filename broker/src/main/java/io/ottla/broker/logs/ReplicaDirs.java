@@ -87,10 +87,19 @@ final class ReplicaDirs {
             return List.of();
         }
         Assignment actual = new Assignment(dir.get().id(), topic.id(), id);
-        boolean isRecordedAsGone = !DirectoryIds.isReserved(recorded) && !isOwn(recorded);
-        boolean mayBeTakenWrongly =
-                isRecordedAsLost || (isRecordedAsGone && partition.replicas().size() > 1);
-        return mayBeTakenWrongly ? tellIfBlank(actual, isRecordedAsLost, dir.get(), name) : List.of(actual);
+        boolean wasOffline = isRecordedAsLost || isLostReplica(view, name);
+        return wasOffline ? tellIfBlank(actual, isRecordedAsLost, dir.get(), name) : List.of(actual);
+    }
+
+    /** True if the partition has other replicas, and the metadata has this one in {@code LOST} or a former folder. */
+    boolean isLostReplica(ClusterView view, TopicPartition name) {
+        TopicImage topic = view.image().topics().topic(name.topic());
+        PartitionRegistration partition = topic == null ? null : topic.partition(name.partition());
+        if (!view.hosts(partition) || partition.replicas().size() == 1) {
+            return false;
+        }
+        Uuid recorded = partition.directoryOf(view.nodeId());
+        return recorded.equals(DirectoryIds.LOST) || !(DirectoryIds.isReserved(recorded) || isOwn(recorded));
     }
 
     private boolean isOwn(Uuid directory) {

@@ -11,12 +11,14 @@ import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -133,14 +135,17 @@ public final class FutureReplicas {
      *   <li>If the log still exists, the copy is unfinished.
      *   <li>If the log is gone, the broker stopped in the middle of a {@link ReplicaSwap}. The copy becomes the log.
      *   <li>While a data folder is offline, a missing log may be in that folder. The copy then stays as it is.
+     *   <li>If the log was lost with its data folder, the copy may be unfinished. It is set aside if other brokers have
+     *       replicas. As the log, it could lead, and they would delete the records that it lacks.
      * </ul>
      *
      * <p>A cancelled move can leave another copy of the same log. This copy is unfinished, too.
      *
+     * @param isLostReplica true for a partition that has other replicas, and whose log was in a lost data folder
      * @param onFailure is told of each folder that fails, and takes it offline; the search goes on in the other folders
      * @return the unfinished copies, which the caller has to {@link #drop}
      */
-    public List<FutureFolder> settle(Consumer<StorageFailure> onFailure) {
+    public List<FutureFolder> settle(Predicate<TopicPartition> isLostReplica, Consumer<StorageFailure> onFailure) {
         List<FutureFolder> futures = new ArrayList<>();
         onEach(onFailure, dir -> {
             for (String name : FolderContent.list(disk, dir, PartitionFolder.State.FUTURE::isOf)) {
@@ -167,13 +172,31 @@ public final class FutureReplicas {
                 if (future.dir() == dir && (isCancelled || current.contains(future.partition()))) {
                     unfinished.add(future);
                 } else if (future.dir() == dir && dirs.offline().isEmpty()) {
-                    LOG.info("{} becomes the log of {}, which was moved there", future.folder(), future.partition());
-                    ReplicaSwap.rename(disk, future.folder(), FolderContent.folderOf(dir, future.partition()));
-                    current.add(future.partition());
+                    if (!swapped.contains(future) && isLostReplica.test(future.partition())) {
+                        setAside(future);
+                    } else {
+                        makeCurrent(future);
+                        current.add(future.partition());
+                    }
                 }
             }
         });
         return unfinished;
+    }
+
+    private void makeCurrent(FutureFolder future) {
+        LOG.info("{} becomes the log of {}, which was moved there", future.folder(), future.partition());
+        ReplicaSwap.rename(disk, future.folder(), FolderContent.folderOf(future.dir(), future.partition()));
+    }
+
+    private void setAside(FutureFolder future) {
+        String name = PartitionFolder.strayNameOf(future.partition(), dirs.newId());
+        Path kept = removal.rename(future.dir(), future.folder(), name);
+        LOG.warn(
+                "The log of {} was lost while it moved to another data folder. The copy may be unfinished, and is kept"
+                        + " in {}",
+                future.partition(),
+                kept);
     }
 
     /** True if the broker stopped after it had renamed the log that this copy replaces. */

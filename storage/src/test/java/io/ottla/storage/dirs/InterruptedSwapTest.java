@@ -9,6 +9,7 @@ import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.io.Uuid;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -34,12 +35,47 @@ class InterruptedSwapTest {
         bed.disk.rename(swap.current(), swap.deleted());
 
         bed.disk = bed.disk.afterKill();
-        List<FutureFolder> unfinished = bed.open().futures().settle(failure -> {
+        List<FutureFolder> unfinished = bed.open().futures().settle(name -> true, failure -> {
             throw failure;
         });
 
         assertThat(unfinished).extracting(FutureFolder::folder).containsExactly(cancelled.folder());
         assertThat(bed.disk.exists(swap.live())).isTrue();
+    }
+
+    @Test
+    void theCopyOfALostLogIsSetAsideIfOtherBrokersHaveReplicas() throws Exception {
+        Path target = loseLogDuringMove(true);
+
+        assertThat(bed.disk.list(target))
+                .filteredOn(name -> name.startsWith("t-0"))
+                .singleElement()
+                .asString()
+                .endsWith("-stray");
+    }
+
+    @Test
+    void theCopyOfALostLogBecomesTheOnlyReplica() throws Exception {
+        Path target = loseLogDuringMove(false);
+
+        assertThat(bed.disk.list(target)).contains("t-0");
+    }
+
+    /** Starts the broker again without the log that it was moving. Returns the data folder of the copy. */
+    private Path loseLogDuringMove(boolean hasOtherReplicas) throws Exception {
+        LogDirs dirs = bed.open();
+        Path source = dirs.online().get(0).path();
+        dirs.choose(PARTITION, dirs.online().get(0));
+        dirs.create(PARTITION, TOPIC, LogConfig.DEFAULTS, ProducerSettings.DEFAULTS, false, 0);
+        FutureFolder future = copy(dirs, new Uuid(1, 1));
+        bed.disk.rename(source.resolve("t-0"), source.resolve("lost"));
+
+        bed.disk = bed.disk.afterKill();
+        List<FutureFolder> unfinished = bed.open().futures().settle(name -> hasOtherReplicas, failure -> {
+            throw failure;
+        });
+        assertThat(unfinished).isEmpty();
+        return future.dir().path();
     }
 
     @Test
