@@ -87,19 +87,28 @@ final class ReplicaDirs {
             return List.of();
         }
         Assignment actual = new Assignment(dir.get().id(), topic.id(), id);
-        boolean wasOffline = isRecordedAsLost || isLostReplica(view, name);
+        boolean wasOffline =
+                isRecordedAsLost || (isFormer(recorded) && partition.replicas().size() > 1);
         return wasOffline ? tellIfBlank(actual, isRecordedAsLost, dir.get(), name) : List.of(actual);
     }
 
-    /** True if the partition has other replicas, and the metadata has this one in {@code LOST} or a former folder. */
+    /**
+     * True if the metadata has this broker's replica in {@code LOST} or a former folder, and the partition has other
+     * replicas. Those that a reassignment adds are left out, since they may be empty.
+     */
     boolean isLostReplica(ClusterView view, TopicPartition name) {
         TopicImage topic = view.image().topics().topic(name.topic());
         PartitionRegistration partition = topic == null ? null : topic.partition(name.partition());
-        if (!view.hosts(partition) || partition.replicas().size() == 1) {
+        if (!view.hosts(partition)
+                || partition.addingReplicas().containsAll(partition.replicas().without(view.nodeId()))) {
             return false;
         }
         Uuid recorded = partition.directoryOf(view.nodeId());
-        return recorded.equals(DirectoryIds.LOST) || !(DirectoryIds.isReserved(recorded) || isOwn(recorded));
+        return recorded.equals(DirectoryIds.LOST) || isFormer(recorded);
+    }
+
+    private boolean isFormer(Uuid directory) {
+        return !DirectoryIds.isReserved(directory) && !isOwn(directory);
     }
 
     private boolean isOwn(Uuid directory) {

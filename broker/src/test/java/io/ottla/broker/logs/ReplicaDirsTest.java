@@ -278,6 +278,24 @@ class ReplicaDirsTest {
         assertThat(misplaced()).containsExactly(actual);
     }
 
+    @Test
+    void aReplicaInAFormerFolderIsLostUnlessAllOthersAreBeingAdded() {
+        assertThat(isLostReplica()).isFalse();
+
+        recordInFormerFolder(1);
+        assertThat(isLostReplica()).isTrue();
+
+        broker.apply(new PartitionChangeRecord().topicId(topic).partitionId(1).addingReplicas(List.of(2)));
+        broker.publishWithoutSettling();
+        broker.settle();
+        assertThat(isLostReplica()).isFalse();
+    }
+
+    private boolean isLostReplica() {
+        return new ReplicaDirs(broker.dirs)
+                .isLostReplica(broker.service.views().current(), new TopicPartition("topic", 1));
+    }
+
     private void recordInFormerFolder(int partition) {
         broker.apply(new PartitionChangeRecord()
                 .topicId(topic)

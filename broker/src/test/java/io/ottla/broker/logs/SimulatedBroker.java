@@ -64,6 +64,7 @@ public final class SimulatedBroker {
     public final SimulatedDisk disk;
     public final Shards shards;
     public final PartitionService service;
+    final LogDirs dirs;
     public final FolderFailures failures = new FolderFailures();
     /** The rights of all clients. */
     public Access access = Access.UNLIMITED;
@@ -110,7 +111,7 @@ public final class SimulatedBroker {
         this.images = images;
         this.published = images.image();
         disk.setTime(nowMs);
-        LogDirs dirs = openDirs(disk);
+        dirs = openDirs(disk);
         this.logDirs = dirs.online().stream().map(LogDir::id).toList();
         this.cleanShutdownEpoch = dirs.cleanShutdownBrokerEpoch();
         PartitionStore store = new PartitionStore(

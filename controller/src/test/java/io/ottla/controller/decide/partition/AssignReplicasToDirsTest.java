@@ -400,6 +400,19 @@ final class AssignReplicasToDirsTest {
         assertThat(cluster.partition("t", 0).leader()).isEqualTo(2);
     }
 
+    /** The target may have copied nothing. The operator can still bring the old log back, or cancel. */
+    @Test
+    void anOnlyReplicaDoesNotWaitForTheTargetOfAReassignment() {
+        cluster.apply(new PartitionChangeRecord().topicId(topic).partitionId(0).addingReplicas(List.of(2)));
+        failLogOfOnlyInSyncReplica();
+        cluster.accept(cluster.heartbeat(2, true, false));
+
+        assign(new Uuid(55, 66), topic, 0);
+        assign(FIRST, topic, 0);
+
+        assertThat(cluster.partition("t", 0).leader()).isEqualTo(1);
+    }
+
     @Test
     void unknownPartitionsAndThoseOfOtherBrokersAreRefused() {
         assertThat(assign(SECOND, new Uuid(4, 4), 0)).isEqualTo(ErrorCode.UNKNOWN_TOPIC_ID);
