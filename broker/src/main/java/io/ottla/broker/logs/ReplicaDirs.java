@@ -29,10 +29,16 @@ final class ReplicaDirs {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaDirs.class);
 
     private final LogDirs dirs;
+    /** The ids of the data folders at the start, including those that have failed since. */
+    private final Set<Uuid> own = new HashSet<>();
+
     private final Set<ReplicaId> failed = new HashSet<>();
 
     ReplicaDirs(LogDirs dirs) {
         this.dirs = dirs;
+        for (LogDir dir : dirs.online()) {
+            own.add(dir.id());
+        }
     }
 
     /** Notes that a log has failed although its data folder works, and returns the report of that. */
@@ -66,7 +72,7 @@ final class ReplicaDirs {
             }
         }
         // A request holds one report for each replica. In this order, few requests are needed.
-        found.sort(Comparator.comparing(report -> isOwn(report.directory())));
+        found.sort(Comparator.comparing(report -> own.contains(report.directory())));
         return found;
     }
 
@@ -108,11 +114,7 @@ final class ReplicaDirs {
     }
 
     private boolean isFormer(Uuid directory) {
-        return !DirectoryIds.isReserved(directory) && !isOwn(directory);
-    }
-
-    private boolean isOwn(Uuid directory) {
-        return dirs.online().stream().anyMatch(dir -> dir.id().equals(directory));
+        return !DirectoryIds.isReserved(directory) && !own.contains(directory);
     }
 
     /**

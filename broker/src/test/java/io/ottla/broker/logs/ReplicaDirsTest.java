@@ -296,12 +296,31 @@ class ReplicaDirsTest {
                 .isLostReplica(broker.service.views().current(), new TopicPartition("topic", 1));
     }
 
+    /** A replica in {@code LOST} cannot lead, and the second report may be late. */
+    @Test
+    void aLogThatHasLeftAFolderBeforeItsFailureIsReportedInItsFolder() {
+        new Requests(broker).append("topic", 0, Records.batch(broker.nowMs(), "x"));
+        Assignment actual = recordedPlace(0);
+        recordWithOtherReplica(0, recordedPlace(1).directory());
+        failFolderOfPartition1();
+        broker.createTopic("more", 2);
+        assertThat(broker.failures.dirs).hasSize(1);
+
+        assertThat(misplaced())
+                .filteredOn(report -> report.topicId().equals(topic))
+                .containsExactly(actual);
+    }
+
     private void recordInFormerFolder(int partition) {
+        recordWithOtherReplica(partition, new Uuid(7, 7));
+    }
+
+    private void recordWithOtherReplica(int partition, Uuid directory) {
         broker.apply(new PartitionChangeRecord()
                 .topicId(topic)
                 .partitionId(partition)
                 .replicas(List.of(SimulatedBroker.NODE_ID, 2))
-                .directories(List.of(new Uuid(7, 7), new Uuid(8, 8))));
+                .directories(List.of(directory, new Uuid(8, 8))));
         broker.publishWithoutSettling();
         broker.settle();
     }
