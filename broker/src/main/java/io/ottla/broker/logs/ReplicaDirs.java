@@ -131,15 +131,21 @@ final class ReplicaDirs {
     private List<Assignment> tellIfBlank(Assignment actual, boolean isRecordedAsLost, LogDir dir, TopicPartition name) {
         try {
             boolean isBlank = dir.hasBlankLog(name);
-            if (isBlank != isRecordedAsLost) {
-                return List.of(actual);
+            if (isBlank && isRecordedAsLost) {
+                return byWayOf(dirs.newId(), actual);
             }
-            Uuid first = isBlank ? dirs.newId() : DirectoryIds.LOST;
-            return List.of(new Assignment(first, actual.topicId(), actual.partitionId()), actual);
+            if (!isBlank && !isRecordedAsLost) {
+                return byWayOf(DirectoryIds.LOST, actual);
+            }
+            return List.of(actual);
         } catch (IOException unreadable) {
             LOG.error("Could not read the folder of {} in {}, so the replica stays offline", name, dir, unreadable);
             return List.of();
         }
+    }
+
+    private static List<Assignment> byWayOf(Uuid directory, Assignment actual) {
+        return List.of(new Assignment(directory, actual.topicId(), actual.partitionId()), actual);
     }
 
     private boolean hasFailed(TopicImage topic, int id) {
