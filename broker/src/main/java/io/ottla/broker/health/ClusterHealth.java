@@ -70,7 +70,8 @@ public final class ClusterHealth implements ImageListener {
     static boolean isUnclean(ChangedPartition partition) {
         PartitionRegistration before = partition.before();
         PartitionRegistration after = partition.after();
-        return after.leaderEpoch() > before.leaderEpoch()
+        return after.hasLeader()
+                && after.leaderEpoch() > before.leaderEpoch()
                 && after.leaderRecoveryState() == LeaderRecoveryState.RECOVERING
                 && !before.isr().contains(after.leader())
                 && !before.elr().contains(after.leader());

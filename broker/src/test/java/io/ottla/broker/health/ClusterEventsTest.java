@@ -151,6 +151,20 @@ class ClusterEventsTest {
                         + " namely orders-0");
     }
 
+    /** A partition counts as recovering until its leader changes the ISR. */
+    @Test
+    void theLossOfARecoveringLeaderIsNoElection() {
+        electUncleanly(0, 1);
+        news();
+
+        endLeadership();
+
+        assertThat(news())
+                .singleElement()
+                .asString()
+                .startsWith("WARN Partitions that can be neither read nor written");
+    }
+
     @Test
     void aWarningNamesFiftyPartitionsAtMost() {
         for (int id = 1; id <= 50; id++) {
