@@ -67,7 +67,9 @@ final class LogFolderOwner {
     private Predicate<TopicPartition> cancelMove = name -> true;
     /** The replicas whose logs were being swapped when a data folder failed. */
     private final Set<TopicPartition> swapping = new HashSet<>();
-    /** The reports of failed data folders that wait until {@link #swapping} is empty. */
+    /** True while the start looks for logs. One that was moved by hand may not have been found yet. */
+    private boolean isSearching;
+    /** The reports of failed data folders that wait until the search and all swaps have ended. */
     private final List<Runnable> failureReports = new ArrayList<>();
     /** Tells the controller in which data folders replicas lie. */
     private Consumer<List<Assignment>> folderReports = replicas -> {};
@@ -138,6 +140,7 @@ final class LogFolderOwner {
      */
     List<FutureFolder> openFound(ClusterView view, Supplier<Set<Uuid>> deletedTopics) {
         follow(view);
+        isSearching = true;
         List<FutureFolder> unfinished =
                 dirs.futures().settle(name -> replicaDirs.isLostReplica(view, name), this::takeOffline);
         List<FoundPartition> known = new ArrayList<>();
@@ -145,6 +148,8 @@ final class LogFolderOwner {
         for (FoundPartition found : find(view)) {
             (isOfCluster(found, view) ? known : unknown).add(found);
         }
+        isSearching = false;
+        reportFailures();
         if (!unknown.isEmpty()) {
             new UnknownLogs(dirs, keeper, this::deleteLater, this::failed).remove(unknown, deletedTopics.get(), view);
         }
@@ -370,7 +375,7 @@ final class LogFolderOwner {
     }
 
     private void reportFailures() {
-        if (swapping.isEmpty()) {
+        if (!isSearching && swapping.isEmpty()) {
             failureReports.forEach(Runnable::run);
             failureReports.clear();
         }

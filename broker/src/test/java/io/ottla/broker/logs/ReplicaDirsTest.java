@@ -291,6 +291,24 @@ class ReplicaDirsTest {
         assertThat(isLostReplica()).isFalse();
     }
 
+    /** The controller ignores the report of a move if it knows already that the former folder has failed. */
+    @Test
+    void aFolderThatFailsAtTheStartIsReportedWithTheLogsThatHaveMovedToLaterFolders() {
+        Assignment actual = recordedPlace(1);
+        Path failing = broker.partition("topic", 0).log().folder().getParent();
+        assertThat(failing).isEqualTo(SimulatedBroker.DIRS.getFirst());
+        record(recordedPlace(0).directory());
+        SimulatedDisk left = broker.disk.afterKill();
+        left.inject((operation, path) -> path.startsWith(failing.resolve("topic-0"))
+                ? Optional.of(new IOException("Input/output error"))
+                : Optional.empty());
+
+        SimulatedBroker restarted = broker.startAgain(left);
+
+        assertThat(restarted.failures.dirs).hasSize(1);
+        assertThat(restarted.failures.reported).contains(actual);
+    }
+
     private boolean isLostReplica() {
         return new ReplicaDirs(broker.dirs)
                 .isLostReplica(broker.service.views().current(), new TopicPartition("topic", 1));
