@@ -5,6 +5,7 @@ import io.ottla.broker.replica.ReplicaId;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.ReplicaList;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.LogDir;
@@ -100,17 +101,17 @@ final class ReplicaDirs {
 
     /**
      * True if the metadata has this broker's replica in {@code LOST} or a former folder, and the partition has other
-     * replicas. Those that a reassignment adds are left out, since they may be empty.
+     * replicas. The only target of a reassignment is left out, since it may be empty.
      */
     boolean isLostReplica(ClusterView view, TopicPartition name) {
         TopicImage topic = view.image().topics().topic(name.topic());
         PartitionRegistration partition = topic == null ? null : topic.partition(name.partition());
-        if (!view.hosts(partition)
-                || partition.addingReplicas().containsAll(partition.replicas().without(view.nodeId()))) {
+        if (!view.hosts(partition)) {
             return false;
         }
+        ReplicaList others = partition.replicas().filter(id -> id != view.nodeId() && !partition.isOnlyTarget(id));
         Uuid recorded = partition.directoryOf(view.nodeId());
-        return recorded.equals(DirectoryIds.LOST) || isFormer(recorded);
+        return !others.isEmpty() && (recorded.equals(DirectoryIds.LOST) || isFormer(recorded));
     }
 
     private boolean isFormer(Uuid directory) {

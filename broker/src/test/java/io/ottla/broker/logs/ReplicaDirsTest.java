@@ -279,7 +279,7 @@ class ReplicaDirsTest {
     }
 
     @Test
-    void aReplicaInAFormerFolderIsLostUnlessAllOthersAreBeingAdded() {
+    void aReplicaInAFormerFolderIsLostUnlessTheOtherIsTheOnlyTargetOfAReassignment() {
         assertThat(isLostReplica()).isFalse();
 
         recordInFormerFolder(1);
@@ -289,6 +289,20 @@ class ReplicaDirsTest {
         broker.publishWithoutSettling();
         broker.settle();
         assertThat(isLostReplica()).isFalse();
+    }
+
+    @Test
+    void aReplicaInAFormerFolderIsLostWhileAReassignmentHasTwoTargets() {
+        broker.apply(new PartitionChangeRecord()
+                .topicId(topic)
+                .partitionId(1)
+                .replicas(List.of(SimulatedBroker.NODE_ID, 2, 3))
+                .addingReplicas(List.of(2, 3))
+                .directories(List.of(new Uuid(7, 7), new Uuid(8, 8), new Uuid(9, 9))));
+        broker.publishWithoutSettling();
+        broker.settle();
+
+        assertThat(isLostReplica()).isTrue();
     }
 
     /** The controller ignores the report of a move if it knows already that the former folder has failed. */

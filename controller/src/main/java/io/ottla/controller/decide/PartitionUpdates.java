@@ -156,7 +156,7 @@ public final class PartitionUpdates {
         boolean hasNewLog = !partition.directoryOf(replica).equals(DirectoryIds.LOST);
         boolean isLast = hasNewLog && awaited.isEmpty();
         PartitionChange.Target none = target.with(ReplicaList.EMPTY);
-        ReplicaList away = othersAway(topic, partition, replica);
+        ReplicaList away = away(successors, topic, partition);
         // No replica has all records. A log that lacks some is better than an empty one.
         if (isLast && !successors.filter(acceptable).isEmpty()) {
             PartitionChange.Rules unclean = rules(topic).with(PartitionChange.Election.UNCLEAN);
@@ -195,20 +195,17 @@ public final class PartitionUpdates {
     }
 
     /**
-     * The other replicas that may return with records: their brokers are down, or their logs or folders have failed.
+     * The replicas that may return with records: their brokers are down, or their logs or folders have failed.
      * Empty if the partition must not wait for them: the topic allows unclean elections, or the cluster does not record
      * last known leaders.
      */
-    private ReplicaList othersAway(TopicImage topic, PartitionRegistration partition, int replica) {
+    private ReplicaList away(ReplicaList replicas, TopicImage topic, PartitionRegistration partition) {
         if (!image.features().hasEligibleLeaderReplicas() || allowsUnclean(topic)) {
             return ReplicaList.EMPTY;
         }
-        ReplicaList away = partition
-                .replicas()
-                .filter(id -> id != replica
-                        && !partition.addingReplicas().contains(id)
-                        && image.nodes().broker(id) != null
-                        && !(image.nodes().isActive(id) && image.nodes().isOnline(id, partition.directoryOf(id))));
+        ReplicaList away = replicas.filter(id -> !partition.isOnlyTarget(id)
+                && image.nodes().broker(id) != null
+                && !(image.nodes().isActive(id) && image.nodes().isOnline(id, partition.directoryOf(id))));
         // Failed logs come last. A failed log in the first place makes the others wait for its repair.
         return away.filter(id -> !partition.directoryOf(id).equals(DirectoryIds.LOST))
                 .union(away);

@@ -158,6 +158,15 @@ public record PartitionRegistration(
         return !removingReplicas.isEmpty() || !addingReplicas.isEmpty();
     }
 
+    /**
+     * Tells if a reassignment waits for {@code replica} alone. The replica has then never been in sync, or the
+     * reassignment would have ended. One of several targets may have all records, and so may the target of a
+     * reassignment that lowers the number of replicas.
+     */
+    public boolean isOnlyTarget(int replica) {
+        return addingReplicas.size() == 1 && addingReplicas.contains(replica) && removingReplicas.size() <= 1;
+    }
+
     /** The data folder of {@code replica}, which must be one of the replicas. */
     public Uuid directoryOf(int replica) {
         int index = replicas.indexOf(replica);

@@ -413,6 +413,27 @@ final class AssignReplicasToDirsTest {
         assertThat(cluster.partition("t", 0).leader()).isEqualTo(1);
     }
 
+    /** One target may have all records while the reassignment waits for the other. */
+    @Test
+    void anOnlyReplicaWaitsForOneOfTwoTargetsOfAReassignment() {
+        cluster.apply(new PartitionChangeRecord()
+                .topicId(topic)
+                .partitionId(0)
+                .replicas(List.of(1, 2, 3))
+                .directories(List.of(FIRST, DecidingCluster.directory(2), DecidingCluster.directory(3)))
+                .addingReplicas(List.of(2, 3)));
+        failLogOfOnlyInSyncReplica();
+        cluster.accept(cluster.heartbeat(2, true, false));
+        cluster.accept(cluster.heartbeat(3, true, false));
+
+        assign(new Uuid(55, 66), topic, 0);
+        assign(FIRST, topic, 0);
+        assertThat(cluster.partition("t", 0).hasLeader()).isFalse();
+
+        cluster.unfence(2);
+        assertThat(cluster.partition("t", 0).leader()).isEqualTo(2);
+    }
+
     @Test
     void unknownPartitionsAndThoseOfOtherBrokersAreRefused() {
         assertThat(assign(SECOND, new Uuid(4, 4), 0)).isEqualTo(ErrorCode.UNKNOWN_TOPIC_ID);
