@@ -43,7 +43,8 @@ final class MissingLogs {
                     "Found no log for {} partitions, such as {}. They begin again without records, unless other"
                             + " replicas have them. If log.dirs named another data folder before, the old records are"
                             + " there: stop the broker, delete the new folders of these partitions, and add that data"
-                            + " folder to log.dirs again",
+                            + " folder to log.dirs again. If a partition then has no leader, elect this broker by an"
+                            + " unclean election before you start the other replicas",
                     missing.size(),
                     missing.getFirst());
         }
