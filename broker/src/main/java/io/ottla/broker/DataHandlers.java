@@ -9,6 +9,8 @@ import io.ottla.broker.api.listoffsets.ListOffsetsHandler;
 import io.ottla.broker.api.offsetforleaderepoch.OffsetForLeaderEpochHandler;
 import io.ottla.broker.api.produce.ProduceHandler;
 import io.ottla.broker.api.writetxnmarkers.WriteTxnMarkersHandler;
+import io.ottla.broker.config.BrokerSettings;
+import io.ottla.broker.config.Settings;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.logs.PartitionService;
 import io.ottla.broker.partition.ClusterViews;
@@ -25,22 +27,21 @@ final class DataHandlers {
     /**
      * Creates the handlers.
      *
-     * @param fetchMaxBytes {@code fetch.max.bytes}
-     * @param fetchSessionSlots {@code max.incremental.fetch.session.cache.slots}
      * @param random draws the ids of fetch sessions; must be safe for use by several threads
      */
     static List<ApiHandler<?, ?>> of(
             PartitionService service,
             TransactionParts transactions,
             ClientQuotas quotas,
-            int fetchMaxBytes,
-            int fetchSessionSlots,
+            Settings settings,
             RandomGenerator random) {
         Partitions partitions = service.partitions();
         ClusterViews views = service.views();
+        BrokerSettings broker = settings.broker();
         return List.of(
-                new ProduceHandler(partitions, views, transactions.guarded().guards(), quotas),
-                new FetchHandler(partitions, views, quotas, fetchMaxBytes, fetchSessionSlots, random),
+                new ProduceHandler(
+                        partitions, views, transactions.guarded().guards(), quotas, settings.compressionCheck()),
+                new FetchHandler(partitions, views, quotas, broker.fetchMaxBytes(), broker.fetchSessionSlots(), random),
                 new ListOffsetsHandler(partitions),
                 new OffsetForLeaderEpochHandler(partitions),
                 new DeleteRecordsHandler(partitions, service.logStarts()),

@@ -15,7 +15,6 @@ import io.ottla.broker.api.findcoordinator.FindCoordinatorHandler;
 import io.ottla.broker.api.incrementalalterconfigs.IncrementalAlterConfigsHandler;
 import io.ottla.broker.api.listconfigresources.ListConfigResourcesHandler;
 import io.ottla.broker.api.metadata.MetadataHandler;
-import io.ottla.broker.config.BrokerSettings;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.coordinator.group.GroupCoordinatorSettings;
@@ -78,9 +77,7 @@ final class Handlers {
      */
     Handlers withData(
             PartitionService partitions, TransactionParts transactions, ClientQuotas quotas, RandomGenerator random) {
-        BrokerSettings broker = settings.broker();
-        all.addAll(DataHandlers.of(
-                partitions, transactions, quotas, broker.fetchMaxBytes(), broker.fetchSessionSlots(), random));
+        all.addAll(DataHandlers.of(partitions, transactions, quotas, settings, random));
         return this;
     }
 

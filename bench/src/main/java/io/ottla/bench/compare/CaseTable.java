@@ -4,6 +4,7 @@ import static io.ottla.bench.compare.Case.When.ALL;
 import static io.ottla.bench.compare.Case.When.BY_NAME;
 import static io.ottla.bench.compare.Case.When.QUICK_TOO;
 import static io.ottla.bench.compare.Loads.atRate;
+import static io.ottla.bench.compare.Loads.checkingAll;
 import static io.ottla.bench.compare.Loads.load;
 import static io.ottla.bench.compare.Loads.onCluster;
 
@@ -77,6 +78,8 @@ final class CaseTable {
             of("zstd, acks=all", ALL, load(BATCHES + " --compression=zstd"), cpuMb(1 / 8.0), MB),
             of("gzip, acks=all", ALL, load(BATCHES + " --compression=gzip"), cpuMb(1 / 8.0), MB),
             of("snappy, acks=all", ALL, load(BATCHES + " --compression=snappy"), cpuMb(1 / 8.0), MB),
+            of("lz4, all batches checked", ALL, checkingAll(BATCHES + " --compression=lz4"), CPU_MB, MB),
+            of("zstd, all batches checked", ALL, checkingAll(BATCHES + " --compression=zstd"), CPU_MB, MB),
             of("none, acks=1", ALL, load(BATCHES_1), cpuMb(1 / 5.0), MB),
             of("none, acks=0", ALL, load(BATCHES_0), cpuMb(1 / 5.0), MB),
             of("lz4, acks=0", ALL, load(BATCHES_0 + " --compression=lz4"), cpuMb(1 / 8.0), MB, MEMORY));

@@ -2,13 +2,26 @@ package io.ottla.bench.compare;
 
 import io.ottla.bench.load.LoadOptions;
 import io.ottla.bench.load.LoadReport;
+import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.util.EnumMap;
 import java.util.Map;
 
 /** Benchmark steps that put load on a broker or a cluster, and measure speed, CPU time and memory. */
 final class Loads {
+    private static final Turn.Setup CHECKING_ALL = turn -> {
+        Target target = turn.fresh(Map.of("ottla.compression.check", "all"));
+        Brokers.start(target);
+        return target;
+    };
+
     private Loads() {}
+
+    /** Measures the highest load of a broker that unpacks every compressed batch. Kafka needs no setting for that. */
+    static Step checkingAll(String options) {
+        return turn ->
+                values(turn.load(turn.kind() == TargetKind.OTTLA ? turn.broker(CHECKING_ALL) : turn.broker(), options));
+    }
 
     /** Measures the highest load that the broker takes. */
     static Step load(String options) {

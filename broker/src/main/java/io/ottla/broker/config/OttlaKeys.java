@@ -1,6 +1,9 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.partition.CompressionCheck;
 import io.ottla.controller.driver.MetadataCheck;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /** The keys that only Ottla has. */
@@ -20,12 +23,30 @@ final class OttlaKeys {
     /** The offset at which a damaged metadata log ends. An operator sets it to accept the loss of later records. */
     static final String METADATA_ACCEPTED_END = MetadataCheck.ACCEPTED_END_KEY;
 
-    private static final Set<String> ALL =
-            Set.of(DISK_RESERVE_BYTES, METRICS_LISTENER, METRICS_SERIES_MAX, CONSOLE_LISTENER, METADATA_ACCEPTED_END);
+    /** Which compressed batches are unpacked to check their records. */
+    static final String COMPRESSION_CHECK = "ottla.compression.check";
+
+    private static final Set<String> ALL = Set.of(
+            DISK_RESERVE_BYTES,
+            METRICS_LISTENER,
+            METRICS_SERIES_MAX,
+            CONSOLE_LISTENER,
+            METADATA_ACCEPTED_END,
+            COMPRESSION_CHECK);
 
     private OttlaKeys() {}
 
     static boolean has(String key) {
         return ALL.contains(key);
+    }
+
+    /** Reads {@value #COMPRESSION_CHECK}. Throws a {@link SettingsException} for an unknown value. */
+    static CompressionCheck compressionCheck(Map<String, String> given) {
+        String text = given.getOrDefault(COMPRESSION_CHECK, "sample");
+        return switch (text.strip().toLowerCase(Locale.ROOT)) {
+            case "sample" -> CompressionCheck.SAMPLE;
+            case "all" -> CompressionCheck.ALL;
+            default -> throw SettingsException.wrong(COMPRESSION_CHECK, text, "sample or all");
+        };
     }
 }

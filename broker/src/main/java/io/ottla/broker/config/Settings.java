@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import io.ottla.broker.coordinator.group.GroupCoordinatorSettings;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinatorSettings;
 import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.partition.CompressionCheck;
 import io.ottla.broker.transaction.GuardSettings;
 import io.ottla.controller.configdef.BrokerConfigs;
 import java.nio.file.Path;
@@ -54,6 +55,11 @@ public record Settings(
      */
     public Listener consoleSource() {
         return network.consoleSource(configs.given());
+    }
+
+    /** The compressed batches whose records the broker checks. */
+    public CompressionCheck compressionCheck() {
+        return OttlaKeys.compressionCheck(configs.given());
     }
 
     /** Settings for a broker inside this JVM: a free port of the loopback address, and a temporary folder. */

@@ -183,6 +183,7 @@ final class SettingsReader {
                     network.interBrokerListenerName()));
         }
         BrokerSettings broker = broker();
+        OttlaKeys.compressionCheck(configs.given());
         int metricsSeriesMax = metricsSeriesMax();
         GroupCoordinatorSettings groups = groups();
         TransactionCoordinatorSettings transactions = transactions();

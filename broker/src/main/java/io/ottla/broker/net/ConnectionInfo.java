@@ -3,14 +3,19 @@ package io.ottla.broker.net;
 import java.net.InetSocketAddress;
 
 /**
- * The fixed facts about a connection.
+ * The fixed facts about a connection, and the place for its handlers' state.
  *
  * @param id unique among all connections of this broker since its start
  * @param listenerName the listener that accepted it
  * @param local the address and port on the broker's side, which the client connected to
  * @param remote the client's address and port
  */
-public record ConnectionInfo(long id, String listenerName, InetSocketAddress local, InetSocketAddress remote) {
+public record ConnectionInfo(
+        long id, String listenerName, InetSocketAddress local, InetSocketAddress remote, Attachments attachments) {
+    /** A new connection. */
+    public ConnectionInfo(long id, String listenerName, InetSocketAddress local, InetSocketAddress remote) {
+        this(id, listenerName, local, remote, new Attachments());
+    }
 
     /** The form for log lines: {@code PLAINTEXT 10.0.0.7:50312}. */
     @Override

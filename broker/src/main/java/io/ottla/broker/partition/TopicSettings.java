@@ -74,7 +74,7 @@ public record TopicSettings(LogConfig log, BatchRules batches, int minInSyncRepl
                         BatchRules.DEFAULT_UNPACKED_BYTES_MAX,
                         REPACKED_BYTES_MAX,
                         values.intValue("max.decompressed.message.bytes"),
-                        false));
+                        BatchRules.Unpack.IF_NEEDED));
     }
 
     private static boolean stampsAppendTime(ConfigValues values) {

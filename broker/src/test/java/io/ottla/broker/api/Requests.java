@@ -5,6 +5,7 @@ import io.ottla.broker.api.produce.ProduceHandler;
 import io.ottla.broker.logs.Answered;
 import io.ottla.broker.logs.SimulatedBroker;
 import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.partition.CompressionCheck;
 import io.ottla.broker.quota.ClientQuotas;
 import io.ottla.broker.quota.QuotaWindow;
 import io.ottla.broker.transaction.GuardSettings;
@@ -35,13 +36,17 @@ public final class Requests {
     public final FetchHandler fetch;
 
     public Requests(SimulatedBroker broker) {
+        this(broker, CompressionCheck.SAMPLE);
+    }
+
+    public Requests(SimulatedBroker broker, CompressionCheck check) {
         this.broker = broker;
         this.transactions = new ScriptedTransactions();
         this.guards = new TransactionGuards(
                 broker.service.partitions(), transactions, GuardSettings.DEFAULTS, new MetricsRegistry());
         this.quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000));
         broker.follow((image, delta) -> quotas.onImage(image, image, delta));
-        this.produce = new ProduceHandler(broker.service.partitions(), broker.service.views(), guards, quotas);
+        this.produce = new ProduceHandler(broker.service.partitions(), broker.service.views(), guards, quotas, check);
         this.fetch = new FetchHandler(
                 broker.service.partitions(), broker.service.views(), quotas, 55 * 1024 * 1024, 100, new Random(5));
     }

@@ -26,6 +26,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.logs.SimulatedBroker;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.partition.ClusterViews;
+import io.ottla.broker.partition.CompressionCheck;
 import io.ottla.broker.partition.Partitions;
 import io.ottla.broker.quota.ClientQuotas;
 import io.ottla.broker.quota.QuotaWindow;
@@ -90,7 +91,7 @@ final class SimulatedServer {
         ClientQuotas quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000));
         GroupRequests groupRequests = new GroupRequests(groups);
         List.of(
-                        new ProduceHandler(partitions, views, guards, quotas),
+                        new ProduceHandler(partitions, views, guards, quotas, CompressionCheck.SAMPLE),
                         new FetchHandler(partitions, views, quotas, 55 << 20, 100, random),
                         new ListOffsetsHandler(partitions),
                         new InitProducerIdHandler(producerIds, transactions),

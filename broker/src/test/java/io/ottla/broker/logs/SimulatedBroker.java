@@ -35,6 +35,7 @@ import io.ottla.wire.record.metadata.TopicRecord;
 import io.ottla.wire.record.metadata.UnfenceBrokerRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,6 +86,7 @@ public final class SimulatedBroker {
     private final List<BiConsumer<ClusterImage, ImageDelta>> imageFollowers = new ArrayList<>();
     private ClusterImage published;
     private long nowMs;
+    private ConnectionInfo connection = newConnection();
     private long setBackMs;
     private boolean copiesHeld;
 
@@ -364,17 +366,19 @@ public final class SimulatedBroker {
         return answered.response();
     }
 
+    /** Sends the next requests over a new connection. */
+    public void reconnect() {
+        connection = newConnection();
+    }
+
+    private static ConnectionInfo newConnection() {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+        return new ConnectionInfo(1, LISTENER, address, address);
+    }
+
     private RequestContext context(int version) {
-        InetSocketAddress address = InetSocketAddress.createUnresolved("client.test", 1);
         return new RequestContext(
-                new ConnectionInfo(1, LISTENER, address, address),
-                Principal.ANONYMOUS,
-                (short) version,
-                1,
-                "test-client",
-                100,
-                nowMs,
-                access);
+                connection, Principal.ANONYMOUS, (short) version, 1, "test-client", 100, nowMs, access);
     }
 
     /** The partition, which must be open. */

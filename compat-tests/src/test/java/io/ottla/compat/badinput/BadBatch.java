@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.CompressionType;
 
-/** Batches that Kafka does not append, each with the error of Kafka's response. Ottla appends a few of them. */
+/** Batches that Kafka does not append, each with the error of Kafka's response. */
 enum BadBatch {
     BAD_CRC(Errors.CORRUPT_MESSAGE, () -> plain().putInt(Batches.CRC, 1)),
     BAD_CRC_COMPRESSED(Errors.CORRUPT_MESSAGE, () -> zstd().putInt(Batches.CRC, 1)),
@@ -46,6 +46,9 @@ enum BadBatch {
             Errors.INVALID_RECORD, () -> Batches.changed(plain(), b -> b.putInt(Batches.LAST_OFFSET_DELTA, -1))),
     UNKNOWN_COMPRESSION(Errors.UNKNOWN_SERVER_ERROR, () -> attributes(plain(), 5)),
     UNCOMPRESSED_BYTES_MARKED_COMPRESSED(Errors.UNKNOWN_SERVER_ERROR, () -> attributes(plain(), 4)),
+    DAMAGED_GZIP(
+            Errors.INVALID_RECORD,
+            () -> Batches.changed(Batches.oneRecord(CompressionType.GZIP), b -> b.putLong(Batches.RECORDS + 12, -1))),
     CONTROL_MARKER(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, Batches::endOfTransaction),
     CONTROL_BATCH(Errors.INVALID_RECORD, () -> attributes(plain(), 0x20)),
     TRANSACTIONAL_WITHOUT_A_TRANSACTION(
@@ -71,15 +74,6 @@ enum BadBatch {
 
     private static final int COUNT = 5;
 
-    /**
-     * Batches whose fault shows only when their records are decompressed. Ottla appends them, because it normally
-     * checks only the header and the CRC of a compressed batch.
-     */
-    private static final Set<BadBatch> FAULTY_WHEN_DECOMPRESSED = EnumSet.of(
-            COUNT_AND_DELTA_TOO_HIGH_COMPRESSED,
-            COUNT_AND_DELTA_TOO_LOW_COMPRESSED,
-            UNCOMPRESSED_BYTES_MARKED_COMPRESSED);
-
     /** Kafka refuses these bytes before it looks for the partition. So its response has no log start offset. */
     private static final Set<BadBatch> NOT_ONE_WHOLE_BATCH =
             EnumSet.of(MAGIC_0, MAGIC_1, LENGTH_TOO_LONG, TWO_BATCHES, ONLY_HALF_A_HEADER, EMPTY);
@@ -90,11 +84,6 @@ enum BadBatch {
     BadBatch(Errors error, Supplier<ByteBuffer> bytes) {
         this.error = error;
         this.bytes = bytes;
-    }
-
-    /** True if a broker of this kind appends the batch in spite of its fault. */
-    boolean isAppendedBy(TargetKind kind) {
-        return kind == TargetKind.OTTLA && FAULTY_WHEN_DECOMPRESSED.contains(this);
     }
 
     /** The error of a broker that refuses the batch. */

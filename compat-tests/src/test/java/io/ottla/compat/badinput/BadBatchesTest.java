@@ -1,8 +1,6 @@
 package io.ottla.compat.badinput;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.OnBothTargets;
@@ -10,11 +8,11 @@ import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.TargetKind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -26,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sends Produce requests with faulty records. Most are refused with Kafka's error, and then nothing is written. */
+/** Sends Produce requests with faulty records. They are refused with Kafka's error, and then nothing is written. */
 class BadBatchesTest extends OnBothTargets {
     private String topic;
 
@@ -39,7 +37,6 @@ class BadBatchesTest extends OnBothTargets {
     @ParameterizedTest
     @EnumSource
     void aBadBatchIsRefusedAndTheConnectionStaysUsable(BadBatch bad) throws IOException {
-        assumeFalse(bad.isAppendedBy(target.kind()), "Ottla appends this batch: see FINDINGS.md");
         try (Bystander bystander = new Bystander(target, uniqueTopic("bystander"));
                 RawConnection connection = new RawConnection(target)) {
             connection.sendFrame(Requests.produce(topic, -1, bad.bytes()));
@@ -59,31 +56,25 @@ class BadBatchesTest extends OnBothTargets {
         }
     }
 
-    /**
-     * Unlike Kafka, Ottla does not decompress these batches, so the consumer finds the fault. Other clients are not
-     * affected. FINDINGS.md lists this difference.
-     */
     @ParameterizedTest
-    @EnumSource(
-            names = {
-                "COUNT_AND_DELTA_TOO_HIGH_COMPRESSED",
-                "COUNT_AND_DELTA_TOO_LOW_COMPRESSED",
-                "UNCOMPRESSED_BYTES_MARKED_COMPRESSED"
-            })
-    void aFaultInCompressedRecordsIsFoundByTheConsumer(BadBatch bad) throws IOException {
-        assumeTrue(bad.isAppendedBy(target.kind()), "the broker refuses this batch when it is produced");
-        try (Bystander bystander = new Bystander(target, uniqueTopic("bystander"));
-                RawConnection connection = new RawConnection(target);
+    @ValueSource(strings = {"delete", "compact"})
+    void aConsumerGetsTheRecordsAroundADamagedCompressedBatch(String cleanupPolicy) throws IOException {
+        TopicPartition partition = new TopicPartition(uniqueTopic("damaged-gzip"), 0);
+        Clients.createTopic(target, partition.topic(), 1, Map.of("cleanup.policy", cleanupPolicy));
+        ByteBuffer good = Batches.oneRecord(CompressionType.GZIP);
+        try (RawConnection connection = new RawConnection(target);
                 Consumer<String, String> consumer = Clients.consumer(target, Map.of())) {
-            connection.sendFrame(Requests.produce(topic, -1, bad.bytes()));
-            PartitionProduceResponse taken =
-                    Requests.produced(connection.receiveFrame().orElseThrow());
-            assertThat(Errors.forCode(taken.errorCode())).isEqualTo(Errors.NONE);
-            TopicPartition partition = new TopicPartition(topic, 0);
+            List<Errors> errors = new ArrayList<>();
+            for (ByteBuffer batch : List.of(good, BadBatch.DAMAGED_GZIP.bytes(), good)) {
+                connection.sendFrame(Requests.produce(partition.topic(), -1, batch));
+                errors.add(Errors.forCode(
+                        Requests.produced(connection.receiveFrame().orElseThrow())
+                                .errorCode()));
+            }
+            assertThat(errors).containsExactly(Errors.NONE, Errors.INVALID_RECORD, Errors.NONE);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
-            assertThatThrownBy(() -> Clients.poll(consumer, 100)).isInstanceOf(KafkaException.class);
-            bystander.work();
+            assertThat(Clients.poll(consumer, 2)).hasSize(2);
         }
     }
 

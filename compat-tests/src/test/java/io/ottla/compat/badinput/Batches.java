@@ -36,6 +36,13 @@ final class Batches {
                 .buffer());
     }
 
+    /** A batch with one record whose value repeats itself. */
+    static ByteBuffer oneRecord(CompressionType compression) {
+        SimpleRecord record = new SimpleRecord(1_700_000_000_000L, bytes("k"), bytes("some value ".repeat(20)));
+        return copy(MemoryRecords.withRecords(Compression.of(compression).build(), record)
+                .buffer());
+    }
+
     /** A transaction marker, which only a coordinator may write. */
     static ByteBuffer endOfTransaction() {
         return copy(MemoryRecords.withEndTransactionMarker(

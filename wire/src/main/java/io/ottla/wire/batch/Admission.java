@@ -10,8 +10,9 @@ public sealed interface Admission {
      * {@code LogAppendTime}, it also writes the append time.
      *
      * @param repacked whether the records were copied into a new batch, for example to compress them
+     * @param corrected whether the producer had written wrong offsets, or a wrong largest timestamp
      */
-    record Admitted(RecordBatch batch, boolean repacked) implements Admission {}
+    record Admitted(RecordBatch batch, boolean repacked, boolean corrected) implements Admission {}
 
     /**
      * The batch is refused.

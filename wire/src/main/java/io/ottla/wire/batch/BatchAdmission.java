@@ -20,11 +20,11 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>the topic requires it: records need keys, have a maximum age or size, or are stored with another compression;
- *   <li>the header is suspicious. For example, its largest timestamp is too far in the future.
+ *   <li>the header is suspicious. For example, its largest timestamp is too far in the future;
+ *   <li>the caller asks for it, by {@link BatchRules.Unpack}.
  * </ul>
  *
- * <p>Ottla therefore accepts some compressed batches that Kafka refuses: those with a plausible header and invalid
- * records. {@link BatchRules.Unpacking#always} avoids this, at the cost of unpacking every batch.
+ * <p>A batch with a plausible header and invalid records is refused only if it is unpacked.
  *
  * <p>If the records are checked one by one, a wrong largest timestamp in the header is corrected in place.
  */
@@ -114,34 +114,48 @@ public final class BatchAdmission {
         Compression source = Compression.forId(batch.compressionId()).orElseThrow();
         BatchRules.Packing packing = rules.packing().orElse(new BatchRules.Packing(source, source.defaultLevel()));
         boolean repack = packing.compression() != source;
-        if (source == Compression.NONE || repack || mustUnpack(batch, rules, nowMs)) {
-            Optional<String> missingLibrary = source.missingLibrary().or(packing.compression()::missingLibrary);
-            if (missingLibrary.isPresent()) {
-                return refuse(UNSUPPORTED_COMPRESSION_TYPE, missingLibrary.get());
-            }
-            RecordInspection inspection = new RecordInspection(batch, rules, nowMs);
-            Admission.Refused refused = inspection.run();
-            if (refused != null) {
-                return refused;
-            }
-            if (repack || !inspection.offsetsInOrder()) {
-                return repack(batch, packing, rules, inspection.unpackedBytes());
-            }
-            stampTimestamp(batch, rules, inspection.maxTimestamp());
-        } else {
-            if (cannotHoldItsRecords(batch)) {
-                return refuse(
-                        INVALID_RECORD,
-                        "the batch states " + batch.recordCount() + " records, more than its bytes can unpack to");
-            }
-            stampTimestamp(batch, rules, batch.maxTimestamp());
+        if (source == Compression.NONE || repack || isAskedToUnpack(source, rules) || mustUnpack(batch, rules, nowMs)) {
+            return inspect(batch, source, packing, rules, nowMs);
         }
-        return new Admission.Admitted(batch, false);
+        if (cannotHoldItsRecords(batch)) {
+            return refuse(
+                    INVALID_RECORD,
+                    "the batch states " + batch.recordCount() + " records, more than its bytes can unpack to");
+        }
+        stampTimestamp(batch, rules, batch.maxTimestamp());
+        return new Admission.Admitted(batch, false, false);
+    }
+
+    /** Checks the records one by one. */
+    private static Admission inspect(
+            RecordBatch batch, Compression source, BatchRules.Packing packing, BatchRules rules, long nowMs) {
+        Optional<String> missingLibrary = source.missingLibrary().or(packing.compression()::missingLibrary);
+        if (missingLibrary.isPresent()) {
+            return refuse(UNSUPPORTED_COMPRESSION_TYPE, missingLibrary.get());
+        }
+        RecordInspection inspection = new RecordInspection(batch, rules, nowMs);
+        Admission.Refused refused = inspection.run();
+        if (refused != null) {
+            return refused;
+        }
+        if (packing.compression() != source || !inspection.offsetsInOrder()) {
+            return repack(batch, packing, rules, inspection);
+        }
+        long statedTimestamp = batch.maxTimestamp();
+        stampTimestamp(batch, rules, inspection.maxTimestamp());
+        return new Admission.Admitted(batch, false, batch.maxTimestamp() != statedTimestamp);
+    }
+
+    private static boolean isAskedToUnpack(Compression source, BatchRules rules) {
+        return switch (rules.unpacking().when()) {
+            case IF_NEEDED -> false;
+            case IF_POSSIBLE -> source.missingLibrary().isEmpty();
+            case ALWAYS -> true;
+        };
     }
 
     private static boolean mustUnpack(RecordBatch batch, BatchRules rules, long nowMs) {
-        if (rules.unpacking().always()
-                || rules.keysRequired()
+        if (rules.keysRequired()
                 || batch.timestampType() == TimestampType.LOG_APPEND_TIME
                 || canHoldTooLargeRecord(batch, rules)) {
             return true;
@@ -182,7 +196,8 @@ public final class BatchAdmission {
 
     /** Rebuilds the batch with consecutive offsets and the wanted compression. */
     private static Admission repack(
-            RecordBatch batch, BatchRules.Packing packing, BatchRules rules, int unpackedBytes) {
+            RecordBatch batch, BatchRules.Packing packing, BatchRules rules, RecordInspection inspection) {
+        int unpackedBytes = inspection.unpackedBytes();
         if (unpackedBytes > rules.unpacking().repackedBytesMax()) {
             return refuse(
                     MESSAGE_TOO_LARGE,
@@ -211,7 +226,7 @@ public final class BatchAdmission {
         if (repacked.sizeInBytes() > rules.batchBytesMax()) {
             return tooLarge(repacked, rules);
         }
-        return new Admission.Admitted(repacked, true);
+        return new Admission.Admitted(repacked, true, !inspection.offsetsInOrder());
     }
 
     private static boolean hasConsistentProducer(RecordBatch batch) {

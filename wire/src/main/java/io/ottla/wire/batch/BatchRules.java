@@ -31,9 +31,28 @@ public record BatchRules(
 
     /** A copy with another limit for the unpacked size. */
     public BatchRules unpackingAtMost(int bytes) {
-        Unpacking limited =
-                new Unpacking(bytes, unpacking.repackedBytesMax, unpacking.recordBytesMax, unpacking.always);
+        Unpacking limited = new Unpacking(bytes, unpacking.repackedBytesMax, unpacking.recordBytesMax, unpacking.when);
         return new BatchRules(batchBytesMax, keysRequired, timestamps, packing, limited);
+    }
+
+    /** A copy with another choice of the batches to unpack. */
+    public BatchRules unpacking(Unpack when) {
+        if (when == unpacking.when) {
+            return this;
+        }
+        Unpacking changed =
+                new Unpacking(unpacking.bytesMax, unpacking.repackedBytesMax, unpacking.recordBytesMax, when);
+        return new BatchRules(batchBytesMax, keysRequired, timestamps, packing, changed);
+    }
+
+    /** Says when a compressed batch is unpacked, so that its records can be checked. */
+    public enum Unpack {
+        /** Only if another rule or a suspicious header demands it. */
+        IF_NEEDED,
+        /** Also if the codec's library is there. An embedded broker may lack it. */
+        IF_POSSIBLE,
+        /** Each time. A batch is refused if the codec's library is missing. */
+        ALWAYS
     }
 
     /**
@@ -58,11 +77,10 @@ public record BatchRules(
      * @param repackedBytesMax the largest unpacked size of a batch that is rebuilt. Limits the memory for this work
      * @param recordBytesMax {@code max.decompressed.message.bytes}: the largest record. A batch that could hold a
      *     larger one is unpacked to check its records. {@link #ANY_RECORD_BYTES} turns this check off
-     * @param always whether to unpack and check every compressed batch
      */
-    public record Unpacking(int bytesMax, int repackedBytesMax, int recordBytesMax, boolean always) {
+    public record Unpacking(int bytesMax, int repackedBytesMax, int recordBytesMax, Unpack when) {
         /** Kafka's default for a topic, and Ottla's own limits. */
-        public static final Unpacking DEFAULTS =
-                new Unpacking(DEFAULT_UNPACKED_BYTES_MAX, DEFAULT_UNPACKED_BYTES_MAX / 16, ANY_RECORD_BYTES, false);
+        public static final Unpacking DEFAULTS = new Unpacking(
+                DEFAULT_UNPACKED_BYTES_MAX, DEFAULT_UNPACKED_BYTES_MAX / 16, ANY_RECORD_BYTES, Unpack.IF_NEEDED);
     }
 }

@@ -87,7 +87,8 @@ final class RecordInput implements AutoCloseable {
         next(frame, readRecordSize());
     }
 
-    private int readRecordSize() throws UnpackException {
+    /** Reads the size with which a record begins. */
+    int readRecordSize() throws UnpackException {
         int size = readVarint();
         if (packed != null && size > recordBytesMax) {
             throw new MalformedMessage("a record unpacks to " + size + " bytes; the limit is " + recordBytesMax);
@@ -129,12 +130,12 @@ final class RecordInput implements AutoCloseable {
     }
 
     int readVarint() throws UnpackException {
-        fill(SIZE_FIELD_MAX);
+        fillVarint(SIZE_FIELD_MAX);
         return Varint.read(window);
     }
 
     long readVarlong() throws UnpackException {
-        fill(VARLONG_MAX);
+        fillVarint(VARLONG_MAX);
         return Varint.readLong(window);
     }
 
@@ -182,6 +183,16 @@ final class RecordInput implements AutoCloseable {
                 packed.close();
             } catch (IOException e) {
                 throw new IllegalStateException("cannot close a stream in memory", e);
+            }
+        }
+    }
+
+    /** Unpacks only up to the end of the next varint, so that damage behind it shows later. */
+    private void fillVarint(int sizeMax) throws UnpackException {
+        for (int size = 1; packed != null && window.remaining() < sizeMax; size++) {
+            fill(size);
+            if (window.remaining() < size || window.get(window.position() + size - 1) >= 0) {
+                return;
             }
         }
     }

@@ -33,10 +33,8 @@ final class RecordInspection {
             inspectAll(bytes);
         } catch (UnpackedSizeException e) {
             return new Admission.Refused(ErrorCode.MESSAGE_TOO_LARGE, e.getMessage());
-        } catch (UnpackException e) {
-            return new Admission.Refused(ErrorCode.UNKNOWN_SERVER_ERROR, e.getMessage());
-        } catch (MalformedMessage e) {
-            return new Admission.Refused(ErrorCode.INVALID_RECORD, e.getMessage());
+        } catch (UnpackException | MalformedMessage e) {
+            return new Admission.Refused(DamageError.of(batch, rules), e.getMessage());
         }
         if (faults.isEmpty()) {
             return null;

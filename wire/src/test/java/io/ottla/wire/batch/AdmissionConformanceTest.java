@@ -23,8 +23,6 @@ class AdmissionConformanceTest {
     private static final long NOW = 1_700_000_000_000L;
     private static final int ROUNDS = 1_500;
     private static final int VERSION = 13;
-    private static final Set<ErrorCode> BROKEN_RECORDS =
-            EnumSet.of(ErrorCode.INVALID_RECORD, ErrorCode.UNKNOWN_SERVER_ERROR);
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
@@ -40,8 +38,7 @@ class AdmissionConformanceTest {
 
             String where = "seed " + seed + ", round " + round;
             switch (ours) {
-                case Admission.Refused refused ->
-                    compare(where, refused, expected, RecordBatch.at(bytes, 0).isCompressed());
+                case Admission.Refused refused -> compare(where, refused, expected);
                 case Admission.Admitted admitted -> compare(where, admitted, expected, rules);
             }
             seen.add(expected.error());
@@ -56,19 +53,12 @@ class AdmissionConformanceTest {
                         ErrorCode.UNKNOWN_SERVER_ERROR);
     }
 
-    private static void compare(
-            String where, Admission.Refused refused, ReferenceValidator.Outcome expected, boolean isCompressed) {
-        boolean isBroken =
-                BROKEN_RECORDS.contains(refused.error()) && refused.faults().isEmpty() && isCompressed;
+    private static void compare(String where, Admission.Refused refused, ReferenceValidator.Outcome expected) {
         if (expected.error() == ErrorCode.NONE) {
             // Kafka skips keys and values of compressed records, and so misses sizes that do not match.
             assertThatThrownBy(() -> ReferenceBatches.read(expected.batch()))
                     .as("%s, refused: %s, but Kafka admits it and can read it", where, refused)
                     .isInstanceOf(InvalidRecordException.class);
-        } else if (isBroken) {
-            // With several errors in the records, the first one found may differ. It only matters that both refuse the
-            // batch.
-            assertThat(expected.batch()).as(where).isNull();
         } else {
             assertThat(refused.error())
                     .as("%s, refused: %s, expected: %s", where, refused, expected)
@@ -129,7 +119,10 @@ class AdmissionConformanceTest {
                         10_000),
                 Optional.ofNullable(packing).map(one -> new BatchRules.Packing(one, one.defaultLevel())),
                 new BatchRules.Unpacking(
-                        1_000_000, 1_000_000, random.nextInt(4) == 0 ? 60 : BatchRules.ANY_RECORD_BYTES, true));
+                        1_000_000,
+                        1_000_000,
+                        random.nextInt(4) == 0 ? 60 : BatchRules.ANY_RECORD_BYTES,
+                        BatchRules.Unpack.ALWAYS));
     }
 
     private static ByteBuffer batch(Random random) {

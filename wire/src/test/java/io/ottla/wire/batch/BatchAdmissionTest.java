@@ -354,7 +354,7 @@ class BatchAdmissionTest {
                 RULES.unpacking().bytesMax(),
                 RULES.unpacking().repackedBytesMax(),
                 RULES.unpacking().recordBytesMax(),
-                unpackAlways);
+                unpackAlways ? BatchRules.Unpack.ALWAYS : BatchRules.Unpack.IF_NEEDED);
         return new BatchRules(batchBytesMax, keysRequired, RULES.timestamps(), RULES.packing(), unpacking);
     }
 

@@ -118,7 +118,7 @@ class LargeRecordsTest {
                 keysRequired,
                 new BatchRules.Timestamps(TimestampType.CREATE_TIME, Long.MAX_VALUE, 1_000),
                 Optional.ofNullable(packing).map(one -> new BatchRules.Packing(one, one.defaultLevel())),
-                new BatchRules.Unpacking(2 * LARGE, LARGE / 2, recordBytesMax, false));
+                new BatchRules.Unpacking(2 * LARGE, LARGE / 2, recordBytesMax, BatchRules.Unpack.IF_NEEDED));
     }
 
     private static ByteBuffer batch(

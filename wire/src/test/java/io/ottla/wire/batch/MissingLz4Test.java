@@ -2,6 +2,7 @@ package io.ottla.wire.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.wire.batch.BatchRules.Unpack;
 import io.ottla.wire.io.MalformedMessage;
 import java.io.File;
 import java.io.IOException;
@@ -30,6 +31,7 @@ class MissingLz4Test {
             assertThat(decisions(withoutLz4).apply(bytes))
                     .containsExactly(
                             "stored as it came: admitted",
+                            "sampled: admitted",
                             "unpacked: UNSUPPORTED_COMPRESSION_TYPE " + HINT,
                             "packed: UNSUPPORTED_COMPRESSION_TYPE " + HINT,
                             "read from a log: " + HINT);
@@ -76,19 +78,20 @@ class MissingLz4Test {
         @Override
         public List<String> apply(byte[] packed) {
             return List.of(
-                    "stored as it came: " + decide(ByteBuffer.wrap(packed), false, Optional.empty()),
-                    "unpacked: " + decide(ByteBuffer.wrap(packed), true, Optional.empty()),
-                    "packed: " + decide(batch(Compression.NONE), false, Optional.of(Compression.LZ4)),
+                    "stored as it came: " + decide(ByteBuffer.wrap(packed), Unpack.IF_NEEDED, Optional.empty()),
+                    "sampled: " + decide(ByteBuffer.wrap(packed), Unpack.IF_POSSIBLE, Optional.empty()),
+                    "unpacked: " + decide(ByteBuffer.wrap(packed), Unpack.ALWAYS, Optional.empty()),
+                    "packed: " + decide(batch(Compression.NONE), Unpack.IF_NEEDED, Optional.of(Compression.LZ4)),
                     "read from a log: " + read(ByteBuffer.wrap(packed)));
         }
 
-        private static String decide(ByteBuffer batch, boolean unpackAlways, Optional<Compression> stored) {
+        private static String decide(ByteBuffer batch, Unpack when, Optional<Compression> stored) {
             BatchRules rules = new BatchRules(
                     LARGE,
                     false,
                     new BatchRules.Timestamps(TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE),
                     stored.map(compression -> new BatchRules.Packing(compression, compression.defaultLevel())),
-                    new BatchRules.Unpacking(LARGE, LARGE, BatchRules.ANY_RECORD_BYTES, unpackAlways));
+                    new BatchRules.Unpacking(LARGE, LARGE, BatchRules.ANY_RECORD_BYTES, when));
             return BatchAdmission.decide(batch, PRODUCE_VERSION, rules, NOW) instanceof Admission.Refused refused
                     ? refused.error() + " " + refused.reason()
                     : "admitted";

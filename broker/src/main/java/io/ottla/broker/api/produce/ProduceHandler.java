@@ -6,8 +6,8 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.partition.AppendReply;
-import io.ottla.broker.partition.ClusterView;
 import io.ottla.broker.partition.ClusterViews;
+import io.ottla.broker.partition.CompressionCheck;
 import io.ottla.broker.partition.Partition;
 import io.ottla.broker.partition.PartitionTable;
 import io.ottla.broker.partition.Partitions;
@@ -19,6 +19,7 @@ import io.ottla.broker.transaction.TransactionalBatch;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
+import io.ottla.wire.batch.BatchRules.Unpack;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
@@ -59,12 +60,19 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     private final ClusterViews views;
     private final TransactionGuards guards;
     private final ClientQuotas quotas;
+    private final CompressionCheck check;
 
-    public ProduceHandler(Partitions partitions, ClusterViews views, TransactionGuards guards, ClientQuotas quotas) {
+    public ProduceHandler(
+            Partitions partitions,
+            ClusterViews views,
+            TransactionGuards guards,
+            ClientQuotas quotas,
+            CompressionCheck check) {
         this.partitions = partitions;
         this.views = views;
         this.guards = guards;
         this.quotas = quotas;
+        this.check = check;
     }
 
     @Override
@@ -95,14 +103,15 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
 
     @Override
     public void handle(RequestContext context, ProduceRequest request, Responder<ProduceResponse> responder) {
-        ClusterView view = views.current();
-        Optional<ProduceRequestSorter.Sorted> sorted =
-                ProduceRequestSorter.sortQuickly(context, request, view, QUICK_BYTES);
+        Unpack unpack = check == CompressionCheck.ALL
+                ? Unpack.ALWAYS
+                : BatchSample.of(context.connection()).next();
+        ProduceRequestSorter.Call call = new ProduceRequestSorter.Call(context, request, views.current(), unpack);
+        Optional<ProduceRequestSorter.Sorted> sorted = ProduceRequestSorter.sortQuickly(call, QUICK_BYTES);
         if (sorted.isPresent()) {
             append(context, request, sorted.get(), responder);
         } else {
-            responder.offload(
-                    () -> append(context, request, ProduceRequestSorter.sort(context, request, view), responder));
+            responder.offload(() -> append(context, request, ProduceRequestSorter.sort(call), responder));
         }
     }
 
@@ -116,6 +125,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             return;
         }
         List<IncomingBatch> batches = sorted.toAppend();
+        BatchSample.of(context.connection()).count(batches, context.connection());
         FollowersWait wait = mayWait(request)
                 ? new FollowersWait(request.timeoutMs(), batches.size(), responder::awaitFollowers)
                 : null;

@@ -49,9 +49,12 @@ final class ProduceRequestSorter {
      */
     record Sorted(List<AppendReply> replies, List<IncomingBatch> toAppend) {}
 
+    /** @param unpack says if the request's compressed batches are unpacked */
+    record Call(RequestContext context, ProduceRequest request, ClusterView view, BatchRules.Unpack unpack) {}
+
     /** Sorts a request, however long it takes. */
-    static Sorted sort(RequestContext context, ProduceRequest request, ClusterView view) {
-        return sort(new Call(context, request, view), NO_LIMIT).orElseThrow();
+    static Sorted sort(Call call) {
+        return sort(call, NO_LIMIT).orElseThrow();
     }
 
     /**
@@ -60,9 +63,8 @@ final class ProduceRequestSorter {
      * @param repackedBytesMax the most bytes to unpack or repack for this request, measured uncompressed
      * @return empty when a batch exceeds its share of {@code repackedBytesMax}. Each partition has the same share
      */
-    static Optional<Sorted> sortQuickly(
-            RequestContext context, ProduceRequest request, ClusterView view, int repackedBytesMax) {
-        return sort(new Call(context, request, view), repackedBytesMax / Math.max(1, partitions(request)));
+    static Optional<Sorted> sortQuickly(Call call, int repackedBytesMax) {
+        return sort(call, repackedBytesMax / Math.max(1, partitions(call.request())));
     }
 
     private static Optional<Sorted> sort(Call call, int repackedBytesMax) {
@@ -122,8 +124,6 @@ final class ProduceRequestSorter {
         return count;
     }
 
-    private record Call(RequestContext context, ProduceRequest request, ClusterView view) {}
-
     private record Incoming(Call call, TopicPartition target, ProduceRequest.PartitionProduceData partition) {}
 
     /** Checks one batch. Returns empty when it has to unpack or repack more than {@code repackedBytesMax}. */
@@ -134,10 +134,11 @@ final class ProduceRequestSorter {
             return Optional.empty();
         }
         boolean limited = packed && repackedBytesMax < rules.unpacking().bytesMax();
+        BatchRules asked = packed ? rules.unpacking(incoming.call().unpack()) : rules;
         Admission admission = BatchAdmission.decide(
                 bytes,
                 incoming.call().context().apiVersion(),
-                limited ? rules.unpackingAtMost(repackedBytesMax) : rules,
+                limited ? asked.unpackingAtMost(repackedBytesMax) : asked,
                 incoming.call().context().receivedAtMs());
         boolean cutShort = limited
                 && admission instanceof Admission.Refused refused

@@ -52,6 +52,9 @@ class SlowBatchTest {
     @ParameterizedTest
     @CsvSource({"plain, false", "compacted, true", "repacked, true"})
     void aSmallBatchWithMuchContentTakesLongWhereItIsUnpacked(String topic, boolean takesLong) {
+        for (int i = 0; i < BatchSample.FIRST_REQUESTS; i++) {
+            takesLong("plain", Compression.ZSTD, new byte[1]);
+        }
         assertThat(takesLong(topic, Compression.ZSTD, new byte[MEBIBYTE])).isEqualTo(takesLong);
     }
 
@@ -62,6 +65,11 @@ class SlowBatchTest {
         byte[] value = new byte[MEBIBYTE - 1_000];
         new Random(5).nextBytes(value);
         assertThat(takesLong(topic, Compression.NONE, value)).isEqualTo(takesLong);
+    }
+
+    @Test
+    void aSampledBatchWithMuchContentTakesLong() {
+        assertThat(takesLong("plain", Compression.ZSTD, new byte[MEBIBYTE])).isTrue();
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
 import io.ottla.broker.logs.Answered;
 import io.ottla.broker.logs.SimulatedBroker;
 import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.partition.CompressionCheck;
 import io.ottla.broker.quota.ClientQuotas;
 import io.ottla.broker.quota.QuotaWindow;
 import io.ottla.broker.transaction.GuardSettings;
@@ -96,7 +97,8 @@ final class BrokerSimulation implements SimulatedProducer.Environment {
                 broker.service.partitions(),
                 broker.service.views(),
                 guards,
-                new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000)));
+                new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000)),
+                CompressionCheck.SAMPLE);
         if (clusterVersion > 0) {
             broker.apply(new FeatureLevelRecord().name("transaction.version").featureLevel((short) clusterVersion));
         }

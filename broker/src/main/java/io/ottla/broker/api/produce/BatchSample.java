@@ -1,0 +1,68 @@
+package io.ottla.broker.api.produce;
+
+import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.Admission;
+import io.ottla.wire.batch.BatchRules.Unpack;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Chooses the requests of one connection whose compressed batches are unpacked and checked.
+ *
+ * <p>Unpacking costs several times as much as all other work on a batch. Damage on the way shows in the CRC, so
+ * unpacking finds only the faults of the producer itself, and a faulty producer usually repeats its fault. So the first
+ * requests are checked, then a few, and all of them after a fault.
+ */
+final class BatchSample {
+    static final int FIRST_REQUESTS = 32;
+
+    /** A prime, so that the sample reaches each partition of a producer that writes to them in turn. */
+    static final int INTERVAL_REQUESTS = 251;
+
+    private static final Logger LOG = LoggerFactory.getLogger(BatchSample.class);
+
+    /** The requests so far that had an admitted compressed batch. */
+    private long requests;
+
+    private boolean hasSeenFault;
+
+    static BatchSample of(ConnectionInfo connection) {
+        return connection.attachments().get(BatchSample.class, BatchSample::new);
+    }
+
+    /** The rule for the connection's next request. */
+    Unpack next() {
+        boolean isDue = hasSeenFault || requests < FIRST_REQUESTS || requests % INTERVAL_REQUESTS == 0;
+        return isDue ? Unpack.IF_POSSIBLE : Unpack.IF_NEEDED;
+    }
+
+    /** Counts a request after its batches were checked. */
+    void count(List<IncomingBatch> batches, ConnectionInfo connection) {
+        boolean hasCompressed = false;
+        for (IncomingBatch batch : batches) {
+            if (batch.admission() instanceof Admission.Admitted admitted) {
+                hasCompressed |= !admitted.repacked() && admitted.batch().isCompressed();
+                hasSeenFault |= admitted.corrected();
+            } else {
+                countRefusal(batch, (Admission.Refused) batch.admission(), connection);
+            }
+        }
+        if (hasCompressed) {
+            requests++;
+        }
+    }
+
+    private void countRefusal(IncomingBatch batch, Admission.Refused refused, ConnectionInfo connection) {
+        // Sound producers send batches that are too large, and then split them.
+        if (!hasSeenFault && refused.error() != ErrorCode.MESSAGE_TOO_LARGE) {
+            hasSeenFault = true;
+            LOG.warn(
+                    "refused a batch for {} from {}: {}. All further batches of this connection are checked in full",
+                    batch.partition(),
+                    connection,
+                    refused.reason());
+        }
+    }
+}

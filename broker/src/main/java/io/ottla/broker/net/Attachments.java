@@ -1,0 +1,23 @@
+package io.ottla.broker.net;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The state that handlers keep from one request of a connection to the next: one value of each type. It belongs to the
+ * thread that handles the connection's current request, which is the I/O loop or that of offloaded work.
+ */
+public final class Attachments {
+    private final Map<Class<?>, Object> byType = new HashMap<>(2);
+
+    /** Returns the value of this type. The first call takes it from {@code initial}. */
+    public <T> T get(Class<T> type, Supplier<T> initial) {
+        T value = type.cast(byType.get(type));
+        if (value == null) {
+            value = initial.get();
+            byType.put(type, value);
+        }
+        return value;
+    }
+}
