@@ -16,6 +16,7 @@
   </licenses>
 
   <modules>
+    <module>pom-style.xml</module>
     <module>compat-tests/testkit</module>
     <module>build-tools/wire-codegen</module>
     <module>build-tools/config-codegen</module>
@@ -34,6 +35,7 @@
     <module>compat-tests/reference/former</module>
     <module>compat-tests</module>
     <module>bench</module>
+    <module>compat-tests/report</module>
   </modules>
 
   <properties>
@@ -93,8 +95,16 @@
       - InlineFormatString: a long template reads better beside the code that fills it.
       A module can add its own exceptions.
     -->
-    <static.analysis.arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:ReferenceEquality:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineFormatString:OFF ${static.analysis.exceptions}</static.analysis.arg>
+    <error.prone.arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:ReferenceEquality:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineFormatString:OFF ${static.analysis.exceptions}</error.prone.arg>
     <static.analysis.exceptions/>
+
+    <!-- The quick tier of tests. The profiles below select the others, and CONTRIBUTING.md describes them. -->
+    <ottla.tier>quick</ottla.tier>
+    <tier.tags>!full &amp; !long</tier.tags>
+    <!-- The tags for compat-tests, where a test without a tag belongs to the full tier. -->
+    <tier.compat.tags>quick</tier.compat.tags>
+    <!-- Error Prone triples the time to compile. The quick tier has this harmless option in its place. -->
+    <static.analysis.arg>-Xdiags:compact</static.analysis.arg>
 
     <!-- The options of each test JVM. Surefire reads this property. -->
     <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
@@ -310,15 +320,58 @@
       </modules>
     </profile>
     <profile>
-      <!-- -Dquick compiles without Error Prone, in about a third of the time, to try changes quickly. -->
-      <id>quick</id>
+      <!-- What the quick tier leaves out, apart from the long tests. -->
+      <id>full</id>
+      <properties>
+        <ottla.tier>full</ottla.tier>
+        <tier.tags>(full | seeded) &amp; !long</tier.tags>
+        <tier.compat.tags>!quick &amp; !long &amp; !matrix</tier.compat.tags>
+        <static.analysis.arg>${error.prone.arg}</static.analysis.arg>
+        <spotless.check.skip>true</spotless.check.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+      </properties>
+      <build>
+        <plugins>
+          <!-- Error Prone sees only what is compiled, so the classes of an earlier build have to go. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-again</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.outputDirectory}</directory>
+                    </fileset>
+                    <fileset>
+                      <directory>${project.build.testOutputDirectory}</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The tests of all tiers, with all seeds. -Dtest selects this too, so that it finds a test of any tier. -->
+      <id>long</id>
       <activation>
         <property>
-          <name>quick</name>
+          <name>test</name>
         </property>
       </activation>
       <properties>
-        <static.analysis.arg>-Xdiags:compact</static.analysis.arg>
+        <ottla.tier>long</ottla.tier>
+        <tier.tags/>
+        <tier.compat.tags/>
       </properties>
     </profile>
   </profiles>
@@ -402,6 +455,10 @@
           <configuration>
             <!-- Two test JVMs at a time, for a machine of two cores. All tests use folders and ports of their own. -->
             <forkCount>2</forkCount>
+            <groups>${tier.tags}</groups>
+            <systemPropertyVariables>
+              <ottla.tier>${ottla.tier}</ottla.tier>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
@@ -446,51 +503,6 @@
               <!-- Always selects a JDK. Without this, the build may start the "java" on the PATH. -->
               <useJdk>Never</useJdk>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <configuration>
-          <java>
-            <includes>
-              <include>src/**/*.java</include>
-              <include>bin/*.java</include>
-            </includes>
-            <palantirJavaFormat>
-              <version>${palantir-java-format.version}</version>
-            </palantirJavaFormat>
-            <removeUnusedImports/>
-          </java>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>verify</phase>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-        <configuration>
-          <configLocation>${maven.multiModuleProjectDirectory}/build-tools/checkstyle.xml</configLocation>
-          <includeTestSourceDirectory>true</includeTestSourceDirectory>
-          <sourceDirectories>
-            <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
-          </sourceDirectories>
-          <violationSeverity>warning</violationSeverity>
-          <consoleOutput>true</consoleOutput>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>verify</phase>
           </execution>
         </executions>
       </plugin>

@@ -108,6 +108,7 @@
         <configuration>
           <!-- One more than in other modules, since these tests often wait for a tool or a broker to start. -->
           <forkCount>3</forkCount>
+          <groups>${tier.compat.tags}</groups>
         </configuration>
         <executions>
           <!-- The tests need the packaged broker, which `mvn test` does not build. -->

@@ -7,7 +7,15 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <!-- Helpers for the tests of several modules: free ports, and disks that can be filled up or fail. -->
+  <!-- Helpers for the tests of several modules: seeds, free ports, and disks that can be filled up or fail. -->
   <artifactId>ottla-testkit</artifactId>
   <name>Ottla :: testkit</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
 </project>

@@ -17,6 +17,8 @@
     <java.version>21</java.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- These tests belong to the full and the long tier. -->
+    <skipTests>true</skipTests>
   </properties>
 
   <dependencies>
@@ -58,6 +60,21 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <skipTests>false</skipTests>
+      </properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <properties>
+        <skipTests>false</skipTests>
+      </properties>
+    </profile>
+  </profiles>
 
   <build>
     <testSourceDirectory>../src</testSourceDirectory>

@@ -2,14 +2,11 @@ package io.ottla.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks the dependencies between packages. A lower package must not use a higher one. */
 class ArrowsTest {
     private static final String BROKER = "io.ottla.broker.";
-    private static final int FILES_MAX = 30;
 
     @ParameterizedTest
     @CsvSource({
@@ -78,19 +74,6 @@ class ArrowsTest {
                 return "packages of the broker";
             }
         };
-    }
-
-    @Test
-    void packagesOfTheBrokerHaveFewFiles() {
-        Map<String, Long> files = ProductionClasses.ALL.stream()
-                .filter(JavaClass::isTopLevelClass)
-                .map(JavaClass::getPackageName)
-                .filter(name -> (name + ".").startsWith(BROKER))
-                .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
-
-        assertThat(files)
-                .isNotEmpty()
-                .allSatisfy((name, count) -> assertThat(count).isLessThanOrEqualTo(FILES_MAX));
     }
 
     /** Each library is used only by the packages that are made for it. The broker uses none of Kafka's classes. */

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the metrics endpoint, read over HTTP as Prometheus does. */
 @Timeout(120)
+@Tag("full")
 class MetricsListenerTest {
     private static Settings withMetricsAt(String listener) {
         return Settings.builder()

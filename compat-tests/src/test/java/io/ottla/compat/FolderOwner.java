@@ -34,17 +34,16 @@ public enum FolderOwner {
     }
 
     /**
-     * The parameters of tests: the successive owners of a folder, and whether each is killed (true) or stopped. If only
-     * one kind of broker is selected, all owners are of that kind.
+     * The parameters of tests: the successive owners of a folder, and whether each is killed (true) or stopped. A run on
+     * one kind of broker has one handover: to Kafka and back.
      */
     public static Stream<Arguments> handovers() {
-        List<TargetKind> kinds = OwnTarget.kinds().toList();
-        if (kinds.size() == 1) {
-            FolderOwner only = valueOf(kinds.getFirst().name());
-            return Stream.of(Arguments.of(List.of(only, only, only), false));
+        Arguments toKafkaAndBack = Arguments.of(List.of(OTTLA, REFERENCE, OTTLA), false);
+        if (OwnTarget.kinds().count() == 1) {
+            return Stream.of(toKafkaAndBack);
         }
         return Stream.of(
-                Arguments.of(List.of(OTTLA, REFERENCE, OTTLA), false),
+                toKafkaAndBack,
                 Arguments.of(List.of(FORMER_REFERENCE, OTTLA, FORMER_REFERENCE), false),
                 Arguments.of(List.of(REFERENCE, OTTLA, REFERENCE), true));
     }

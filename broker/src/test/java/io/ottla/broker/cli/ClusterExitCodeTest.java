@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the exit codes of {@code ottla cluster}. A shell script takes the place of the cluster's only node. */
 @Timeout(120)
+@Tag("full")
 class ClusterExitCodeTest {
     @TempDir
     private Path temp;

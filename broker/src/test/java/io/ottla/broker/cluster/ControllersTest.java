@@ -3,6 +3,7 @@ package io.ottla.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three controllers without brokers elect a leader, and another one when the first leader stops. */
 @Timeout(300)
+@Tag("full")
 class ControllersTest {
     @TempDir
     private Path folder;

@@ -11,12 +11,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A partition's folder disappears while the whole cluster is down. */
 @Timeout(300)
+@Tag("full")
 class MissingLogInClusterTest {
     @TempDir
     private Path folder;

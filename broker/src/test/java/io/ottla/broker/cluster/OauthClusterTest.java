@@ -28,12 +28,14 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes that log in to each other with tokens, as brokers and as controllers. */
 @Timeout(120)
+@Tag("full")
 class OauthClusterTest {
     private static final String KAFKA = "org.apache.kafka.common.security.oauthbearer.";
     private static final long LIFE_MS = 4_000;

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Brokers of an embedded cluster stop and come back, and leave nothing behind. */
 @Timeout(300)
+@Tag("full")
 class OttlaClusterTest {
     private static final List<Integer> ANY_PORTS = List.of(0, 0, 0);
 

@@ -17,11 +17,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A consumer of Kafka's library reads from the replica in its rack (KIP-392). */
 @Timeout(300)
+@Tag("full")
 class ReadFromOwnRackTest {
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     private static final int BYTES = 100_000;

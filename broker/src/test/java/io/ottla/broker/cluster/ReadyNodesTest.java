@@ -11,11 +11,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The nodes of a cluster tell over HTTP if they are ready. */
 @Timeout(300)
+@Tag("full")
 class ReadyNodesTest {
     private static final String READY = "200 ready\n";
 

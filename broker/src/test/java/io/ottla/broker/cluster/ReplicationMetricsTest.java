@@ -14,11 +14,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The metrics of a cluster tell that a broker is stopped, and that it has come back. */
 @Timeout(300)
+@Tag("full")
 class ReplicationMetricsTest {
     private static final int RECORDS = 7;
 

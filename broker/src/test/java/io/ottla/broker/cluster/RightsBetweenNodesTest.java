@@ -27,6 +27,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
  * authorizer, and log in to each other as a super user.
  */
 @Timeout(120)
+@Tag("full")
 class RightsBetweenNodesTest {
     private static final String AUDIT = "kafka.authorizer.logger";
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"

@@ -17,6 +17,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes that log in to each other, as brokers and as controllers. */
 @Timeout(120)
+@Tag("full")
 class SaslClusterTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule";
     private static final Map<String, String> MODULES =

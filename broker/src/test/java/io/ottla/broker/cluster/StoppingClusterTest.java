@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.net.LogLines;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All nodes of a cluster stop, one after the other. */
 @Timeout(300)
+@Tag("full")
 class StoppingClusterTest {
     @TempDir
     private Path folder;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.assertj.core.groups.Tuple;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class KafkaFileTest {
     }
 
     @Test
+    @Tag("full")
     void aFileWithoutReadPermissionIsNamed() throws IOException {
         Path file = Files.writeString(folder.resolve("secret.properties"), "num.partitions=3");
         Files.setPosixFilePermissions(file, Set.of());

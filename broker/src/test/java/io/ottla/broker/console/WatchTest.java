@@ -17,11 +17,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests that the console asks the cluster only while it has viewers. All viewers share the answers. */
 @Timeout(120)
+@Tag("full")
 class WatchTest {
     private static final long LONGER_THAN_A_WATCH_WAITS_FOR_VIEWERS_MS = 11_000;
     private static final long AN_HOUR_MS = 3_600_000;

@@ -3,6 +3,8 @@ package io.ottla.broker.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.sim.SimulatedCrash;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -10,9 +12,7 @@ import org.junit.jupiter.api.Test;
  * test compares the log with a simple model.
  */
 class MoveModelTest {
-    private static final int SEEDS = 80;
     private static final int STEPS = 80;
-    private static final int CRASHES = 250;
     private static final String[] CONFIGS = {
         "cleanup.policy", "compact,delete",
         "segment.index.bytes", "64",
@@ -24,40 +24,35 @@ class MoveModelTest {
     };
 
     @Test
-    void agreesWithTheModel() {
-        int moves = 0;
-        for (long seed = 0; seed < SEEDS; seed++) {
+    @Seeded(80)
+    void agreesWithTheModel(Seeds seeds) {
+        long moves = seeds.sum(seed -> {
             MovingLog log = new MovingLog(seed, CONFIGS);
-            try {
-                for (int step = 0; step < STEPS; step++) {
-                    log.step();
-                    if (step % 8 == 0) {
-                        log.check();
-                    }
+            for (int step = 0; step < STEPS; step++) {
+                log.step();
+                if (step % 8 == 0) {
+                    log.check();
                 }
-            } catch (Exception | AssertionError failure) {
-                throw new AssertionError("seed " + seed, failure);
             }
-            moves += log.moves();
+            return log.moves();
+        });
+        if (seeds.areMany()) {
+            assertThat(moves).as("moves").isGreaterThan(seeds.count());
         }
-        assertThat(moves).as("moves").isGreaterThan(SEEDS);
     }
 
     /** After a crash or a loss of power at any moment, no key has an older value than before. */
     @Test
-    void noKeyGoesBackToAnOlderValueAfterACrash() {
-        for (long seed = 0; seed < CRASHES; seed++) {
+    @Seeded(250)
+    void noKeyGoesBackToAnOlderValueAfterACrash(Seeds seeds) {
+        seeds.forEach(seed -> {
             MovingLog log = new MovingLog(seed, CONFIGS);
             for (int step = 0; step < STEPS / 4; step++) {
                 log.step();
             }
-            try {
-                crash(log, seed);
-                log.check();
-            } catch (Exception | AssertionError failure) {
-                throw new AssertionError("seed " + seed, failure);
-            }
-        }
+            crash(log, seed);
+            log.check();
+        });
     }
 
     private static void crash(MovingLog log, long seed) {

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
  * memory, and do not delay other clients for long.
  */
 @Timeout(120)
+@Tag("full")
 class LargeFrameTest {
     private static final int MIB = 1 << 20;
     private static final int FRAME_BYTES = 20 * MIB;

@@ -9,10 +9,12 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker at {@code localhost} is open at each address that the machine has for that name. */
+@Tag("full")
 class LocalhostTest {
 
     /** Runs the broker in another JVM, where a file gives localhost two addresses. */

@@ -17,12 +17,14 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests requests and responses over TLS. */
 @Timeout(120)
+@Tag("full")
 class TlsConnectionTest {
     @TempDir
     static Path stores;

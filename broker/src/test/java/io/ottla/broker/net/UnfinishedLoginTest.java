@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that clients are disconnected if they do not finish their login in time. */
 @Timeout(120)
+@Tag("full")
 class UnfinishedLoginTest {
     private static final long PATIENCE_MS = 2_000;
     private static final Optional<Supplier<Login>> LOGINS = Optional.of(OneWord::new);

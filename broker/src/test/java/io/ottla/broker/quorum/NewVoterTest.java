@@ -6,6 +6,7 @@ import io.ottla.controller.QuorumInfo;
 import io.ottla.wire.api.ErrorCode;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * first, and becomes a voter.
  */
 @Timeout(300)
+@Tag("full")
 class NewVoterTest {
     private static final long POLL_MS = 20;
 

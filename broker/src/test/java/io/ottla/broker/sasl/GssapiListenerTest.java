@@ -37,12 +37,14 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests logins by Kerberos with Kafka's own client. */
 @Timeout(120)
+@Tag("full")
 class GssapiListenerTest {
     private static final String SERVICE = "kafka/localhost";
     private static final int POLL_MS = 20;

@@ -32,11 +32,13 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests logins with OAuth tokens. A server on the loopback address publishes the keys that verify the tokens. */
 @Timeout(120)
+@Tag("full")
 class OauthListenerTest {
     private static final int AUTHENTICATE = 2;
     private static final int METADATA = 12;

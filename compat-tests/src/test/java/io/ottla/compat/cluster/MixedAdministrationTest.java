@@ -20,9 +20,11 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that brokers of Ottla and Kafka obey each other's controllers. */
+@Tag("long")
 class MixedAdministrationTest extends OnMixedClusters {
     private static final Duration DONE_WITHIN = Duration.ofMinutes(2);
 

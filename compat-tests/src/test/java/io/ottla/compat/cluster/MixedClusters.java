@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -17,9 +16,9 @@ import org.junit.jupiter.params.provider.ArgumentsProvider;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
- * Gives test classes two clusters: one with Kafka's controller, and one with Ottla's. The first node is the controller
+ * Gives test classes a cluster for each selected kind of controller, Kafka's or Ottla's. The first node is the controller
  * and a broker. The second node is a broker of Kafka. The third node is a broker of Ottla. A cluster is started at
- * first use, and shared by all classes. A run that tests only Kafka or only Ottla gets no cluster.
+ * first use, and shared by all classes.
  */
 final class MixedClusters implements ArgumentsProvider {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(MixedClusters.class);
@@ -34,11 +33,8 @@ final class MixedClusters implements ArgumentsProvider {
 
     @Override
     public Stream<? extends Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context) {
-        if (!OwnTarget.kinds().toList().containsAll(List.of(TargetKind.values()))) {
-            return Stream.empty();
-        }
         ExtensionContext.Store store = context.getRoot().getStore(NAMESPACE);
-        return Stream.of(TargetKind.values()).map(controller -> {
+        return OwnTarget.kinds().map(controller -> {
             GrowingCluster cluster = store.computeIfAbsent(controller, MixedClusters::start, Shared.class)
                     .cluster();
             return Arguments.of(Named.of("controller " + controller, cluster));

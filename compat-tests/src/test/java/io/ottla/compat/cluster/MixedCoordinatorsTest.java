@@ -20,12 +20,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The coordinators of groups and transactions move between Kafka and Ottla. The clients use two partitions. Kafka leads
  * one partition, and Ottla the other.
  */
+@Tag("long")
 class MixedCoordinatorsTest extends OnMixedClusters {
     private static final List<Integer> MOVES = List.of(KAFKA, OTTLA, KAFKA);
     private static final TopicPartition GROUPS = new TopicPartition("__consumer_offsets", 0);

@@ -1,9 +1,7 @@
 package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.ottla.compat.OwnTarget;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
@@ -13,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * led. No acknowledged topic is lost, and Kafka's nodes log no unusual error. {@code -Dquorum.kills} sets the lowest
  * number of kills.
  */
+@Tag("long")
 class MixedQuorumTest {
     private static final int KILLS = Integer.getInteger("quorum.kills", 2);
 
@@ -37,9 +37,6 @@ class MixedQuorumTest {
     @ValueSource(strings = {"REFERENCE REFERENCE OTTLA", "REFERENCE OTTLA OTTLA"})
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void eachNodeMayLead(String composition, TestReporter reporter) throws Exception {
-        assumeTrue(
-                OwnTarget.kinds().toList().containsAll(List.of(TargetKind.values())),
-                "needs both brokers: -Dcompat.targets=ottla,reference");
         List<TargetKind> kinds =
                 Arrays.stream(composition.split(" ")).map(TargetKind::valueOf).toList();
         try (Nodes nodes = Nodes.start(folder, kinds, Founding.BY_KAFKA, Nodes.Quorum.DYNAMIC);

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ottla and Kafka copy partitions from each other. {@code -Dcluster.kills=100} sets the number of killed brokers. */
@@ -89,6 +90,7 @@ class MixedReplicationTest extends OnMixedClusters {
     }
 
     @Test
+    @Tag("long")
     void acknowledgedRecordsAreKeptWhileBrokersAreKilled() throws Exception {
         List<Integer> all = List.of(1, 2, 3);
         String topic = createTopic(Map.of(0, all, 1, all, 2, all), Map.of("min.insync.replicas", "2"));
@@ -127,6 +129,7 @@ class MixedReplicationTest extends OnMixedClusters {
      * Meanwhile, all records of a second topic are deleted.
      */
     @Test
+    @Tag("long")
     void aFormerLeaderAdoptsTheLogOfTheNewLeader() throws Exception {
         TopicPartition cut = new TopicPartition(createTopic(ON_BOTH, Map.of()), 0);
         TopicPartition deleted = new TopicPartition(createTopic(ON_BOTH, Map.of()), 0);

@@ -19,12 +19,12 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ArgumentsSource;
 
 /**
- * Base of the tests with brokers of Ottla and of Kafka in one cluster. Each test runs in two clusters. One has Ottla as
- * its controller, and the other has Kafka. All tests share these clusters, so each uses its own topics, and leaves all
- * nodes running. The tests run only with {@code -Dcompat.targets=ottla,reference}.
+ * Base of the tests with brokers of Ottla and of Kafka in one cluster. {@code -Dcompat.targets} selects the
+ * kinds of controller, and each kind has a cluster. All tests share these clusters, so each uses its own topics, and
+ * leaves all nodes running.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-@ParameterizedClass(name = "{0}", autoCloseArguments = false, allowZeroInvocations = true)
+@ParameterizedClass(name = "{0}", autoCloseArguments = false)
 @ArgumentsSource(MixedClusters.class)
 abstract class OnMixedClusters {
     /** The id of a broker that is Kafka in both clusters. */

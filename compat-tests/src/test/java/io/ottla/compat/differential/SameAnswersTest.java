@@ -1,10 +1,8 @@
 package io.ottla.compat.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.Installation;
-import io.ottla.compat.OwnTarget;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
@@ -14,14 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,13 +61,6 @@ class SameAnswersTest {
     private Path folder;
 
     private final Differences differences = new Differences(MeantDifferences.read());
-
-    @BeforeEach
-    void needsBothBrokers() {
-        assumeTrue(
-                OwnTarget.kinds().toList().containsAll(Arrays.asList(TargetKind.values())),
-                "needs both brokers: -Dcompat.targets=ottla,reference");
-    }
 
     @Test
     void recordedTranslatedAndDamagedRequestsHaveEqualAnswers() throws Exception {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code configs} with those of Kafka's tools. Log lines and random ids may differ. Both use Ottla brokers: one broker
  * for Ottla's tools, and one for Kafka's.
  */
+@Tag("long")
 class CommandLineToolsTest {
 
     @Test

@@ -11,12 +11,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the distribution has only known jars, and that the broker has no classes of Kafka. When you add a jar,
  * name it here and in {@code docs/dependencies.md}.
  */
+@Tag("quick")
 class DistributionTest {
     private static final List<String> NAMED = List.of(
             "ottla-(wire|storage|controller|broker)",

@@ -2,14 +2,11 @@ package io.ottla.compat.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.Await;
 import io.ottla.compat.FolderOwner;
-import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
-import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ReferenceTool;
 import io.ottla.compat.tool.ToolResult;
@@ -17,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +21,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * open a data folder. {@link FolderOwner#FORMER_REFERENCE} is the Kafka release before {@link FolderOwner#REFERENCE}.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("long")
 class FolderLevelTest {
     private static final String LEVEL = "metadata.version";
     private static final int LEVEL_OF_4_4 = 33;
@@ -47,10 +45,7 @@ class FolderLevelTest {
     private TargetSettings settings;
 
     @BeforeEach
-    void needsBothBrokers() {
-        assumeTrue(
-                OwnTarget.kinds().toList().containsAll(Arrays.asList(TargetKind.values())),
-                "needs both brokers: -Dcompat.targets=ottla,reference");
+    void chooseSettings() {
         settings = TargetSettings.in(folder);
     }
 

@@ -1,14 +1,11 @@
 package io.ottla.compat.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.FolderOwner;
 import io.ottla.compat.Installation;
-import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
-import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
@@ -17,11 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * of the first one.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("long")
 class FormattedFolderTest {
     private static final Duration AT_MOST = Duration.ofMinutes(1);
 
@@ -41,9 +39,6 @@ class FormattedFolderTest {
     @ParameterizedTest
     @CsvSource({"4.4, REFERENCE, OTTLA", "4.4, OTTLA, REFERENCE", "4.3, FORMER_REFERENCE, OTTLA"})
     void bothBrokersOpenAFormattedFolder(String release, FolderOwner first, FolderOwner second) throws Exception {
-        assumeTrue(
-                OwnTarget.kinds().toList().containsAll(Arrays.asList(TargetKind.values())),
-                "needs both brokers: -Dcompat.targets=ottla,reference");
         TargetSettings settings = TargetSettings.in(folder);
         String clusterId = launch("random-uuid").text().strip();
 

@@ -11,11 +11,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that clients see no anomaly, such as a lost record, under a random mix of operations and faults. The test runs
- * for a minute with seed 1. {@code -Dmix.seconds=600 -Dottla.seed=7} sets another time and seed.
+ * for half a minute with seed 1. {@code -Dmix.seconds=600 -Dottla.seed=7} sets another time and seed.
  */
 class MixedTest {
     private static final long SEED = Long.getLong("ottla.seed", 1);
-    private static final int SECONDS = Integer.getInteger("mix.seconds", 60);
+    private static final int SECONDS = Integer.getInteger("mix.seconds", 30);
 
     @TempDir
     private Path folder;

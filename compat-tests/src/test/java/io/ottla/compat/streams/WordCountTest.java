@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,7 +34,7 @@ class WordCountTest {
         run(kind, 2, 300);
     }
 
-    @EnabledIfSystemProperty(named = "compat.long", matches = "true", disabledReason = "runs with -Dcompat.long=true")
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     @Timeout(value = 40, unit = TimeUnit.MINUTES)

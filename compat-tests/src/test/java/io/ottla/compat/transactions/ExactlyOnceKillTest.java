@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Producer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +43,7 @@ class ExactlyOnceKillTest {
         run(kind, 4_000, kind == TargetKind.OTTLA ? 2 : 1);
     }
 
-    @LongRun
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     @Timeout(value = 40, unit = TimeUnit.MINUTES)

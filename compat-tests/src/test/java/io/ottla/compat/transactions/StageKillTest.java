@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,7 @@ class StageKillTest {
         run(kind, 1);
     }
 
-    @LongRun
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)

@@ -1,5 +1,5 @@
 /**
  * Tests transactions on Ottla and on Kafka, by Java clients, raw requests and Kafka's tools. Tests that take many
- * minutes run on request only ({@link io.ottla.compat.transactions.LongRun}).
+ * minutes belong to the long tier.
  */
 package io.ottla.compat.transactions;

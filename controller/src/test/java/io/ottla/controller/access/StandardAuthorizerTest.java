@@ -2,6 +2,8 @@ package io.ottla.controller.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,11 +30,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Asks Ottla and Kafka's authorizer what clients may do. With random ACLs, both must give the same answers. Each seed
- * gives a set of ACLs and {@value #QUESTIONS} questions. {@code -Dottla.seed} sets the first seed, and
- * {@code -Dottla.seeds} the number of seeds.
+ * gives a set of ACLs and {@value #QUESTIONS} questions.
  */
 class StandardAuthorizerTest {
-    private static final int SETS = 60;
     private static final int QUESTIONS = 250;
 
     private static final List<String> NAMES = List.of("*", "a", "ab", "abc", "abd", "b", "ba", "bab", "c", "hardcode");
@@ -42,15 +42,12 @@ class StandardAuthorizerTest {
     private static final ResourceKind[] KINDS = {ResourceKind.TOPIC, ResourceKind.GROUP};
 
     @Test
-    void randomRulesGrantTheSameAsInKafka() throws IOException {
-        long first = Long.getLong("ottla.seed", 1);
-        long count = Long.getLong("ottla.seeds", SETS);
-        int allowed = 0;
-        for (long seed = first; seed < first + count; seed++) {
-            allowed += compare(seed);
-        }
+    @Seeded(60)
+    void randomRulesGrantTheSameAsInKafka(Seeds seeds) {
+        long allowed = seeds.sum(StandardAuthorizerTest::compare);
+        long asked = seeds.count() * QUESTIONS;
         // The comparison says little if nearly everything is allowed, or nearly everything is refused.
-        assertThat(allowed).isBetween((int) (count * QUESTIONS / 20), (int) (count * QUESTIONS * 19 / 20));
+        assertThat(allowed).isBetween(asked / 20, asked * 19 / 20);
     }
 
     private static int compare(long seed) throws IOException {

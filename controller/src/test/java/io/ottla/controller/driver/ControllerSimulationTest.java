@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.controller.decide.UpdateFeatures;
 import io.ottla.controller.decide.UpdateFeatures.Update;
 import io.ottla.controller.raft.Scenario;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,36 +27,31 @@ import org.junit.jupiter.params.provider.CsvSource;
  * </ul>
  *
  * <p>After the faults, topics can be created again within a minute.
- *
- * <p>{@code -Dottla.seeds=10000} runs more seeds. {@code -Dottla.seed=7 -Dottla.seeds=1} runs only seed 7.
  */
 final class ControllerSimulationTest {
     private static final int STEPS = 2_000;
 
-    /** The number of seeds for each of the four quorums. */
-    private static final int SEEDS = 250;
-
     @ParameterizedTest
     @CsvSource({"2, 0", "3, 0", "1, 2", "3, 1"})
-    void controllersAgreeWhateverFails(int voters, int observers) throws IOException {
-        long first = Long.getLong("ottla.seed", 1);
-        long count = Long.getLong("ottla.seeds", SEEDS);
-        long acknowledged = 0;
-        long elections = 0;
-        long voterSets = 0;
+    @Seeded(250)
+    void controllersAgreeWhateverFails(int voters, int observers, Seeds seeds) {
+        LongAdder acknowledged = new LongAdder();
+        LongAdder elections = new LongAdder();
+        LongAdder voterSets = new LongAdder();
         Set<Scenario> scenarios = EnumSet.noneOf(Scenario.class);
-        for (long seed = first; seed < first + count; seed++) {
+        seeds.forEach(seed -> {
             PublishedImages published = run(seed, voters, observers);
-            acknowledged += published.acknowledgements();
-            elections += published.elections();
-            voterSets += published.voterSets();
+            acknowledged.add(published.acknowledgements());
+            elections.add(published.elections());
+            voterSets.add(published.voterSets());
             scenarios.addAll(published.scenarios());
-        }
-        if (count >= SEEDS) {
-            assertThat(acknowledged).as("acknowledged topics").isGreaterThan(2 * count);
-            assertThat(elections).as("elections").isGreaterThan(count);
+        });
+        if (seeds.areMany()) {
+            long count = seeds.count();
+            assertThat(acknowledged.sum()).as("acknowledged topics").isGreaterThan(2 * count);
+            assertThat(elections.sum()).as("elections").isGreaterThan(count);
             // Each run begins with a set of voters, and most runs change it once or twice.
-            assertThat(voterSets).as("sets of voters").isGreaterThan(observers > 0 ? 3 * count / 2 : -1);
+            assertThat(voterSets.sum()).as("sets of voters").isGreaterThan(observers > 0 ? 3 * count / 2 : -1);
             assertThat(scenarios).containsAll(expected(voters, observers));
         }
     }
@@ -108,22 +106,16 @@ final class ControllerSimulationTest {
     }
 
     private static PublishedImages run(long seed, int voters, int observers) throws IOException {
-        try {
-            ControllerSimulation simulation =
-                    new ControllerSimulation(seed, voters, observers, observers > 0 ? 1 : (int) (seed % 2));
-            if (seed % 3 == 0) {
-                simulation.letNodesJoin();
-            }
-            for (int step = 0; step < STEPS; step++) {
-                simulation.step();
-            }
-            simulation.heal();
-            simulation.published().checkReturns();
-            return simulation.published();
-        } catch (AssertionError | RuntimeException | IOException e) {
-            throw new AssertionError(
-                    "seed " + seed + " with " + voters + " voters and " + observers + " observers: " + e.getMessage(),
-                    e);
+        ControllerSimulation simulation =
+                new ControllerSimulation(seed, voters, observers, observers > 0 ? 1 : (int) (seed % 2));
+        if (seed % 3 == 0) {
+            simulation.letNodesJoin();
         }
+        for (int step = 0; step < STEPS; step++) {
+            simulation.step();
+        }
+        simulation.heal();
+        simulation.published().checkReturns();
+        return simulation.published();
     }
 }

@@ -15,10 +15,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that acknowledged commands survive a power failure at any moment. */
+@Tag("full")
 final class DurabilityTest {
 
     /** The power fails at the very moment of the reply. The next disk operation then throws {@link SimulatedCrash}. */

@@ -53,6 +53,7 @@ import kafka.server.KafkaRaftServer;
 import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that would end Kafka's process.
  */
 @Timeout(300)
+@Tag("full")
 class KafkaControllerTest {
     private static final String CLUSTER = "mHe2kCF7SS-2sNbl2XVqRA";
     private static final Uuid OTHER_FOLDER = new Uuid(5, 5);

@@ -46,12 +46,14 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a data folder written by Kafka can be opened and changed by Ottla, and then opened by Kafka again. */
 @Timeout(300)
+@Tag("full")
 final class ReferenceFolderTest {
     @TempDir
     private Path temp;

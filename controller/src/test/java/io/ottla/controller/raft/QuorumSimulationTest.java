@@ -2,8 +2,11 @@ package io.ottla.controller.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,30 +19,27 @@ import org.junit.jupiter.params.provider.CsvSource;
  *   <li>A new leader has all committed records.
  *   <li>Within a minute after the faults, the quorum commits again, and all members know the current voters.
  * </ul>
- *
- * <p>Run more seeds with {@code -Dottla.seeds=100000}, or a single seed with {@code -Dottla.seed=... -Dottla.seeds=1}.
  */
 final class QuorumSimulationTest {
     private static final int STEPS = 1_000;
-    private static final int SEEDS = 1_000;
 
     @ParameterizedTest
     @CsvSource({"2, 0", "3, 0", "5, 0", "1, 2", "3, 2", "4, 1"})
-    void membersAgreeWhateverFails(int voters, int observers) {
-        long first = Long.getLong("ottla.seed", 1);
-        long count = Long.getLong("ottla.seeds", SEEDS);
-        long committed = 0;
-        long elections = 0;
+    @Seeded(1_000)
+    void membersAgreeWhateverFails(int voters, int observers, Seeds seeds) {
+        LongAdder committed = new LongAdder();
+        LongAdder elections = new LongAdder();
         Set<Scenario> scenarios = EnumSet.noneOf(Scenario.class);
-        for (long seed = first; seed < first + count; seed++) {
+        seeds.forEach(seed -> {
             CommittedLog log = run(seed, voters, observers);
-            committed += log.size();
-            elections += log.elections();
+            committed.add(log.size());
+            elections.add(log.elections());
             scenarios.addAll(log.scenarios());
-        }
-        if (count >= SEEDS) {
-            assertThat(committed).as("committed records").isGreaterThan(4 * count);
-            assertThat(elections).as("elections").isGreaterThan(count);
+        });
+        if (seeds.areMany()) {
+            long count = seeds.count();
+            assertThat(committed.sum()).as("committed records").isGreaterThan(4 * count);
+            assertThat(elections.sum()).as("elections").isGreaterThan(count);
             assertThat(scenarios).containsAll(expected(voters, observers));
         }
     }
@@ -63,17 +63,11 @@ final class QuorumSimulationTest {
     }
 
     private static CommittedLog run(long seed, int voters, int observers) {
-        try {
-            QuorumSimulation simulation = new QuorumSimulation(seed, voters, observers);
-            for (int step = 0; step < STEPS; step++) {
-                simulation.step();
-            }
-            simulation.heal();
-            return simulation.committed();
-        } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError(
-                    "seed " + seed + " with " + voters + " voters and " + observers + " observers: " + e.getMessage(),
-                    e);
+        QuorumSimulation simulation = new QuorumSimulation(seed, voters, observers);
+        for (int step = 0; step < STEPS; step++) {
+            simulation.step();
         }
+        simulation.heal();
+        return simulation.committed();
     }
 }

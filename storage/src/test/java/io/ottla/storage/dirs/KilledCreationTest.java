@@ -17,6 +17,7 @@ import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * power. A log with records must still have its topic's id. Without the id, a new topic of the same name would get the
  * old records.
  */
+@Tag("full")
 class KilledCreationTest {
     private static final Uuid TOPIC = new Uuid(5, 6);
     private static final int SEEDS = 300;

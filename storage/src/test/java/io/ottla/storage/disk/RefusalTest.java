@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The simulated disk refuses the same operations as a real one, with the same exceptions, and leaves the same files
  * behind.
  */
+@Tag("full")
 class RefusalTest {
     private static final int SIZE_BYTES = 8 << 20;
     private static final int OPEN_FILES = 100;

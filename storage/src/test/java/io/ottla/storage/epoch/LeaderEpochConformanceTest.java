@@ -13,11 +13,13 @@ import org.apache.kafka.server.util.Scheduler;
 import org.apache.kafka.storage.internals.checkpoint.LeaderEpochCheckpointFile;
 import org.apache.kafka.storage.internals.epoch.LeaderEpochFileCache;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the same random steps on Ottla's cache of leader epochs and on Kafka's, and compares their answers. */
+@Tag("full")
 class LeaderEpochConformanceTest {
     private static final int ROUNDS = 400;
     private static final int OFFSETS = 60;

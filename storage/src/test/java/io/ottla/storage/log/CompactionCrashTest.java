@@ -1,5 +1,7 @@
 package io.ottla.storage.log;
 
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -7,16 +9,18 @@ import org.junit.jupiter.api.Test;
  * written value of a key must survive a kill. The last flushed value must survive a power failure.
  */
 class CompactionCrashTest {
-    /** Three scenarios of 45 steps. After its restart, the process dies again in one of the next 60 disk operations. */
-    private static final CrashEverywhere CRASHES = new CrashEverywhere(CompactionCrashScenario::new, 3, 45, 60);
+    /** Scenarios of 45 steps. After its restart, the process dies again in one of the next 60 disk operations. */
+    private static final CrashEverywhere CRASHES = new CrashEverywhere(CompactionCrashScenario::new, 45, 60);
 
     @Test
-    void aPowerFailureLosesNoFlushedRecord() throws Exception {
-        CRASHES.checkAfter(CrashEverywhere.Scenario::startAfterPowerLoss);
+    @Seeded(3)
+    void aPowerFailureLosesNoFlushedRecord(Seeds seeds) {
+        CRASHES.checkAfter(seeds, CrashEverywhere.Scenario::startAfterPowerLoss);
     }
 
     @Test
-    void aKillLosesNoWrittenRecord() throws Exception {
-        CRASHES.checkAfter(CrashEverywhere.Scenario::startAfterKill);
+    @Seeded(3)
+    void aKillLosesNoWrittenRecord(Seeds seeds) {
+        CRASHES.checkAfter(seeds, CrashEverywhere.Scenario::startAfterKill);
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.Compression;
@@ -25,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ottla and Kafka compact logs with the same records. The same records must stay. */
 class CompactionDifferentialTest {
-    private static final int SEEDS = 6;
     private static final int ROUNDS = 5;
     private static final Map<String, String> CONFIGS = Map.of(
             "cleanup.policy", "compact",
@@ -45,17 +46,15 @@ class CompactionDifferentialTest {
     Path temp;
 
     @Test
-    void leavesTheSameFilesAsKafka() throws Exception {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            compare(seed, new Compression[] {Compression.NONE});
-        }
+    @Seeded(6)
+    void leavesTheSameFilesAsKafka(Seeds seeds) {
+        seeds.forEach(seed -> compare(seed, new Compression[] {Compression.NONE}));
     }
 
     @Test
-    void leavesTheSameRecordsAsKafkaInCompressedBatches() throws Exception {
-        for (long seed = 100; seed < 100 + SEEDS / 2; seed++) {
-            compare(seed, Compression.values());
-        }
+    @Seeded(3)
+    void leavesTheSameRecordsAsKafkaInCompressedBatches(Seeds seeds) {
+        seeds.forEach(seed -> compare(seed, Compression.values()));
     }
 
     private void compare(long seed, Compression[] compressions) throws Exception {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.RecordBatch;
@@ -22,7 +24,6 @@ import org.junit.jupiter.api.Test;
  * remove a record only if the record has no key, or if the compacted part has a later record with the same key.
  */
 class CompactionModelTest {
-    private static final int SEEDS = 600;
     private static final int STEPS = 60;
 
     private record Expected(String key, String value) {}
@@ -40,16 +41,12 @@ class CompactionModelTest {
     private int values;
 
     @Test
-    void behavesLikeTheModel() {
-        int compactions = 0;
-        for (long seed = 0; seed < SEEDS; seed++) {
-            try {
-                compactions += run(seed);
-            } catch (Throwable failure) {
-                throw new AssertionError("seed " + seed, failure);
-            }
+    @Seeded(600)
+    void behavesLikeTheModel(Seeds seeds) {
+        long compactions = seeds.sum(this::run);
+        if (seeds.areMany()) {
+            assertThat(compactions).as("number of compacted logs").isGreaterThan(seeds.count() / 3);
         }
-        assertThat(compactions).as("number of compacted logs").isGreaterThan(SEEDS / 3);
     }
 
     private int run(long seed) {

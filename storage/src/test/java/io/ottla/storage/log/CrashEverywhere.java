@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.testkit.Seeds;
 
 /**
  * Runs a scenario once for each of its operations that change the disk. Each run crashes in that operation, restarts,
  * goes on, and crashes a second time.
  *
  * @param scenarios creates the scenario for a seed
- * @param seeds the number of scenarios
  * @param steps the number of steps of a scenario without a crash
  * @param secondCrashWithin the second crash comes at most this many operations after the restart
  */
-record CrashEverywhere(Scenarios scenarios, int seeds, int steps, int secondCrashWithin) {
+record CrashEverywhere(Scenarios scenarios, int steps, int secondCrashWithin) {
 
     /**
      * Writes data to a disk. A start after a kill checks that all written data is there. A start after a power loss
@@ -41,8 +41,8 @@ record CrashEverywhere(Scenarios scenarios, int seeds, int steps, int secondCras
         void of(Scenario scenario) throws Exception;
     }
 
-    void checkAfter(NextStart nextStart) throws Exception {
-        for (long seed = 0; seed < seeds; seed++) {
+    void checkAfter(Seeds seeds, NextStart nextStart) {
+        seeds.forEach(seed -> {
             Scenario whole = scenarios.on(seed, new SimulatedDisk(seed));
             whole.run(steps);
             long operations = whole.disk().operations();
@@ -50,10 +50,10 @@ record CrashEverywhere(Scenarios scenarios, int seeds, int steps, int secondCras
                 try {
                     crash(seed, operation, nextStart);
                 } catch (Exception | AssertionError failure) {
-                    throw new AssertionError("seed " + seed + ", crash in operation " + operation, failure);
+                    throw new AssertionError("crash in operation " + operation, failure);
                 }
             }
-        }
+        });
     }
 
     /** Crashes the scenario of a seed in the disk operation with this number, restarts it, and crashes it once more. */

@@ -1,5 +1,7 @@
 package io.ottla.storage.log;
 
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -7,17 +9,19 @@ import org.junit.jupiter.api.Test;
  * kill, the next start must find all written records. After a power failure, it must find all flushed ones.
  */
 class CrashTest {
-    /** 36 scenarios of 40 steps. After each restart, a second crash follows within 40 disk operations. */
-    private static final CrashEverywhere CRASHES = new CrashEverywhere(CrashScenario::new, 36, 40, 40);
+    /** Scenarios of 40 steps. After each restart, a second crash follows within 40 disk operations. */
+    private static final CrashEverywhere CRASHES = new CrashEverywhere(CrashScenario::new, 40, 40);
 
     @Test
-    void aPowerFailureLosesNoFlushedRecord() throws Exception {
-        CRASHES.checkAfter(CrashEverywhere.Scenario::startAfterPowerLoss);
+    @Seeded(36)
+    void aPowerFailureLosesNoFlushedRecord(Seeds seeds) {
+        CRASHES.checkAfter(seeds, CrashEverywhere.Scenario::startAfterPowerLoss);
     }
 
     @Test
-    void aKillLosesNoWrittenRecord() throws Exception {
-        CRASHES.checkAfter(CrashEverywhere.Scenario::startAfterKill);
+    @Seeded(36)
+    void aKillLosesNoWrittenRecord(Seeds seeds) {
+        CRASHES.checkAfter(seeds, CrashEverywhere.Scenario::startAfterKill);
     }
 
     /**
@@ -26,7 +30,6 @@ class CrashTest {
      */
     @Test
     void keepsRecordsThatFollowADeletionOfAllOthers() throws Exception {
-        new CrashEverywhere(CrashScenario::new, 1, 50, 60)
-                .crash(118, 161, CrashEverywhere.Scenario::startAfterPowerLoss);
+        new CrashEverywhere(CrashScenario::new, 50, 60).crash(118, 161, CrashEverywhere.Scenario::startAfterPowerLoss);
     }
 }

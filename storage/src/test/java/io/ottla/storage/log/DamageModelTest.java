@@ -6,6 +6,8 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.BatchRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,7 +27,6 @@ import org.junit.jupiter.api.Test;
  * like another gap. So the test does not damage base offsets in such logs.
  */
 class DamageModelTest {
-    private static final int SEEDS = 3000;
     private static final int HEADER_BITS = 61 * 8;
     private static final int BASE_OFFSET_BITS = Long.SIZE;
 
@@ -37,14 +38,9 @@ class DamageModelTest {
     }
 
     @Test
-    void readsAllBatchesAroundADamagedOne() {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            try {
-                run(seed);
-            } catch (Exception | AssertionError failure) {
-                throw new AssertionError("seed " + seed, failure);
-            }
-        }
+    @Seeded(3_000)
+    void readsAllBatchesAroundADamagedOne(Seeds seeds) {
+        seeds.forEach(this::run);
     }
 
     private void run(long seed) throws IOException {

@@ -16,12 +16,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Flips a bit in each byte of a small log's files, one byte at a time. The log must never return a record that was not
  * written, and any exception must name the partition.
  */
+@Tag("full")
 class EveryByteTest {
     private static final int BATCHES = 14;
     private final Map<Long, String> written = new HashMap<>();

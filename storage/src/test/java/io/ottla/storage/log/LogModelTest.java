@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.BatchRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -16,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Runs random operations on a log and on a simple model of it, a sorted map, and compares the two. */
 class LogModelTest {
-    private static final int SEEDS = 600;
     private static final int STEPS = 60;
 
     /** A record of the model. */
@@ -33,14 +34,9 @@ class LogModelTest {
     private boolean gaps;
 
     @Test
-    void behavesLikeTheModel() {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            try {
-                run(seed);
-            } catch (Throwable failure) {
-                throw new AssertionError("seed " + seed, failure);
-            }
-        }
+    @Seeded(600)
+    void behavesLikeTheModel(Seeds seeds) {
+        seeds.forEach(this::run);
     }
 
     private void run(long seed) {

@@ -6,6 +6,8 @@ import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.AbortedTransaction;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
 import java.io.IOException;
@@ -29,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ottla and Kafka write the same files for the same appends, and each can open the other's. */
 class ReferenceFormatTest {
-    private static final int SEEDS = 6;
     private static final Map<String, String> CONFIGS =
             Map.of("segment.bytes", "4000", "index.interval.bytes", "300", "segment.ms", "100000000");
 
@@ -41,13 +42,14 @@ class ReferenceFormatTest {
     Path temp;
 
     @Test
-    void writesTheSameFilesAsKafka() throws IOException {
-        for (long seed = 0; seed < SEEDS; seed++) {
+    @Seeded(6)
+    void writesTheSameFilesAsKafka(Seeds seeds) {
+        seeds.forEach(seed -> {
             List<Append> appends = appends(seed);
             Path ours = writeOurs(temp.resolve("ours" + seed), appends);
             Path theirs = writeTheirs(temp.resolve("theirs" + seed), appends);
-            assertThat(files(ours)).as("seed %d", seed).isEqualTo(files(theirs));
-        }
+            assertThat(files(ours)).isEqualTo(files(theirs));
+        });
     }
 
     @Test

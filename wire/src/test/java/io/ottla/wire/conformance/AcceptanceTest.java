@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests damaged messages that Ottla still accepts. Kafka must read the same values from them. Messages that Ottla
  * refuses are not compared, because Kafka accepts more. For example, Kafka reads any negative length as null.
  */
+@Tag("full")
 class AcceptanceTest {
     private static final int ROUNDS = 40;
     private static final int INPUT_BYTES_MAX = 4 * 1024;

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests reading arbitrary bytes. The reader must return a message or throw {@link MalformedMessage}. A small
  * input must not cost much memory.
  */
+@Tag("full")
 class HostileBytesTest {
     private static final int ROUNDS = 4;
     private static final int MUTATIONS = 12;

@@ -6,6 +6,7 @@ import io.ottla.wire.io.Message;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Fills each message with random values, and encodes it in each version. Ottla and Kafka must write the same bytes, and
  * read the same values from them.
  */
+@Tag("full")
 class MessageBytesTest {
     private static final int ROUNDS = 15;
 

@@ -13,12 +13,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * An old version of a message may lack some fields. Ottla must drop or refuse the values of these fields as Kafka does.
  */
+@Tag("full")
 class VersionLimitsTest {
     private static final int ROUNDS = 200;
 

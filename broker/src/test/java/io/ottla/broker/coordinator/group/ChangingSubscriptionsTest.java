@@ -2,6 +2,8 @@ package io.ottla.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
@@ -13,15 +15,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * Tests consumer groups whose members change their subscriptions all the time. Topics are also deleted and created
  * again. In the end, each group must have exactly one owner for each partition that its members subscribe to.
- *
- * <p>To run more seeds, set {@code -Dottla.seeds=5000}. To choose the first seed, set {@code -Dottla.seed=...}.
  */
 class ChangingSubscriptionsTest {
     private static final List<String> TOPICS = List.of("a1", "a2", "b1", "b2");
@@ -30,14 +28,13 @@ class ChangingSubscriptionsTest {
     private static final int STEPS = 300;
     private static final int ROUNDS_TO_SETTLE = 60;
 
-    static LongStream seeds() {
-        long first = Long.getLong("ottla.seed", 1);
-        return LongStream.range(first, first + Long.getLong("ottla.seeds", 60));
+    @Test
+    @Seeded(60)
+    void membersGetExactlyTheirSubscribedTopics(Seeds seeds) {
+        seeds.forEach(ChangingSubscriptionsTest::simulate);
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void membersGetExactlyTheirSubscribedTopics(long seed) {
+    private static void simulate(long seed) {
         Random random = new Random(seed);
         MachineRun run = new MachineRun(seed);
         Map<String, Uuid> topics = new TreeMap<>();

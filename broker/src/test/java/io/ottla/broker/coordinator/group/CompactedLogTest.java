@@ -3,29 +3,28 @@ package io.ottla.broker.coordinator.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.coordinator.runtime.CoordinatorRecord;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /** Tests that a compacted log restores the same groups and offsets as the whole log. */
 class CompactedLogTest {
     private static final int STEPS = 300;
     private static final List<String> GROUPS = List.of("classic", "consumer", "mixed");
 
-    static LongStream seeds() {
-        long first = Long.getLong("ottla.seed", 1);
-        return LongStream.range(first, first + Long.getLong("ottla.seeds", 40));
+    @Test
+    @Seeded(40)
+    void aCompactedLogRestoresTheSameState(Seeds seeds) {
+        seeds.forEach(CompactedLogTest::simulate);
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void aCompactedLogRestoresTheSameState(long seed) {
+    private static void simulate(long seed) {
         Random random = new Random(seed);
         MachineRun run = new MachineRun(seed);
         GroupChecks checks = new GroupChecks(run, GROUPS);

@@ -2,6 +2,8 @@ package io.ottla.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.OffsetCommitRequest;
 import io.ottla.wire.message.OffsetFetchRequest;
@@ -10,30 +12,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * Tests groups under faults. Members of both protocols crash, lag, repeat requests and lose answers, and the
  * coordinator moves at any time. After each event, no partition has two owners, no epoch has decreased, and the log
  * restores the state. Once all is quiet, each partition has an owner.
- *
- * <p>{@code -Dottla.seeds=5000} runs more seeds, and {@code -Dottla.seed=7} starts at seed 7.
  */
 class GroupSimulationTest {
     private static final int PARTITIONS = 7;
     private static final int STEPS = 250;
     private static final List<String> GROUPS = List.of("classic", "consumer", "mixed");
 
-    static LongStream seeds() {
-        long first = Long.getLong("ottla.seed", 1);
-        return LongStream.range(first, first + Long.getLong("ottla.seeds", 500));
+    @Test
+    @Seeded(500)
+    void eachPartitionHasExactlyOneOwner(Seeds seeds) {
+        seeds.forEach(GroupSimulationTest::simulate);
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void eachPartitionHasExactlyOneOwner(long seed) {
+    private static void simulate(long seed) {
         Simulation simulation = new Simulation(seed);
         for (int step = 0; step < STEPS; step++) {
             simulation.step();

@@ -2,6 +2,8 @@ package io.ottla.broker.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,21 +17,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BrokerSimulationTest {
     private static final int STEPS = 1_000;
 
-    /** With fewer seeds, some {@link Anomaly} may not occur. */
-    private static final int MANY = 30;
-
     @ParameterizedTest(name = "clients of version {1} on a cluster of version {0}")
     @CsvSource({"2, 2", "2, 0", "0, 0"})
-    void everyTransactionIsAppliedOnceOrNotAtAll(int clusterVersion, int clientVersion) {
-        int first = Integer.getInteger("ottla.seed", 1);
-        int count = Math.max(1, Integer.getInteger("ottla.seeds", 500) / 10);
-        long committed = 0;
+    @Seeded(50)
+    void everyTransactionIsAppliedOnceOrNotAtAll(int clusterVersion, int clientVersion, Seeds seeds) {
         Map<Anomaly, Integer> met = new EnumMap<>(Anomaly.class);
-        for (int seed = first; seed < first + count; seed++) {
-            committed += run(seed, clusterVersion, clientVersion, met);
-        }
-        assertThat(committed).as("committed transactions").isGreaterThan(count);
-        if (count >= MANY) {
+        long committed = seeds.sum(seed -> run(seed, clusterVersion, clientVersion, met));
+        assertThat(committed).as("committed transactions").isGreaterThan(seeds.count());
+        if (seeds.areMany()) {
             assertThat(met)
                     .as("anomalies that occurred")
                     .containsKeys(Anomaly.LATE_PRODUCE, Anomaly.ZOMBIE_END, Anomaly.ADD_DURING_COMPLETION);
@@ -38,17 +33,13 @@ class BrokerSimulationTest {
 
     /** Runs one seed, and returns the number of transactions committed during the faults. */
     private static long run(long seed, int clusterVersion, int clientVersion, Map<Anomaly, Integer> met) {
-        try {
-            BrokerSimulation simulation = new BrokerSimulation(seed, clusterVersion, clientVersion);
-            for (int step = 0; step < STEPS; step++) {
-                simulation.step();
-            }
-            simulation.met().forEach((anomaly, times) -> met.merge(anomaly, times, Integer::sum));
-            long committed = simulation.committed();
-            simulation.quieten();
-            return committed;
-        } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError("seed " + seed + " with versions " + clusterVersion + " and " + clientVersion, e);
+        BrokerSimulation simulation = new BrokerSimulation(seed, clusterVersion, clientVersion);
+        for (int step = 0; step < STEPS; step++) {
+            simulation.step();
         }
+        simulation.met().forEach((anomaly, times) -> met.merge(anomaly, times, Integer::sum));
+        long committed = simulation.committed();
+        simulation.quieten();
+        return committed;
     }
 }

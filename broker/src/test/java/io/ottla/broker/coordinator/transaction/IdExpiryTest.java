@@ -11,6 +11,7 @@ import io.ottla.broker.coordinator.transaction.state.TransactionState;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * <p>A {@link CoordinatorRun} runs the coordinator with {@code transaction.version} 2, and gives out producer ids from
  * 4,000 on. {@code OLD} clients keep their producer epoch after a transaction, as all did before KIP-890.
  */
+@Tag("full")
 class IdExpiryTest {
     private static final int CHECK_INTERVAL_MS = CoordinatorRun.SETTINGS.expiryCheckIntervalMs();
 

@@ -2,6 +2,8 @@ package io.ottla.broker.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,29 +34,22 @@ import org.junit.jupiter.params.provider.CsvSource;
  * </ul>
  *
  * <p>Write cycles (G0) are allowed, since Kafka's transactions may interleave.
- *
- * <p>{@code -Dottla.seeds=50000} runs more seeds, and {@code -Dottla.seed=7} starts at seed 7.
  */
 class TransactionSimulationTest {
     private static final int STEPS = 2_000;
 
-    /** With fewer seeds, a rare {@link Anomaly} may not occur, so the test does not require any. */
-    private static final int MANY = 100;
-
     @ParameterizedTest(name = "clients of version {1} on a cluster of version {0}")
     @CsvSource({"2, 2", "2, 0", "0, 0"})
-    void everyTransactionIsAppliedOnceOrNotAtAll(int clusterVersion, int clientVersion) {
-        int first = Integer.getInteger("ottla.seed", 1);
-        int count = Integer.getInteger("ottla.seeds", 500);
-        long committed = 0;
+    @Seeded(500)
+    void everyTransactionIsAppliedOnceOrNotAtAll(int clusterVersion, int clientVersion, Seeds seeds) {
         Map<Anomaly, Integer> met = new EnumMap<>(Anomaly.class);
-        for (int seed = first; seed < first + count; seed++) {
+        long committed = seeds.sum(seed -> {
             Run run = run(seed, clusterVersion, clientVersion);
-            committed += run.committed();
             run.met().forEach((anomaly, times) -> met.merge(anomaly, times, Integer::sum));
-        }
-        assertThat(committed).as("committed transactions").isGreaterThan(count);
-        if (count >= MANY) {
+            return run.committed();
+        });
+        assertThat(committed).as("committed transactions").isGreaterThan(seeds.count());
+        if (seeds.areMany()) {
             assertThat(met)
                     .as("anomalies that occurred")
                     .containsKeys(Anomaly.LATE_PRODUCE, Anomaly.ZOMBIE_END, Anomaly.ADD_DURING_COMPLETION);
@@ -74,16 +69,12 @@ class TransactionSimulationTest {
     private record Run(long committed, Map<Anomaly, Integer> met) {}
 
     private static Run run(long seed, int clusterVersion, int clientVersion) {
-        try {
-            TransactionSimulation simulation = new TransactionSimulation(seed, clusterVersion, clientVersion);
-            for (int step = 0; step < STEPS; step++) {
-                simulation.step();
-            }
-            Run run = new Run(simulation.committed(), simulation.met());
-            simulation.quieten();
-            return run;
-        } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError("seed " + seed + " with versions " + clusterVersion + " and " + clientVersion, e);
+        TransactionSimulation simulation = new TransactionSimulation(seed, clusterVersion, clientVersion);
+        for (int step = 0; step < STEPS; step++) {
+            simulation.step();
         }
+        Run run = new Run(simulation.committed(), simulation.met());
+        simulation.quieten();
+        return run;
     }
 }

@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker without the metrics endpoint and the console does not load the classes for them. */
 @Timeout(120)
+@Tag("full")
 class AbsentWhenOffTest {
     @TempDir
     Path folder;

@@ -22,12 +22,14 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a broker reads its TLS keys and certificates, and when it uses changed files. */
 @Timeout(120)
+@Tag("full")
 class TlsStoresTest {
     /** Made by {@code openssl pkcs8 -topk8 -v2 aes-256-cbc}, with the password "secret". */
     private static final String ENCRYPTED = """

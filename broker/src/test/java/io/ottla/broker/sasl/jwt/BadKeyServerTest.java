@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests tokens that are signed with unknown keys, and an issuer whose server for keys does not answer. */
 // An interrupt does not end a hanging read. With a separate thread, the test still fails after the timeout.
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 class BadKeyServerTest {
     private static final long HOUR = 3_600_000;
     private static final long NOW = 1_800_000_000_000L;

@@ -13,12 +13,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which tokens (JWT) let a client log in, and as which user. */
+@Tag("full")
 class TokenUsersTest {
     private static final long NOW = 1_800_000_000_000L;
     private static final long HOUR = 3_600_000;

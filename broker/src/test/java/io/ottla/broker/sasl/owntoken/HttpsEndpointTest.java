@@ -25,12 +25,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a node asks an issuer for its own token over HTTPS, and the messages about wrong certificates. */
 @Timeout(120)
+@Tag("full")
 class HttpsEndpointTest {
     private static final String KEY = "sasl.oauthbearer.token.endpoint.url";
     private static final char[] PASSWORD = TestStores.PASSWORD.toCharArray();

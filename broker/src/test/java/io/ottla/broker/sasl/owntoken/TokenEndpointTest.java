@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * check, and the cause.
  */
 @Timeout(120)
+@Tag("full")
 class TokenEndpointTest {
     private static final String KEY = "sasl.oauthbearer.token.endpoint.url";
     private static final long HOUR = 3_600_000;

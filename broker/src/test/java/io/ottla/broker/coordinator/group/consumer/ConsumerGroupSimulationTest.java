@@ -6,6 +6,8 @@ import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupTiming;
 import io.ottla.broker.coordinator.group.consumer.state.GroupState;
 import io.ottla.broker.coordinator.group.consumer.state.TestTopics;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
 import io.ottla.wire.message.ConsumerGroupHeartbeatResponse;
 import java.util.ArrayList;
@@ -26,19 +28,12 @@ import org.junit.jupiter.api.Test;
  * assigned to it.
  */
 class ConsumerGroupSimulationTest {
-    private static final int SEEDS = Integer.getInteger("ottla.seeds", 1000);
-    private static final long FIRST_SEED = Long.getLong("ottla.seed", 1);
     private static final int STEPS = 150;
 
     @Test
-    void partitionsHaveOneOwnerAndMembersReachTheirTargets() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            try {
-                new Run(seed).run();
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + " (-Dottla.seed=" + seed + "): " + e.getMessage(), e);
-            }
-        }
+    @Seeded(1_000)
+    void partitionsHaveOneOwnerAndMembersReachTheirTargets(Seeds seeds) {
+        seeds.forEach(seed -> new Run(seed).run());
     }
 
     private static final class Run {

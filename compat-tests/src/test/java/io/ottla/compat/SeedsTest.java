@@ -1,0 +1,47 @@
+package io.ottla.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ottla.testkit.Seeds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests how the tiers share the seeds of a randomised test. */
+@Tag("quick")
+class SeedsTest {
+    @Test
+    void theQuickAndTheFullTierRunEachSeedOnce() {
+        List<Long> run = seeds(Map.of("ottla.tier", "quick"));
+        assertThat(run).containsExactly(1L, 2L, 3L);
+
+        run.addAll(seeds(Map.of("ottla.tier", "full")));
+        assertThat(run).hasSize(50).isEqualTo(seeds(Map.of()));
+    }
+
+    @Test
+    void optionsOverrideTheTier() {
+        assertThat(seeds(Map.of("ottla.tier", "full", "ottla.seed", "7", "ottla.seeds", "2")))
+                .containsExactly(7L, 8L);
+    }
+
+    @Test
+    void aFailureNamesItsSeed() {
+        assertThatThrownBy(() ->
+                        new Seeds(1, 9, true).forEach(seed -> assertThat(seed).isLessThan(8)))
+                .hasMessageStartingWith("-Dottla.seed=8 -Dottla.seeds=1")
+                .satisfies(failure -> assertThat(failure.getSuppressed()).hasSize(1));
+    }
+
+    private static List<Long> seeds(Map<String, String> options) {
+        Properties properties = new Properties();
+        properties.putAll(options);
+        List<Long> run = new ArrayList<>();
+        Seeds.of(50, properties).forEach(run::add);
+        return run;
+    }
+}

@@ -1,0 +1,68 @@
+package io.ottla.testkit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+
+/**
+ * The seeds for one run of a {@link Seeded} test. The quick tier has the first twentieth of them, and the full tier the
+ * rest. {@code -Dottla.seed} sets the first seed, and {@code -Dottla.seeds} their number.
+ *
+ * @param areMany true if the test may expect that even its rare cases occur
+ */
+public record Seeds(long first, long count, boolean areMany) {
+    private static final int QUICK_SHARE = 20;
+    private static final int FAILURES_MAX = 10;
+
+    /** One run of a test. */
+    public interface Run {
+        void with(long seed) throws Exception;
+    }
+
+    /** One run of a test that counts something. */
+    public interface CountingRun {
+        long with(long seed) throws Exception;
+    }
+
+    /** @param usual the number of seeds of both tiers together */
+    public static Seeds of(int usual, Properties options) {
+        long first = Long.parseLong(options.getProperty("ottla.seed", "1"));
+        if (options.containsKey("ottla.seeds")) {
+            long count = Long.parseLong(options.getProperty("ottla.seeds"));
+            return new Seeds(first, count, count >= usual);
+        }
+        int quick = Math.ceilDiv(usual, QUICK_SHARE);
+        return switch (options.getProperty("ottla.tier", "")) {
+            case "quick" -> new Seeds(first, quick, false);
+            case "full" -> new Seeds(first + quick, usual - quick, true);
+            default -> new Seeds(first, usual, true);
+        };
+    }
+
+    /** Runs each seed. A failure names the options that repeat it, and has the next failed seeds as suppressed errors. */
+    public void forEach(Run run) {
+        sum(seed -> {
+            run.with(seed);
+            return 0;
+        });
+    }
+
+    /** Runs each seed as {@link #forEach} does, and returns the sum of the counts. */
+    public long sum(CountingRun run) {
+        List<AssertionError> failures = new ArrayList<>();
+        long sum = 0;
+        for (long seed = first; seed < first + count && failures.size() < FAILURES_MAX; seed++) {
+            try {
+                sum += run.with(seed);
+            } catch (Exception | Error e) {
+                failures.add(new AssertionError("-Dottla.seed=" + seed + " -Dottla.seeds=1: " + e.getMessage(), e));
+            }
+        }
+        if (!failures.isEmpty()) {
+            AssertionError earliest = failures.removeFirst();
+            failures.forEach(earliest::addSuppressed);
+            throw earliest;
+        }
+        return sum;
+    }
+}
