@@ -49,10 +49,11 @@ final class SystemMemory {
                 return Stream.empty();
             }
             Path top = second ? trees : trees.resolve("memory");
-            String file = second ? "memory.max" : "memory.limit_in_bytes";
+            // The kernel evicts cached pages at memory.high already.
+            List<String> files = second ? List.of("memory.max", "memory.high") : List.of("memory.limit_in_bytes");
             Path own = top.resolve(group.group(2)).normalize();
             return Stream.iterate(own.startsWith(top) ? own : top, folder -> folder.startsWith(top), Path::getParent)
-                    .flatMap(folder -> lines(folder.resolve(file)));
+                    .flatMap(folder -> files.stream().flatMap(file -> lines(folder.resolve(file))));
         });
     }
 

@@ -42,6 +42,14 @@ class SystemMemoryTest {
     }
 
     @Test
+    void theLowerOfTheHighAndTheMaximalLimitHolds() throws IOException {
+        limit("ottla.service/memory.max", "8589934592");
+        limit("ottla.service/memory.high", "2147483648");
+        assertThat(SystemMemory.forPageCache(Stream.empty(), limits("0::/ottla.service").stream()))
+                .isEqualTo(GIB);
+    }
+
+    @Test
     void version1OfControlGroupsHasAHierarchyForMemory() throws IOException {
         limit("memory/docker/4f/memory.limit_in_bytes", "1073741824");
         limit("memory/memory.limit_in_bytes", "9223372036854771712");
