@@ -1,5 +1,6 @@
 package io.ottla.broker.console;
 
+import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -89,8 +90,21 @@ final class Census implements AutoCloseable {
                 found.groups(),
                 folders,
                 reasons(brokers),
-                found.leftOut(),
+                found.missing().isEmpty() ? silentCoordinators(metadata, topics) : found.missing(),
                 sight);
+    }
+
+    /** The reason why some coordinators of groups could not be asked; empty if all were. */
+    private String silentCoordinators(MetadataResponse metadata, Map<String, Snapshot.Topic> topics) {
+        for (MetadataResponse.MetadataResponseBroker broker : metadata.brokers()) {
+            if (unreachable.containsKey(broker.nodeId())) {
+                return "broker " + broker.nodeId() + " does not answer";
+            }
+        }
+        Snapshot.Topic offsets = topics.get(GroupCoordinatorKind.TOPIC);
+        return offsets != null && offsets.partitions().stream().anyMatch(partition -> partition.leader() < 0)
+                ? "a partition of " + GroupCoordinatorKind.TOPIC + " has no leader"
+                : "";
     }
 
     /** All registered brokers, by id. The metadata has only those that run. */

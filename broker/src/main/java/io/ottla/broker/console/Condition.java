@@ -61,6 +61,12 @@ record Condition(Level level, String sentence) {
                                 + " % left");
             }
         }
+        return snapshot.groupsMissing().isEmpty()
+                ? well(snapshot)
+                : new Condition(Level.WARNING, "Groups may be missing: " + snapshot.groupsMissing());
+    }
+
+    private static Condition well(Snapshot snapshot) {
         long topics = snapshot.topics().values().stream()
                 .filter(topic -> !topic.isInternal())
                 .count();

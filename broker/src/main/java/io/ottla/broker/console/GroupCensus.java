@@ -14,6 +14,7 @@ import io.ottla.wire.message.OffsetFetchRequest;
 import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,18 +22,21 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Collects the members, committed offsets and lags of groups, which the console shows. Each broker answers for the
  * groups that it coordinates. For use by one thread.
  */
 final class GroupCensus {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupCensus.class);
+    /** A request about more groups would keep other clients of their coordinators waiting. */
+    private static final int GROUPS_OF_REQUEST = 500;
 
-    /** The highest number of groups that are described for each broker. Further ones are only counted. */
-    private static final int GROUPS_MAX = 500;
+    /** The errors of a coordinator that cannot answer now. Such an answer looks like that about an empty group. */
+    private static final Set<ErrorCode> UNAVAILABLE = EnumSet.of(
+            ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
+            ErrorCode.COORDINATOR_NOT_AVAILABLE,
+            ErrorCode.NOT_COORDINATOR,
+            ErrorCode.UNKNOWN_SERVER_ERROR);
 
     /** The time for which a refused group is left alone, because the broker logs each refusal. */
     private static final long REFUSED_MS = 60_000;
@@ -49,8 +53,8 @@ final class GroupCensus {
 
     private long refusedSinceMs;
 
-    /** @param leftOut the number of groups beyond the limit */
-    record Found(Map<String, Snapshot.Group> groups, int leftOut) {}
+    /** @param missing the reason why some groups are left out; empty if none is */
+    record Found(Map<String, Snapshot.Group> groups, String missing) {}
 
     /**
      * @param agesOfRound the most batches that are read in one round. Their timestamps tell for how long groups have
@@ -66,7 +70,7 @@ final class GroupCensus {
         Map<Uuid, String> names = new HashMap<>();
         topics.values().forEach(topic -> names.put(topic.id(), topic.name()));
         Map<String, Snapshot.Group> groups = new TreeMap<>();
-        int leftOut = 0;
+        String missing = "";
         begin(nowMs);
         if (nowMs - refusedSinceMs >= REFUSED_MS) {
             refused.clear();
@@ -74,19 +78,34 @@ final class GroupCensus {
         }
         for (int broker : brokers) {
             try {
-                List<ListGroupsResponse.ListedGroup> listed = client.ask(
-                                broker, ApiKey.LIST_GROUPS, new ListGroupsRequest(), ListGroupsResponse::read)
-                        .groups();
-                List<ListGroupsResponse.ListedGroup> described = listed.subList(0, Math.min(listed.size(), GROUPS_MAX));
-                leftOut += listed.size() - described.size();
-                if (!described.isEmpty()) {
-                    describe(broker, described, names, topics).forEach(group -> groups.put(group.name(), group));
+                for (List<ListGroupsResponse.ListedGroup> some : list(broker)) {
+                    describe(broker, some, names, topics).forEach(group -> groups.put(group.name(), group));
                 }
             } catch (IOException e) {
-                LOG.debug("Broker {} does not tell the console about its groups", broker, e);
+                missing = "broker " + broker + " does not describe its groups: " + e.getMessage();
             }
         }
-        return new Found(withChanges(nowMs, groups), leftOut);
+        return new Found(withChanges(nowMs, groups), missing);
+    }
+
+    /** Lists the groups that a broker coordinates, in portions for one request each. */
+    List<List<ListGroupsResponse.ListedGroup>> list(int broker) throws IOException {
+        ListGroupsResponse answer =
+                client.ask(broker, ApiKey.LIST_GROUPS, new ListGroupsRequest(), ListGroupsResponse::read);
+        checkAvailable(answer.errorCode());
+        List<ListGroupsResponse.ListedGroup> all = answer.groups();
+        List<List<ListGroupsResponse.ListedGroup>> portions = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += GROUPS_OF_REQUEST) {
+            portions.add(all.subList(from, Math.min(all.size(), from + GROUPS_OF_REQUEST)));
+        }
+        return portions;
+    }
+
+    private static void checkAvailable(short errorCode) throws IOException {
+        ErrorCode error = ErrorCode.forCode(errorCode);
+        if (UNAVAILABLE.contains(error)) {
+            throw new IOException(error.text());
+        }
     }
 
     private List<Snapshot.Group> describe(
@@ -192,6 +211,7 @@ final class GroupCensus {
         OffsetFetchResponse answer = client.ask(broker, ApiKey.OFFSET_FETCH, request, OffsetFetchResponse::read);
         Map<String, Map<TopicPartition, Long>> committed = new HashMap<>();
         for (OffsetFetchResponse.OffsetFetchResponseGroup group : answer.groups()) {
+            checkAvailable(group.errorCode());
             Map<TopicPartition, Long> offsets = new TreeMap<>();
             for (OffsetFetchResponse.OffsetFetchResponseTopics topic : group.topics()) {
                 // Newer versions name topics by id alone.

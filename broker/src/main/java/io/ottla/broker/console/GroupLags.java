@@ -1,9 +1,7 @@
 package io.ottla.broker.console;
 
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
@@ -16,6 +14,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +25,6 @@ import org.slf4j.LoggerFactory;
 public final class GroupLags {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLags.class);
 
-    private static final int GROUPS_OF_REQUEST = 500;
     /** A {@link #read} looks up the lag's age in at most this many partitions. Each look-up fetches a batch. */
     private static final int AGES_OF_ROUND = 100;
 
@@ -62,13 +60,7 @@ public final class GroupLags {
     }
 
     private List<Lag> find(long nowMs) throws IOException {
-        List<String> groups =
-                client
-                        .ask(brokerId, ApiKey.LIST_GROUPS, new ListGroupsRequest(), ListGroupsResponse::read)
-                        .groups()
-                        .stream()
-                        .map(ListGroupsResponse.ListedGroup::groupId)
-                        .toList();
+        List<List<ListGroupsResponse.ListedGroup>> groups = census.list(brokerId);
         if (groups.isEmpty()) {
             return List.of();
         }
@@ -76,8 +68,10 @@ public final class GroupLags {
         Map<Uuid, String> names = new HashMap<>();
         topics.forEach(topic -> names.put(topic.topicId(), topic.name()));
         Map<String, Map<TopicPartition, Long>> committed = new TreeMap<>();
-        for (int from = 0; from < groups.size(); from += GROUPS_OF_REQUEST) {
-            List<String> some = groups.subList(from, Math.min(groups.size(), from + GROUPS_OF_REQUEST));
+        for (List<ListGroupsResponse.ListedGroup> portion : groups) {
+            List<String> some = portion.stream()
+                    .map(ListGroupsResponse.ListedGroup::groupId)
+                    .toList();
             committed.putAll(census.committed(brokerId, some, names));
         }
         Map<TopicPartition, Integer> leaders = leaders(topics);
@@ -86,27 +80,16 @@ public final class GroupLags {
         topics.forEach(topic -> described.put(topic.name(), describe(topic, leaders, ends)));
         census.begin(nowMs);
         List<Lag> lags = new ArrayList<>();
-        committed.forEach((group, offsets) -> {
-            // The lag is unknown in partitions whose leader does not answer.
-            offsets.keySet().retainAll(ends.keySet());
-            addTo(lags, group, census.positions(group, offsets, described));
-        });
+        committed.forEach((group, offsets) -> addTo(lags, group, census.positions(group, offsets, described)));
         return lags;
     }
 
     private static void addTo(List<Lag> lags, String group, List<Snapshot.Position> positions) {
-        Map<String, Lag> byTopic = new TreeMap<>();
-        for (Snapshot.Position position : positions) {
-            String topic = position.partition().topic();
-            byTopic.merge(
-                    topic, new Lag(group, topic, position.lag().orElse(0), position.lagMs()), GroupLags::together);
-        }
-        lags.addAll(byTopic.values());
-    }
-
-    private static Lag together(Lag one, Lag other) {
-        OptionalLong older = one.ageMs().orElse(-1) >= other.ageMs().orElse(-1) ? one.ageMs() : other.ageMs();
-        return new Lag(one.group(), one.topic(), one.records() + other.records(), older);
+        Map<String, List<Snapshot.Position>> byTopic = positions.stream()
+                .collect(Collectors.groupingBy(
+                        position -> position.partition().topic(), TreeMap::new, Collectors.toList()));
+        byTopic.forEach((topic, ofTopic) -> Snapshot.Position.lag(ofTopic)
+                .ifPresent(records -> lags.add(new Lag(group, topic, records, Snapshot.Position.lagMs(ofTopic)))));
     }
 
     private static Map<TopicPartition, Integer> leaders(List<MetadataResponse.MetadataResponseTopic> topics) {

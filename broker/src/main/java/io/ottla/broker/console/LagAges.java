@@ -5,20 +5,23 @@ import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.MalformedMessage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.ToLongBiFunction;
 
 /**
  * Finds the age of the first record that a group has not committed, by reading the record's batch. Each refresh of all
- * groups is a round. A round reads only a few batches, and takes other ages from earlier rounds. For use by one thread.
+ * groups is a round. A round reads only a few batches, and takes other ages from earlier rounds. Its look-ups begin
+ * where those of the round before ran out, so that each group gets its turn. For use by one thread.
  */
 final class LagAges {
     /** The shortest time between two look-ups for the same group and partition. */
     private static final long FRESH_MS = 10_000;
 
-    /** The longest pause between failed look-ups of the same record. A deleted record is never found. */
+    /** The longest pause between failed look-ups of the same record. */
     private static final long PAUSE_MAX_MS = 3_600_000;
 
     /** Returns the timestamp of the batch with the record at an offset. */
@@ -29,6 +32,15 @@ final class LagAges {
     private Map<Reader, Found> next = new HashMap<>();
     private int lookupsLeft;
     private long nowMs;
+
+    /** The number of calls of {@link #lagMs} in this round. All rounds ask in about the same order. */
+    private int calls;
+
+    /** The first call of this round that may look up an age. */
+    private int firstTurn;
+
+    /** The first call of this round for which no look-up was left; 0 if there is none. */
+    private int nextTurn;
 
     private record Reader(String group, TopicPartition partition) {}
 
@@ -61,6 +73,9 @@ final class LagAges {
     void begin(long atMs) {
         nowMs = atMs;
         lookupsLeft = lookupsOfRound;
+        calls = 0;
+        firstTurn = nextTurn;
+        nextTurn = 0;
         known = next;
         next = new HashMap<>();
     }
@@ -74,8 +89,8 @@ final class LagAges {
         Reader reader = new Reader(group, source.partition());
         Found found = known.get(reader);
         boolean isFresh = found != null && found.isFresh(committed, nowMs);
-        if (!isFresh && lookupsLeft > 0 && source.leader() >= 0) {
-            lookupsLeft--;
+        calls++;
+        if (!isFresh && source.leader() >= 0 && takeLookup()) {
             boolean hasFailed = found != null && found.offset() == committed;
             long pauseMs = hasFailed ? Math.min(2 * found.pauseMs(), PAUSE_MAX_MS) : FRESH_MS;
             found = new Found(committed, timestamps.applyAsLong(source, committed), nowMs, pauseMs);
@@ -92,9 +107,29 @@ final class LagAges {
         return OptionalLong.of(Math.max(0, untilMs - found.timestamp()));
     }
 
+    private boolean takeLookup() {
+        if (calls < firstTurn || nextTurn > 0) {
+            return false;
+        }
+        if (lookupsLeft == 0) {
+            nextTurn = calls;
+            return false;
+        }
+        lookupsLeft--;
+        return true;
+    }
+
+    /** Reads the batch at an offset. If retention has deleted it, reads the oldest batch that is left. */
+    private static ByteBuffer firstBatch(ClusterClient client, Fetches.Source source, long offset)
+            throws IOException, Refusal {
+        long start = client.offsets(Map.of(source.leader(), List.of(source.partition())), ClusterClient.EARLIEST)
+                .getOrDefault(source.partition(), offset);
+        return Fetches.read(client, source, Math.max(start, offset), 1);
+    }
+
     private static long timestamp(ClusterClient client, Fetches.Source source, long offset) {
         try {
-            BatchCursor batches = new BatchCursor(Fetches.read(client, source, offset, 1));
+            BatchCursor batches = new BatchCursor(firstBatch(client, source, offset));
             if (!batches.advance() || batches.batch().magic() != RecordBatch.MAGIC) {
                 return RecordBatch.NO_TIMESTAMP;
             }

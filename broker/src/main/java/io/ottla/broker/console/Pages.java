@@ -63,6 +63,10 @@ final class Pages {
         return json.put("refused", snapshot.sight().refused());
     }
 
+    private static JsonObject putGroupsMissing(JsonObject json, Snapshot snapshot) {
+        return snapshot.groupsMissing().isEmpty() ? json : json.put("groupsMissing", snapshot.groupsMissing());
+    }
+
     private static JsonObject folder(Snapshot.Folder folder) {
         return new JsonObject()
                 .put("broker", folder.brokerId())
@@ -85,7 +89,7 @@ final class Pages {
         int rows = Math.min(found.size(), query.number("limit", ROWS, ROWS_MAX));
         Map<String, List<Reader>> readers = readers(snapshot);
         boolean areAllKnown = snapshot.hasReaders();
-        return new JsonObject()
+        return putGroupsMissing(new JsonObject(), snapshot)
                 .put("time", snapshot.takenAtMs())
                 .put("found", found.size())
                 .put(
@@ -120,13 +124,12 @@ final class Pages {
                 .putKnown("sizeBytes", topic.sizeBytes());
     }
 
-    /**
-     * A group that reads a topic.
-     *
-     * @param lag the number of records that the group has not committed; empty if it is not known
-     * @param lagMs the age of the oldest such record; empty if it is not known
-     */
-    private record Reader(Snapshot.Group group, OptionalLong lag, OptionalLong lagMs) {}
+    /** A group that reads a topic, with its positions in that topic. */
+    private record Reader(Snapshot.Group group, List<Snapshot.Position> positions) {
+        OptionalLong lag() {
+            return Snapshot.Position.lag(positions);
+        }
+    }
 
     /** For each topic, the groups that have committed offsets. The group with the largest lag comes first. */
     private static Map<String, List<Reader>> readers(Snapshot snapshot) {
@@ -136,21 +139,13 @@ final class Pages {
                     .collect(Collectors.groupingBy(
                             position -> position.partition().topic()));
             byTopic.forEach((topic, positions) ->
-                    readers.computeIfAbsent(topic, unused -> new ArrayList<>()).add(reader(group, positions)));
+                    readers.computeIfAbsent(topic, unused -> new ArrayList<>()).add(new Reader(group, positions)));
         }
         readers.values()
                 .forEach(ofTopic -> ofTopic.sort(
                         Comparator.comparingLong((Reader reader) -> reader.lag().orElse(0))
                                 .reversed()));
         return readers;
-    }
-
-    private static Reader reader(Snapshot.Group group, List<Snapshot.Position> positions) {
-        OptionalLong lagMs = positions.stream()
-                .filter(position -> position.lagMs().isPresent())
-                .mapToLong(position -> position.lagMs().getAsLong())
-                .max();
-        return new Reader(group, Snapshot.Position.lag(positions), lagMs);
     }
 
     private static JsonObject putReaders(JsonObject json, List<Reader> readers, boolean areAllKnown) {
@@ -164,7 +159,24 @@ final class Pages {
         JsonObject json = new JsonObject()
                 .put("group", reader.group().name())
                 .put("state", reader.group().state());
-        return put(put(json, "lag", reader.lag()), "lagMs", reader.lagMs());
+        return putLag(json, reader.positions());
+    }
+
+    /** Adds the lag in several partitions. {@code atLeast} names the numbers that lack some of the partitions. */
+    private static JsonObject putLag(JsonObject json, List<Snapshot.Position> positions) {
+        OptionalLong lag = Snapshot.Position.lag(positions);
+        OptionalLong lagMs = Snapshot.Position.lagMs(positions);
+        List<String> partial = new ArrayList<>();
+        if (lag.isPresent()
+                && positions.stream().anyMatch(position -> position.lag().isEmpty())) {
+            partial.add("lag");
+        }
+        if (lagMs.isPresent()
+                && positions.stream().anyMatch(position -> position.lagMs().isEmpty())) {
+            partial.add("lagMs");
+        }
+        put(put(json, "lag", lag), "lagMs", lagMs);
+        return partial.isEmpty() ? json : json.putTexts("atLeast", partial);
     }
 
     private static JsonObject put(JsonObject json, String name, OptionalLong value) {
@@ -178,7 +190,10 @@ final class Pages {
             throw Refusal.notFound("there is no topic " + name);
         }
         List<Reader> readers = readers(view.snapshot()).getOrDefault(name, List.of());
-        return putReaders(topic(topic), readers, view.snapshot().hasReaders())
+        return putReaders(
+                        putGroupsMissing(topic(topic), view.snapshot()),
+                        readers,
+                        view.snapshot().hasReaders())
                 .put("time", view.snapshot().takenAtMs())
                 .put("id", topic.id().toString())
                 .put(
@@ -206,15 +221,13 @@ final class Pages {
                         .thenComparing(Snapshot.Group::name))
                 .toList();
         int rows = Math.min(found.size(), query.number("limit", ROWS, ROWS_MAX));
-        return new JsonObject()
+        return putGroupsMissing(new JsonObject(), snapshot)
                 .put("time", snapshot.takenAtMs())
-                .put("found", found.size() + snapshot.groupsLeftOut())
+                .put("found", found.size())
                 .put("groups", found.subList(0, rows), group -> group(group, snapshot.sight()));
     }
 
     private static JsonObject group(Snapshot.Group group, Snapshot.Sight sight) {
-        // The group may have committed offsets that the user may not see.
-        boolean isLagKnown = !group.positions().isEmpty() || (sight.hasTopics() && group.members() != null);
         JsonObject json = new JsonObject()
                 .put("name", group.name())
                 .put("type", group.type())
@@ -224,7 +237,12 @@ final class Pages {
                         group.members() == null ? -1 : group.members().size())
                 .put("lagPerS", group.lagPerS())
                 .put("lastChange", group.lastChange());
-        return put(put(json, "lag", isLagKnown ? group.lag() : OptionalLong.empty()), "lagMs", group.lagMs());
+        if (!group.positions().isEmpty()) {
+            return putLag(json, group.positions());
+        }
+        // The group may have committed offsets that the user may not see.
+        return json.putKnown("lag", sight.hasTopics() && group.members() != null ? 0 : -1)
+                .putNull("lagMs");
     }
 
     /**
@@ -234,11 +252,15 @@ final class Pages {
     static JsonObject group(View view, String name) throws Refusal {
         Snapshot.Group group = view.snapshot().groups().get(name);
         if (group == null) {
-            throw Refusal.notFound("there is no group " + name);
+            String missing = view.snapshot().groupsMissing();
+            throw missing.isEmpty()
+                    ? Refusal.notFound("there is no group " + name)
+                    : Refusal.unavailable("the group " + name + " cannot be looked up now: " + missing);
         }
         return group(group, view.snapshot().sight())
                 .put("time", view.snapshot().takenAtMs())
                 .put("coordinator", group.coordinator())
+                .put("positionCount", group.positions().size())
                 .put(
                         "members",
                         group.members() == null ? List.of() : group.members(),

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.LongBinaryOperator;
 
 /**
  * The state of the cluster at one time. Immutable, and shared by all viewers of the console.
@@ -17,7 +18,7 @@ import java.util.TreeMap;
  * @param topics by name, in order
  * @param groups by name, in order
  * @param unreachable brokers that do not run or did not answer, and why
- * @param groupsLeftOut the number of groups that are missing in {@code groups}, because there are too many
+ * @param groupsMissing the reason why {@code groups} may lack some that the viewer may see; empty if it has all
  * @param sight what the viewer may see of the cluster
  */
 record Snapshot(
@@ -28,14 +29,15 @@ record Snapshot(
         Map<String, Group> groups,
         List<Folder> folders,
         Map<Integer, String> unreachable,
-        int groupsLeftOut,
+        String groupsMissing,
         Sight sight) {
 
     static final Snapshot NONE = none(Sight.ALL);
 
     /** The snapshot before the first census. */
     static Snapshot none(Sight sight) {
-        return new Snapshot(0, "", List.of(), Map.of(), Map.of(), List.of(), Map.of(), 0, sight);
+        return new Snapshot(
+                0, "", List.of(), Map.of(), Map.of(), List.of(), Map.of(), "the brokers have not answered yet", sight);
     }
 
     /**
@@ -65,12 +67,14 @@ record Snapshot(
     Snapshot with(Map<String, Topic> newer) {
         Map<String, Topic> all = new TreeMap<>(topics);
         all.putAll(newer);
-        return new Snapshot(takenAtMs, clusterId, brokers, all, groups, folders, unreachable, groupsLeftOut, sight);
+        return new Snapshot(takenAtMs, clusterId, brokers, all, groups, folders, unreachable, groupsMissing, sight);
     }
 
     /** True if the groups that read a topic are known. The viewer may lack the right to describe some groups. */
     boolean hasReaders() {
-        return sight.hasCluster() && groups.values().stream().allMatch(group -> group.members() != null);
+        return groupsMissing.isEmpty()
+                && sight.hasCluster()
+                && groups.values().stream().allMatch(group -> group.members() != null);
     }
 
     /** The partitions of each broker, counted. A broker without any is left out. */
@@ -167,14 +171,6 @@ record Snapshot(
         OptionalLong lag() {
             return Position.lag(positions);
         }
-
-        /** The age of the oldest record that the group has not committed, as far as known. */
-        OptionalLong lagMs() {
-            return positions.stream()
-                    .filter(position -> position.lagMs().isPresent())
-                    .mapToLong(position -> position.lagMs().getAsLong())
-                    .max();
-        }
     }
 
     record Member(String id, String clientId, String host) {}
@@ -191,14 +187,17 @@ record Snapshot(
          * The lag in several partitions, as far as it is known. Empty rather than 0 if it is unknown in one of them.
          */
         static OptionalLong lag(List<Position> positions) {
-            long known = positions.stream()
-                    .mapToLong(position -> position.lag().orElse(0))
-                    .sum();
-            return known == 0
-                            && positions.stream()
-                                    .anyMatch(position -> position.lag().isEmpty())
-                    ? OptionalLong.empty()
-                    : OptionalLong.of(known);
+            return combine(positions.stream().map(Position::lag).toList(), Long::sum);
+        }
+
+        /** The highest known age in several partitions. Empty rather than 0 if it is unknown in one of them. */
+        static OptionalLong lagMs(List<Position> positions) {
+            return combine(positions.stream().map(Position::lagMs).toList(), Math::max);
+        }
+
+        private static OptionalLong combine(List<OptionalLong> values, LongBinaryOperator together) {
+            long known = values.stream().mapToLong(value -> value.orElse(0)).reduce(0, together);
+            return known == 0 && values.contains(OptionalLong.empty()) ? OptionalLong.empty() : OptionalLong.of(known);
         }
     }
 }

@@ -22,8 +22,11 @@ final class BackgroundReading {
     /** How long a call waits for the reading that is running. */
     private static final long PATIENCE_MS = 500;
 
-    /** Older values are left out. They would look as if nothing had changed. */
-    private static final long OUTDATED_MS = 60_000;
+    /**
+     * Older values are left out, since they would look as if nothing had changed. The result of a slow reading waits for
+     * the next scrape. So this is the longest interval between scrapes that Prometheus bridges.
+     */
+    private static final long OUTDATED_MS = 300_000;
 
     /**
      * The pause after a reading is this many times as long as the shorter one of the last two readings. So one slow

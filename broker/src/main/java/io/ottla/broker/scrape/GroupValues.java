@@ -44,7 +44,9 @@ final class GroupValues {
             }
         }
         if (shown.size() < byName.size()) {
-            add(samples, new GroupLags.Lag(OTHERS, OTHERS, otherRecords, OptionalLong.of(otherAgeMs)));
+            boolean isAgeKnown = otherAgeMs > 0 || otherRecords == 0;
+            OptionalLong ageMs = isAgeKnown ? OptionalLong.of(otherAgeMs) : OptionalLong.empty();
+            add(samples, new GroupLags.Lag(OTHERS, OTHERS, otherRecords, ageMs));
         }
         return samples;
     }

@@ -1,6 +1,7 @@
 package io.ottla.broker.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.Traffic;
@@ -8,7 +9,10 @@ import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.Endpoint;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -44,9 +48,14 @@ class CensusTest {
     }
 
     @Test
-    void aStoppedBrokerIsStillShown() throws Exception {
+    void aStoppedBrokerIsStillShownAndItsGroupsAreNotDenied() throws Exception {
         try (OttlaCluster cluster = OttlaCluster.start(3);
                 Census census = new Census(home(cluster.broker(1)))) {
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+                admin.createTopics(List.of(new NewTopic("__consumer_offsets", Map.of(0, List.of(2)))))
+                        .all()
+                        .get();
+            }
             cluster.stop(2);
             Snapshot seen = census.take(1_000);
             // Broker 1 may hear of it a moment later.
@@ -56,6 +65,12 @@ class CensusTest {
 
             assertThat(seen.brokers()).extracting(Snapshot.Broker::id).containsExactly(1, 2, 3);
             assertThat(seen.unreachable()).containsOnlyKeys(2);
+
+            View view = new View(census.take(seen.takenAtMs() + 1), List.of(), List.of(), "");
+            assertThatThrownBy(() -> Pages.group(view, "g")).hasMessageContaining("cannot be looked up now");
+            assertThat(Pages.groups(view, Query.parse(null)).toString()).contains("\"groupsMissing\":");
+            assertThat(Pages.topics(view, Query.parse("internal")).toString())
+                    .contains("\"groupsMissing\":", "\"readerCount\":null");
         }
     }
 

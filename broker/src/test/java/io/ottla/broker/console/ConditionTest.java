@@ -25,7 +25,7 @@ class ConditionTest {
                         Map.of(),
                         List.of(folder),
                         Map.of(),
-                        0,
+                        "",
                         Snapshot.Sight.ALL),
                 "");
     }
@@ -63,7 +63,7 @@ class ConditionTest {
                                         Map.of(),
                                         List.of(),
                                         unreachable,
-                                        0,
+                                        "",
                                         Snapshot.Sight.ALL),
                                 "")
                         .sentence())
@@ -73,5 +73,10 @@ class ConditionTest {
     @Test
     void aBrokerThatDoesNotAnswerIsTheProblem() {
         assertThat(Condition.of(Snapshot.NONE, "No answer").level()).isEqualTo(Condition.Level.BAD);
+    }
+
+    @Test
+    void missingGroupsAreAWarning() {
+        assertThat(Condition.of(Snapshot.NONE, "").sentence()).startsWith("Groups may be missing: ");
     }
 }

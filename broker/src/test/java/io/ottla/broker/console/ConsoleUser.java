@@ -12,6 +12,11 @@ import java.util.Base64;
 /** For tests: asks a broker's console as a user does who has given the browser a name and a password. */
 record ConsoleUser(HttpClient browser, String console, String name, String password) {
 
+    /** A viewer of a console without logins. */
+    static ConsoleUser of(Ottla broker) {
+        return of(broker, "", "");
+    }
+
     static ConsoleUser of(Ottla broker, String name, String password) {
         return new ConsoleUser(
                 HttpClient.newHttpClient(), "http://" + broker.consoleEndpoint().orElseThrow(), name, password);

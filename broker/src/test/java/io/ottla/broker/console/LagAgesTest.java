@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.Uuid;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -28,5 +30,17 @@ class LagAgesTest {
             found = ages.lagMs("busy", SOURCE, OFFSET);
         }
         assertThat(found).isPresent();
+    }
+
+    @Test
+    void aGroupThatKeepsCommittingLeavesLookupsForOthers() {
+        LagAges ages = new LagAges((source, offset) -> 0, 1);
+        List<Long> found = new ArrayList<>();
+        for (int round = 1; round <= 3; round++) {
+            ages.begin(round * 15_000L);
+            found.add(ages.lagMs("busy", SOURCE, OFFSET + round).orElse(-1));
+            found.add(ages.lagMs("stuck", SOURCE, OFFSET).orElse(-1));
+        }
+        assertThat(found).containsExactly(15_000L, -1L, 15_000L, 30_000L, 45_000L, 45_000L);
     }
 }

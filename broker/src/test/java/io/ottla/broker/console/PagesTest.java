@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -42,8 +43,12 @@ class PagesTest {
         }
         Map<String, Snapshot.Group> groups =
                 Map.of("near", group("near", 1, OptionalLong.of(20)), "far", group("far", 40, OptionalLong.empty()));
+        return view(topics, groups);
+    }
+
+    private static View view(Map<String, Snapshot.Topic> topics, Map<String, Snapshot.Group> groups) {
         return new View(
-                new Snapshot(0, "c", List.of(), topics, groups, List.of(), Map.of(), 0, Snapshot.Sight.ALL),
+                new Snapshot(0, "c", List.of(), topics, groups, List.of(), Map.of(), "", Snapshot.Sight.ALL),
                 List.of(),
                 List.of(),
                 "");
@@ -89,5 +94,33 @@ class PagesTest {
         assertThat(Snapshot.Position.lag(List.of(unknown, read))).isEmpty();
         assertThat(Snapshot.Position.lag(List.of(unknown, behind))).hasValue(7);
         assertThat(Snapshot.Position.lag(List.of(read))).hasValue(0);
+    }
+
+    private static Snapshot.Position position(OptionalLong lag, OptionalLong lagMs) {
+        return new Snapshot.Position(new TopicPartition("busy", 0), 5, lag, lagMs);
+    }
+
+    private static String pageOfGroup(List<Snapshot.Position> positions) throws Refusal {
+        Snapshot.Group group = new Snapshot.Group("g", "classic", "Stable", 1, List.of(), positions, 0, "");
+        return Pages.group(view(Map.of(), Map.of("g", group)), "g").toString();
+    }
+
+    @Test
+    void aLagThatLacksPartitionsIsMarked() throws Refusal {
+        Snapshot.Position read = position(OptionalLong.of(0), OptionalLong.of(0));
+        Snapshot.Position behind = position(OptionalLong.of(7), OptionalLong.of(20));
+        Snapshot.Position ageless = position(OptionalLong.of(1), OptionalLong.empty());
+        Snapshot.Position unknown = position(OptionalLong.empty(), OptionalLong.empty());
+
+        assertThat(pageOfGroup(List.of(read, ageless))).contains("\"lag\":1,\"lagMs\":null,\"time\"");
+        assertThat(pageOfGroup(List.of(behind, ageless))).contains("\"lag\":8,\"lagMs\":20,\"atLeast\":[\"lagMs\"]");
+        assertThat(pageOfGroup(List.of(behind, unknown))).contains("\"atLeast\":[\"lag\",\"lagMs\"]");
+        assertThat(pageOfGroup(List.of(behind, read))).doesNotContain("atLeast");
+    }
+
+    @Test
+    void thePartitionsOfAGroupAreCountedBeyondThoseShown() throws Refusal {
+        assertThat(pageOfGroup(Collections.nCopies(1_001, position(OptionalLong.of(0), OptionalLong.of(0)))))
+                .contains("\"positionCount\":1001");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Sample;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,5 +35,20 @@ class BackgroundReadingTest {
         nowMs -= HOUR_MS;
 
         assertThat(reading.samples()).containsExactly(new Sample.Level(MetricName.of("readings"), 3));
+    }
+
+    /** Prometheus scrapes once a minute by default. */
+    @Test
+    void aSlowReadingShowsTheValuesOfTheScrapeAMinuteBefore() {
+        Executor finishesOnlyTheFirst = task -> {
+            if (readings == 0) {
+                task.run();
+            }
+        };
+        BackgroundReading slow = new BackgroundReading(this::read, finishesOnlyTheFirst, () -> nowMs);
+        slow.samples();
+        nowMs += 60_000;
+
+        assertThat(slow.samples()).containsExactly(new Sample.Level(MetricName.of("readings"), 1));
     }
 }

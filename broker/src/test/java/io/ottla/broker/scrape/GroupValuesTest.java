@@ -45,4 +45,13 @@ class GroupValuesTest {
                 .singleElement()
                 .satisfies(sample -> assertThat(sample.name().name()).isEqualTo("group_lag_records"));
     }
+
+    @Test
+    void theSharedSeriesHasNoAgeWhileNoneIsKnown() {
+        lag("far", 1_000, 5);
+        lags.add(new Lag("new", "t", 3, OptionalLong.empty()));
+
+        assertThat(TopicValuesTest.bySeries(values.samples(lags), "group_lag_ms"))
+                .containsOnlyKeys("far t");
+    }
 }
