@@ -42,7 +42,7 @@ async function * lines (answer) {
   }
 }
 
-// Sends the requests of console.js for a page, until the time is over.
+// Sends the requests of the browser for a page, until the time is over.
 async function view (console, path, untilMs) {
   await sleep(Math.random() * INTERVAL_MS)
   const signal = AbortSignal.timeout(untilMs - Date.now())

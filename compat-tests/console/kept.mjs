@@ -2,12 +2,10 @@
 // broker. Prints a line for each case: PASS or FAIL, its name and the reason.
 
 import { strictEqual } from 'node:assert'
-import { readFile } from 'node:fs/promises'
 import { createContext, runInContext } from 'node:vm'
+import { runScripts } from './sources.mjs'
 
-const SCRIPT = new URL('../../broker/src/main/resources/io/ottla/broker/console/console.js', import.meta.url)
 const KEPT_MS = 5_000
-const script = await readFile(SCRIPT, 'utf8')
 let failures = 0
 
 // A topic whose messages can be changed, and its page in a document without content.
@@ -31,7 +29,7 @@ function open () {
     URLSearchParams,
     fetch: async address => address.startsWith('live/') ? new Promise(() => {}) : { ok: true, json: async () => answer(address) }
   })
-  runInContext(script, context)
+  runScripts(context)
   runInContext('Date', context).now = () => it.nowMs
   const page = runInContext("new Topic('t')", context)
   // The page gets the present state of the topic each second.
@@ -42,7 +40,7 @@ function open () {
     }
     return page.found.messages.map(message => message.value.text).join()
   }
-  return Object.assign(it, { page })
+  return Object.assign(it, { page, kept })
 }
 
 async function check (name, run) {
@@ -66,6 +64,14 @@ await check('a topic that is created again never shows messages of the deleted o
   strictEqual(await it.shownAfter(0), 'old')
   Object.assign(it, { id: 'second', messages: ['other'] })
   strictEqual(await it.shownAfter(0), 'other')
+})
+
+await check('older messages are asked for without the offset that the user began at', async it => {
+  await it.shownAfter(0)
+  Object.assign(it.page.wanted, { from: 'offset', at: '70' })
+  it.page.before = [{ partition: 0, offset: 70 }]
+  await it.page.read()
+  strictEqual([...it.kept.keys()].at(-1), 'api/topics/t/messages?id=first&before=0:70')
 })
 
 process.exit(failures === 0 ? 0 : 1)

@@ -2,11 +2,9 @@
 // each case: PASS or FAIL, its name and the reason.
 
 import { doesNotMatch, match, strictEqual } from 'node:assert'
-import { readFile } from 'node:fs/promises'
 import { createContext, runInContext } from 'node:vm'
+import { runScripts } from './sources.mjs'
 
-const SCRIPT = new URL('../../broker/src/main/resources/io/ottla/broker/console/console.js', import.meta.url)
-const script = await readFile(SCRIPT, 'utf8')
 let failures = 0
 
 // Keeps the text that the script gives it, and ignores the rest.
@@ -43,7 +41,7 @@ async function open (status) {
     URLSearchParams,
     fetch: async () => ({ ok: false, status, json: async () => ({ error: 'refused' }) })
   })
-  runInContext(script, context)
+  runScripts(context)
   await new Promise(resolve => setImmediate(resolve))
   return { timers, show: (page, answer) => runInContext(page, context).show(answer).map(part => part?.text).join(' ') }
 }
@@ -76,6 +74,19 @@ await check('the offsets of a group are hidden from a user who may not see its t
   const text = show("group('readers')", { ...group, positions: [] })
   match(text, /Partitions hidden/)
   doesNotMatch(text, /Committed/)
+})
+
+await check('a group says what its numbers and its table lack', async () => {
+  const { show } = await open(503)
+  const positions = [{ topic: 'orders', partition: 0, committed: 1, lag: 7, lagMs: 5000 }]
+  const answer = { ...group, lag: 7, lagMs: 5000, atLeast: ['lag', 'lagMs'], positions, positionCount: 4 }
+  match(show("group('readers')", answer), /at least 7 behind , at least 5 s.*3 more/)
+})
+
+await check('the readers of a topic are unknown while groups are missing', async () => {
+  const { show } = await open(503)
+  const topics = [{ name: 'orders', recordsPerS: 0, sizeBytes: 0, partitionCount: 1, readers: [], readerCount: null }]
+  match(show('topics()', { found: 1, topics, groupsMissing: 'a reason' }), /Groups may be missing: a reason.*orders.*unknown/)
 })
 
 process.exit(failures === 0 ? 0 : 1)

@@ -1,5 +1,6 @@
 package io.ottla.broker.console;
 
+import io.ottla.broker.console.secure.RefusedLoginException;
 import io.ottla.broker.metrics.Metrics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +59,26 @@ final class Api {
      * @throws IOException when a broker does not answer
      */
     byte[] get(String path, String rawQuery) throws Exception {
+        try {
+            return page(path, rawQuery);
+        } finally {
+            // After a refused login, both a page and an exception would tell of brokers that do not answer.
+            checkLogin();
+        }
+    }
+
+    /** True once the console's own broker has refused the user's login, as it does after a change of the password. */
+    boolean isLoginRefused() {
+        return home.isLoginRefused().get();
+    }
+
+    private void checkLogin() throws Refusal {
+        if (isLoginRefused()) {
+            throw Refusal.wrongLogin();
+        }
+    }
+
+    private byte[] page(String path, String rawQuery) throws Exception {
         List<String> parts = parts(path);
         Query query = Query.parse(rawQuery);
         String address = path + "?" + rawQuery;
@@ -145,7 +166,7 @@ final class Api {
     }
 
     /** Answers a POST. */
-    JsonObject post(String path, String rawQuery, byte[] body) throws Exception {
+    JsonObject post(String path, String rawQuery, MessageSender.Body body) throws Exception {
         List<String> parts = parts(path);
         if (parts.size() != 3 || !parts.get(0).equals("topics") || !parts.get(2).equals("messages")) {
             throw new Refusal(405, "only messages can be sent");
@@ -153,6 +174,9 @@ final class Api {
         Query query = Query.parse(rawQuery);
         try {
             return asClient(client -> new MessageSender(client, query).send(parts.get(1), body, clockMs.getAsLong()));
+        } catch (RefusedLoginException e) {
+            checkLogin();
+            throw e;
         } finally {
             shared.clear();
         }

@@ -1,6 +1,7 @@
 package io.ottla.broker.console;
 
 import io.ottla.broker.console.secure.RefusedLoginException;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.sasl.ClientLogin;
 import io.ottla.broker.sasl.SaslClient;
 import io.ottla.broker.sasl.SaslClient.LoginException;
@@ -33,9 +34,6 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** A connection to a broker's listener, for one request at a time. For use by one thread. */
 final class BrokerConnection implements AutoCloseable {
-    /** The name by which quotas and logs know the console. */
-    static final String CLIENT_ID = "ottla-console";
-
     private static final int CONNECT_TIMEOUT_MS = 3_000;
     private static final int ANSWER_BYTES_MAX = 64 << 20;
 
@@ -58,7 +56,12 @@ final class BrokerConnection implements AutoCloseable {
 
     /** Connects to the console's own broker. */
     static BrokerConnection toHome(ClusterClient.Home home, int answerTimeoutMs) throws IOException {
-        return open(home, home.address(), home.answerBytes(), answerTimeoutMs);
+        try {
+            return open(home, home.address(), home.answerBytes(), answerTimeoutMs);
+        } catch (RefusedLoginException e) {
+            home.isLoginRefused().set(true);
+            throw e;
+        }
     }
 
     /** Connects to another broker. */
@@ -99,8 +102,9 @@ final class BrokerConnection implements AutoCloseable {
     }
 
     private void learnVersions() throws IOException {
-        ApiVersionsRequest request =
-                new ApiVersionsRequest().clientSoftwareName(CLIENT_ID).clientSoftwareVersion("1");
+        ApiVersionsRequest request = new ApiVersionsRequest()
+                .clientSoftwareName(RequestErrors.CONSOLE_CLIENT_ID)
+                .clientSoftwareVersion("1");
         int version = ApiKey.API_VERSIONS.versions().highest();
         ApiVersionsResponse answer = ask(ApiKey.API_VERSIONS, version, request, ApiVersionsResponse::read);
         for (ApiVersionsResponse.ApiVersion api : answer.apiKeys()) {
@@ -124,7 +128,7 @@ final class BrokerConnection implements AutoCloseable {
         RequestHeader header = new RequestHeader()
                 .requestApiKey(api.id())
                 .requestApiVersion((short) version)
-                .clientId(CLIENT_ID);
+                .clientId(RequestErrors.CONSOLE_CLIENT_ID);
         EncodedMessage message =
                 Encoder.frame(header, HeaderVersions.request(api, version), request, version, ByteBuffer::allocate);
         ByteBuffer frame = message.bytes();

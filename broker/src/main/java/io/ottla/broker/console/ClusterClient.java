@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -50,21 +51,28 @@ final class ClusterClient implements AutoCloseable {
      * @param answerBytes counts the bytes that this broker sends to the console. They are not shown as clients' traffic
      * @param tls the encryption of all connections to brokers, if any
      * @param login the login on all connections to brokers, if they need one
+     * @param isLoginRefused set when this broker refuses the login
      */
     record Home(
             int brokerId,
             InetSocketAddress address,
             LongAdder answerBytes,
             Optional<TlsSockets> tls,
-            Optional<ClientLogin> login) {
+            Optional<ClientLogin> login,
+            AtomicBoolean isLoginRefused) {
+
+        /** A broker at which no user has logged in. */
+        Home(int brokerId, InetSocketAddress address, LongAdder answerBytes, Optional<TlsSockets> tls) {
+            this(brokerId, address, answerBytes, tls, Optional.empty(), new AtomicBoolean());
+        }
 
         /** A broker without TLS and logins. */
         Home(int brokerId, InetSocketAddress address, LongAdder answerBytes) {
-            this(brokerId, address, answerBytes, Optional.empty(), Optional.empty());
+            this(brokerId, address, answerBytes, Optional.empty());
         }
 
         Home as(ClientLogin user) {
-            return new Home(brokerId, address, answerBytes, tls, Optional.of(user));
+            return new Home(brokerId, address, answerBytes, tls, Optional.of(user), new AtomicBoolean());
         }
     }
 

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.ottla.broker.console.secure.HttpsListener;
 import io.ottla.broker.console.secure.PasswordLogins;
+import io.ottla.broker.console.secure.RefusedLoginException;
 import io.ottla.broker.console.secure.Users;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.tls.TlsEndpoint;
@@ -14,13 +15,11 @@ import io.ottla.broker.sasl.SaslSettings;
 import io.ottla.controller.image.SecurityImage;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -45,7 +44,6 @@ import org.slf4j.LoggerFactory;
 public final class ConsoleEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleEndpoint.class);
     private static final int DEFAULT_BACKLOG = 0;
-    private static final int UNAUTHORIZED = 401;
     private static final int NO_BODY = -1;
     private static final int UNKNOWN_LENGTH = 0;
     private static final int OK = 200;
@@ -80,14 +78,21 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     private static final long PATIENCE_S = 10;
 
+    private static final String SCRIPT = "text/javascript; charset=utf-8";
+
     /** The files of the page, with their types. */
     private static final Map<String, String> FILES = Map.of(
             "/console.html", "text/html; charset=utf-8",
             "/console.css", "text/css; charset=utf-8",
-            "/console.js", "text/javascript; charset=utf-8");
+            "/elements.js", SCRIPT,
+            "/words.js", SCRIPT,
+            "/requests.js", SCRIPT,
+            "/pages.js", SCRIPT,
+            "/topic.js", SCRIPT,
+            "/console.js", SCRIPT);
 
     /**
-     * Headers that restrict the browser. It runs only the console's own script, sends requests only to the console, and
+     * Headers that restrict the browser. It runs only the console's own scripts, sends requests only to the console, and
      * shows the console in no other page.
      */
     private static final Map<String, String> RULES = Map.of(
@@ -203,7 +208,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
      * @param security returns the cluster's current users
      */
     public void serve(int brokerId, InetSocketAddress listener, Supplier<SecurityImage> security) {
-        ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls, Optional.empty());
+        ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
         if (logins.isPresent()) {
             users.set(new Users<>(new PasswordLogins(logins.get(), security), new UserApis(known), clockMs));
         }
@@ -228,6 +233,11 @@ public final class ConsoleEndpoint implements AutoCloseable {
         public Api create(ClientLogin login) {
             return new Api(known.as(login), metrics, threads, clockMs);
         }
+
+        @Override
+        public boolean isRefused(Api api) {
+            return api.isLoginRefused();
+        }
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -245,7 +255,9 @@ public final class ConsoleEndpoint implements AutoCloseable {
             } finally {
                 weights.release(weight);
             }
-            if (isLive(exchange) && answer.status() == OK && liveAnswers.tryAcquire()) {
+            if (exchange.getRequestMethod().equals("POST")) {
+                Browser.discardBody(exchange);
+            } else if (isLive(exchange) && answer.status() == OK && liveAnswers.tryAcquire()) {
                 try {
                     sendChanges(exchange, path.substring(LIVE.length()), answer.body());
                 } finally {
@@ -266,7 +278,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         Headers headers = exchange.getResponseHeaders();
         RULES.forEach(headers::set);
         headers.set("Content-Type", answer.type());
-        if (answer.status() == UNAUTHORIZED) {
+        if (answer.status() == Refusal.UNAUTHORIZED) {
             // The browser then asks the user for a name and a password.
             headers.set("WWW-Authenticate", "Basic realm=\"Ottla\", charset=\"UTF-8\"");
         }
@@ -276,31 +288,12 @@ public final class ConsoleEndpoint implements AutoCloseable {
             // Without this header, an nginx proxy would hold the lines back until the answer ends.
             headers.set("X-Accel-Buffering", "no");
             exchange.sendResponseHeaders(answer.status(), UNKNOWN_LENGTH);
-            sendLine(exchange, answer.body());
+            Browser.sendLine(exchange, answer.body());
         } else {
             exchange.sendResponseHeaders(answer.status(), answer.body().length);
             exchange.getResponseBody().write(answer.body());
-        }
-    }
-
-    private static void sendLine(HttpExchange exchange, byte[] json) throws IOException {
-        OutputStream out = exchange.getResponseBody();
-        out.write(json);
-        out.write('\n');
-        out.flush();
-    }
-
-    /**
-     * Sends another line. Closes the connection if the browser does not read the line in time. Before Java 24, a
-     * virtual thread that waits for the browser also blocks its carrier thread, which other virtual threads need.
-     */
-    private static void sendInTime(HttpExchange exchange, byte[] json) throws IOException {
-        CompletableFuture<Void> limit = CompletableFuture.runAsync(
-                Thread.currentThread()::interrupt, CompletableFuture.delayedExecutor(PATIENCE_S, TimeUnit.SECONDS));
-        try {
-            sendLine(exchange, json);
-        } finally {
-            limit.cancel(false);
+            // Closing the exchange would first wait for the rest of the request.
+            exchange.getResponseBody().flush();
         }
     }
 
@@ -316,7 +309,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
                 api(exchange).awaitNext();
                 byte[] next = renewed(exchange, path);
                 if (!Arrays.equals(next, sent)) {
-                    sendInTime(exchange, next);
+                    Browser.sendLine(exchange, next);
                     sent = next;
                 }
             }
@@ -365,6 +358,9 @@ public final class ConsoleEndpoint implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Answer.error(503, "the broker stops");
+        } catch (RefusedLoginException e) {
+            // The console's own broker accepts the password, so asking the user for another one would not help.
+            return Answer.error(503, "another broker does not accept this user: " + e.getMessage());
         } catch (IOException e) {
             return Answer.error(503, "a broker does not answer: " + e.getMessage());
         } catch (Exception e) {
@@ -385,7 +381,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
         String query = exchange.getRequestURI().getRawQuery();
         return switch (exchange.getRequestMethod()) {
             case "GET", "HEAD" -> api(exchange).get(path, query);
-            case "POST" -> api(exchange).post(path, query, body(exchange)).toBytes();
+            case "POST" ->
+                api(exchange).post(path, query, Browser.body(exchange)).toBytes();
             default -> throw new Refusal(405, "only GET and POST are answered");
         };
     }
@@ -413,24 +410,14 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private Api apiOfUser(HttpExchange exchange) throws Refusal, IOException {
         String authorization = exchange.getRequestHeaders().getFirst("Authorization");
         if (authorization == null) {
-            throw new Refusal(UNAUTHORIZED, "log in with the name and password of a user of the brokers");
+            throw new Refusal(Refusal.UNAUTHORIZED, "log in with the name and password of a user of the brokers");
         }
         ClusterClient.Home unused = home();
         try {
-            return users.get()
-                    .find(authorization)
-                    .orElseThrow(() -> new Refusal(UNAUTHORIZED, "the broker refuses this name and password"));
+            return users.get().find(authorization).orElseThrow(Refusal::wrongLogin);
         } catch (Users.TooManyUsersException e) {
             throw Refusal.unavailable("too many others use the console: try again");
         }
-    }
-
-    private static byte[] body(HttpExchange exchange) throws IOException, Refusal {
-        byte[] body = exchange.getRequestBody().readNBytes(MessageSender.BODY_BYTES_MAX + 1);
-        if (body.length > MessageSender.BODY_BYTES_MAX) {
-            throw new Refusal(413, "a message has at most " + MessageSender.BODY_BYTES_MAX + " bytes here");
-        }
-        return body;
     }
 
     private static Answer file(HttpExchange exchange, String path) throws IOException, Refusal {

@@ -26,7 +26,7 @@ final class Fetches {
      *
      * @param bytesMax the most bytes to read; a larger first batch is still read whole
      * @return the batches; if there are several, the last may be cut off
-     * @throws Refusal when the broker refuses the read
+     * @throws Refusal when the broker refuses the read; with {@link Refusal#BAD_MESSAGE} if the first batch is damaged
      */
     static ByteBuffer read(ClusterClient client, Source source, long offset, int bytesMax) throws IOException, Refusal {
         FetchRequest request = new FetchRequest()
@@ -55,7 +55,8 @@ final class Fetches {
             throw Refusal.notFound(source.partition() + " has no such offset");
         }
         if (errorCode != ErrorCode.NONE.code()) {
-            throw Refusal.of(503, source.partition().toString(), errorCode);
+            int status = errorCode == ErrorCode.CORRUPT_MESSAGE.code() ? Refusal.BAD_MESSAGE : 503;
+            throw Refusal.of(status, source.partition().toString(), errorCode);
         }
     }
 }

@@ -44,8 +44,9 @@ final class MessagePage {
         this.wanted = window.find().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Adds the messages that contain the text to find. */
-    void add(int partition, List<BatchRecord> records) {
+    /** Adds the messages that contain the text to find, and returns their number. */
+    int add(int partition, List<BatchRecord> records) {
+        int before = found.size();
         searched += records.size();
         for (BatchRecord record : records) {
             if (contains(record.key(), wanted)
@@ -54,6 +55,7 @@ final class MessagePage {
                 found.add(new Message(partition, record));
             }
         }
+        return found.size() - before;
     }
 
     /** Notes that the partition has messages before {@code offset}. */
@@ -141,6 +143,6 @@ final class MessagePage {
         String name = header.key();
         JsonObject json = new JsonObject().put("name", name.substring(0, Math.min(name.length(), HEADER_NAME_MAX)));
         Payload.put(json, "value", header.value(), KEY_BYTES_MAX);
-        return json;
+        return name.length() > HEADER_NAME_MAX ? json.put("cut", true) : json;
     }
 }

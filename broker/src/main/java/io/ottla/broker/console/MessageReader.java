@@ -1,15 +1,10 @@
 package io.ottla.broker.console;
 
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.BatchRecord;
-import io.ottla.wire.batch.RecordBatch;
-import io.ottla.wire.batch.RecordReader;
-import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +15,6 @@ import java.util.TreeMap;
  * no transaction markers. Made for one request.
  */
 final class MessageReader {
-    /** The highest number of bytes of a fetch. Only its first batch may be larger. */
-    private static final int FETCH_BYTES = 1 << 20;
-
-    /** The highest number of bytes of an unpacked batch. A fetch also stops after unpacking more than this. */
-    private static final int UNPACKED_BYTES_MAX = 16 << 20;
-
     /** After this many bytes, no further partition is read. */
     private static final int TOTAL_BYTES_MAX = 8 << 20;
 
@@ -43,6 +32,9 @@ final class MessageReader {
 
     /** Partitions that were left out because of the limits. */
     private int unread;
+
+    /** The places, as {@code partition:offset}, where the limits stopped a forward read that could have found more. */
+    private final List<String> stops = new ArrayList<>();
 
     MessageReader(ClusterClient client, MessageWindow window) {
         this.client = client;
@@ -74,6 +66,10 @@ final class MessageReader {
         }
         if (unread > 0) {
             page.addProblem(unread + " partitions were not read, to limit the work: choose one");
+        }
+        if (!stops.isEmpty()) {
+            page.addProblem("newer messages were not read, to limit the work: go on from partition:offset "
+                    + String.join(", ", stops));
         }
         return page.json();
     }
@@ -123,17 +119,17 @@ final class MessageReader {
                 throw e;
             }
             page.addProblem(e.getMessage());
-        } catch (MalformedMessage e) {
-            page.addProblem(e.getMessage());
         }
     }
 
     private void readFrom(Fetches.Source source, long start, long from, long end) throws IOException, Refusal {
         int partition = source.partition().partition();
         if (from < end) {
-            page.add(
-                    partition,
-                    read(source, from, Math.min(end, from + window.span())).records());
+            MessageScan scan = scan(source, from, end);
+            int matches = show(partition, scan);
+            if (!scan.hasReachedEnd() && matches < window.limit()) {
+                stops.add(partition + ":" + scan.nextOffset());
+            }
         }
         if (from > start) {
             page.noteOlder(partition, Math.min(from, end));
@@ -146,9 +142,9 @@ final class MessageReader {
         long span = window.span();
         while (start < end) {
             long from = Math.max(start, end - span);
-            Part part = read(source, from, end);
-            if (part.isComplete() || span == 1) {
-                page.add(partition, part.records());
+            MessageScan scan = scan(source, from, end);
+            if (scan.hasReachedEnd() || span == 1) {
+                show(partition, scan);
                 if (from > start) {
                     page.noteOlder(partition, from);
                 }
@@ -158,80 +154,27 @@ final class MessageReader {
         }
     }
 
-    /** @param isComplete false if the read stopped before the wanted end */
-    private record Part(List<BatchRecord> records, boolean isComplete) {}
-
-    private Part read(Fetches.Source source, long from, long end) throws IOException, Refusal {
-        List<BatchRecord> records = new ArrayList<>();
-        long bytesBefore = bytesRead;
-        long next = from;
-        long asked;
-        // Each fetch stops at the end of a segment. So one fetch may not be enough.
-        do {
-            asked = next;
-            next = fetch(source, asked, end, records);
-        } while (next > asked && next < end && bytesRead - bytesBefore < FETCH_BYTES);
-        return new Part(records, next >= end);
+    private MessageScan scan(Fetches.Source source, long from, long end) throws IOException, Refusal {
+        MessageScan scan = MessageScan.read(client, source, from, end, window.span());
+        bytesRead += scan.workBytes();
+        return scan;
     }
 
-    /** Adds what one fetch finds, and returns the offset after it. */
-    private long fetch(Fetches.Source source, long from, long end, List<BatchRecord> records)
-            throws IOException, Refusal {
-        ByteBuffer bytes = Fetches.read(client, source, from, FETCH_BYTES);
-        bytesRead += bytes.remaining();
-        BatchCursor batches = new BatchCursor(bytes);
-        long next = from;
-        long unpackedBytes = 0;
-        while (next < end && unpackedBytes <= UNPACKED_BYTES_MAX && batches.advance()) {
-            RecordBatch batch = batches.batch();
-            if (batch.magic() != RecordBatch.MAGIC) {
-                throw Refusal.unavailable(source.partition() + " has messages in a format from before Kafka 0.11");
-            }
-            next = batch.nextOffset();
-            if (!batch.isControl()) {
-                unpackedBytes += addRecords(records, batch, from, end);
-            }
-        }
-        bytesRead += unpackedBytes;
-        return next;
-    }
-
-    /**
-     * Adds the batch's messages from offset {@code from} to {@code end}. Returns the unpacked size of a compressed
-     * batch, and 0 for other batches.
-     */
-    private static long addRecords(List<BatchRecord> records, RecordBatch batch, long from, long end) {
-        long unpackedBytes = 0;
-        try (RecordReader reader = RecordReader.open(batch, UNPACKED_BYTES_MAX)) {
-            while (reader.hasNext()) {
-                BatchRecord record = reader.next();
-                if (batch.isCompressed()) {
-                    unpackedBytes += size(record.key()) + (long) size(record.value());
-                }
-                if (record.offset() >= from && record.offset() < end) {
-                    records.add(record);
-                }
-            }
-        }
-        return unpackedBytes;
-    }
-
-    private static int size(ByteBuffer bytes) {
-        return bytes == null ? 0 : bytes.remaining();
+    /** Adds the result of a scan to the page. Returns the number of messages that match the search. */
+    private int show(int partition, MessageScan scan) {
+        scan.gaps().forEach(page::addProblem);
+        return page.add(partition, scan.records());
     }
 
     /** Returns the message at an offset, for a user who wants to send the same message again. */
     static BatchRecord one(ClusterClient client, Fetches.Source source, long offset) throws IOException, Refusal {
-        BatchCursor batches = new BatchCursor(Fetches.read(client, source, offset, 1));
-        List<BatchRecord> records = new ArrayList<>();
-        if (batches.advance()
-                && batches.batch().magic() == RecordBatch.MAGIC
-                && !batches.batch().isControl()) {
-            long unused = addRecords(records, batches.batch(), offset, offset + 1);
+        MessageScan scan = MessageScan.read(client, source, offset, offset + 1, 1);
+        if (!scan.gaps().isEmpty()) {
+            throw new Refusal(Refusal.BAD_MESSAGE, scan.gaps().getFirst());
         }
-        if (records.isEmpty()) {
+        if (scan.records().isEmpty()) {
             throw Refusal.notFound(source.partition() + " has no message at offset " + offset);
         }
-        return records.getFirst();
+        return scan.records().getFirst();
     }
 }

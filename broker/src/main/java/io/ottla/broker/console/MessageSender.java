@@ -31,26 +31,29 @@ import java.util.OptionalLong;
  * </ul>
  */
 final class MessageSender {
-    /** The size limit of the HTTP request's body. The topic's {@code max.message.bytes} is usually lower. */
-    static final int BODY_BYTES_MAX = 8 << 20;
-
     private static final short ACKS_ALL = -1;
     private static final int TIMEOUT_MS = 10_000;
 
     private final ClusterClient client;
     private final Query query;
 
+    /** The body of the request. It is read only if it is needed. */
+    @FunctionalInterface
+    interface Body {
+        byte[] read() throws Refusal;
+    }
+
     MessageSender(ClusterClient client, Query query) {
         this.client = client;
         this.query = query;
     }
 
-    JsonObject send(String topicName, byte[] body, long nowMs) throws IOException, Refusal {
+    JsonObject send(String topicName, Body body, long nowMs) throws IOException, Refusal {
         MetadataResponse.MetadataResponseTopic topic = client.learn(topicName);
         if (topic.isInternal()) {
             throw new Refusal(403, topicName + " belongs to the broker itself");
         }
-        BatchRecord message = query.has("again") ? stored(topic) : fromRequest(body);
+        BatchRecord message = query.has("again") ? stored(topic) : fromRequest(body.read());
         int partition = partitionOf(topic, message, nowMs);
         ByteBuffer batch = new BatchBuilder()
                 .append(nowMs, message.key(), message.value(), message.headers())
@@ -74,7 +77,7 @@ final class MessageSender {
             String why = answer.errorMessage() == null
                     ? ErrorCode.forCode(answer.errorCode()).text()
                     : answer.errorMessage();
-            int status = Refusal.isForbidden(answer.errorCode()) ? Refusal.FORBIDDEN : 422;
+            int status = Refusal.isForbidden(answer.errorCode()) ? Refusal.FORBIDDEN : Refusal.BAD_MESSAGE;
             throw new Refusal(status, "the message was refused: " + why);
         }
         return new JsonObject().put("partition", partition).put("offset", answer.baseOffset());

@@ -83,7 +83,7 @@ record MessageWindow(
         return offset.isPresent() || timeMs.isPresent();
     }
 
-    /** The number of offsets to read in each partition. */
+    /** The most messages to read in each partition. */
     int span() {
         return find.isEmpty() ? limit : SEARCHED;
     }

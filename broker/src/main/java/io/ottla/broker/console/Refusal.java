@@ -6,7 +6,11 @@ import io.ottla.wire.api.ErrorCode;
 final class Refusal extends Exception {
     private static final long serialVersionUID = 1L;
 
+    static final int UNAUTHORIZED = 401;
     static final int FORBIDDEN = 403;
+
+    /** The status for a message that is damaged, or that a broker does not accept. */
+    static final int BAD_MESSAGE = 422;
 
     private final int status;
 
@@ -35,6 +39,10 @@ final class Refusal extends Exception {
         return errorCode == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()
                 || errorCode == ErrorCode.GROUP_AUTHORIZATION_FAILED.code()
                 || errorCode == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code();
+    }
+
+    static Refusal wrongLogin() {
+        return new Refusal(UNAUTHORIZED, "the broker refuses this name and password");
     }
 
     static Refusal wrong(String message) {

@@ -3,12 +3,11 @@ package io.ottla.broker.console;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
-import io.ottla.broker.metrics.Sample;
+import io.ottla.broker.metrics.RequestErrors;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -85,19 +84,14 @@ final class Traffic {
 
     /** @param isFirst true if there is no earlier reading to compare with */
     private void readErrors(boolean isFirst) {
-        Map<MetricName, Long> now = new TreeMap<>((one, other) -> one.toString().compareTo(other.toString()));
-        for (Sample sample : metrics.snapshot()) {
-            if (sample instanceof Sample.Count count && count.name().name().equals("request_errors_total")) {
-                now.put(count.name(), count.sum());
-            }
-        }
+        Map<MetricName, Long> now = RequestErrors.ofOtherClients(metrics);
         Map<MetricName, Long> before = errorsBefore;
         errors = now.entrySet().stream()
                 .map(entry -> new Errors(
                         entry.getKey().labels().getOrDefault("api", ""),
                         entry.getKey().labels().getOrDefault("error", ""),
                         entry.getValue(),
-                        isFirst ? 0 : entry.getValue() - before.getOrDefault(entry.getKey(), 0L)))
+                        isFirst ? 0 : Math.max(0, entry.getValue() - before.getOrDefault(entry.getKey(), 0L))))
                 .toList();
         errorsBefore = now;
     }

@@ -82,7 +82,7 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
         if (forTimeMs > 0 && response instanceof ThrottledResponse throttled) {
             ThrottledResponse unused = throttled.throttleTimeMs(throttleTimeMs);
         }
-        handler.countErrors(response, metrics::error);
+        handler.countErrors(response, code -> metrics.error(code, context.clientId()));
         MessageResponse body =
                 new MessageResponse(handler.key(), context.apiVersion(), context.correlationId(), response);
         answer(new Answer.Send(body, throttleTimeMs));

@@ -4,9 +4,9 @@ import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.metrics.Histogram;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -37,11 +37,9 @@ final class RequestMetrics {
         timeUs.record(TimeUnit.NANOSECONDS.toMicros(durationNs));
     }
 
-    void error(short code) {
+    void error(short code, String clientId) {
         if (code != ErrorCode.NONE.code()) {
-            String name = ErrorCode.forCode(code).name();
-            metrics.counter(new MetricName("request_errors_total", Map.of("api", api, "error", name)))
-                    .increment();
+            RequestErrors.count(metrics, api, ErrorCode.forCode(code).name(), clientId);
         }
     }
 }

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that the console of a broker with logins asks for the same logins, and shows each user only their own facts.
@@ -78,19 +80,8 @@ class LoginTest {
         alice = ConsoleUser.of(broker, "alice", "of-alice");
         bob = ConsoleUser.of(broker, "bob", "of-bob");
         dave = ConsoleUser.of(broker, "dave", "of-dave");
-        try (Admin client = Admin.create(Map.of(
-                "bootstrap.servers",
-                broker.bootstrapServers(),
-                "security.protocol",
-                "SASL_PLAINTEXT",
-                "sasl.mechanism",
-                "PLAIN",
-                "sasl.jaas.config",
-                PLAIN + "username=\"admin\" password=\"of-admin\";"))) {
-            ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
-            client.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("bob", scram, "of-bob")))
-                    .all()
-                    .get(60, TimeUnit.SECONDS);
+        try (Admin client = client()) {
+            setPassword(client, "bob", "of-bob");
             client.createTopics(List.of(new NewTopic("orders", 1, (short) 1), new NewTopic("bills", 1, (short) 1)))
                     .all()
                     .get(60, TimeUnit.SECONDS);
@@ -109,6 +100,25 @@ class LoginTest {
         }
         assertThat(admin.post("/api/topics/bills/messages", "a bill").statusCode())
                 .isEqualTo(200);
+    }
+
+    private Admin client() {
+        return Admin.create(Map.of(
+                "bootstrap.servers",
+                broker.bootstrapServers(),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                PLAIN + "username=\"admin\" password=\"of-admin\";"));
+    }
+
+    private static void setPassword(Admin client, String user, String password) throws Exception {
+        ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+        client.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(user, scram, password)))
+                .all()
+                .get(60, TimeUnit.SECONDS);
     }
 
     private static AclBinding right(String user, String topic, AclOperation operation) {
@@ -250,5 +260,32 @@ class LoginTest {
         assertThat(admin.get("/api/now").body()).contains("All is well: ");
         assertThat(admin.get("/api/cluster").body()).doesNotContain("\"leads\":null");
         assertThat(admin.get("/api/topics/orders").body()).contains("\"readerCount\":1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fay, GET, /api/topics/orders/messages", "gus, POST, /api/topics/orders/messages", "hal, GET, /api/now"
+    })
+    void aPasswordThatChangesDuringAVisitIsAskedForAgain(String name, String method, String path) throws Exception {
+        try (Admin client = client()) {
+            ConsoleUser user = logIn(client, name, "old");
+            logIn(client, name, "new");
+
+            HttpResponse<String> answer = method.equals("GET") ? user.get(path) : user.post(path, "an order");
+
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(401);
+            assertThat(user.get("/").statusCode()).isEqualTo(401);
+            assertThat(logIn(client, name, "old").get("/api/now").statusCode()).isEqualTo(200);
+        }
+    }
+
+    /** Sets a password, and waits until the console accepts it. */
+    private ConsoleUser logIn(Admin client, String name, String password) throws Exception {
+        setPassword(client, name, password);
+        ConsoleUser user = ConsoleUser.of(broker, name, password);
+        int status;
+        do {
+            status = user.get("/").statusCode();
+        } while (status != 200);
+        return user;
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.broker.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.wire.batch.BatchRecord;
+import io.ottla.wire.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -62,5 +63,13 @@ class MessagePageTest {
 
         assertThat(places(page)).containsExactly("1:71", "0:10");
         assertThat(page.json().toString()).contains("\"searched\":4");
+    }
+
+    @Test
+    void aHeaderNameThatIsCutOffIsMarked() throws Refusal {
+        MessagePage page = page(null);
+        page.add(2, List.of(new BatchRecord(0, 0, null, null, List.of(new RecordHeader("n".repeat(129), null)))));
+
+        assertThat(page.json().toString()).contains("nnn\",\"value\":null,\"cut\":true}");
     }
 }

@@ -65,6 +65,9 @@ public final class Users<T> {
         void check(ClientLogin login) throws IOException;
 
         T create(ClientLogin login);
+
+        /** True if the broker has refused a later login of this user, who is then forgotten. */
+        boolean isRefused(T user);
     }
 
     private record User<T>(SaslMechanism mechanism, T value, long checkedAtMs, long usedAtMs) {
@@ -102,7 +105,8 @@ public final class Users<T> {
         }
         String key = hash(credentials.get());
         long nowMs = clockMs.getAsLong();
-        User<T> user = known.computeIfPresent(key, (unused, found) -> found.usedAt(nowMs));
+        User<T> user = known.computeIfPresent(
+                key, (unused, found) -> broker.isRefused(found.value()) ? null : found.usedAt(nowMs));
         // The last login seems to be in the future if the clock was set back.
         if (user != null && Math.abs(nowMs - user.checkedAtMs()) < CHECKED_MS) {
             return Optional.of(user.value());

@@ -16,6 +16,9 @@ final class HelpTexts {
             entry("requests_total", "Requests that were read"),
             entry("request_bytes_total", "Bytes of the requests that were read"),
             entry("request_errors_total", "Errors in answers, counted for each partition or topic"),
+            entry(
+                    "console_request_errors_total",
+                    "The part of the errors in answers that the client ottla-console got"),
             entry("request_time_us", "Time from reading the last byte of a request to its answer, waiting included"),
             entry("requests_in_flight_bytes", "Bytes of requests that are being read or not answered yet"),
             entry("connections", "Open connections"),
@@ -70,7 +73,7 @@ final class HelpTexts {
             entry("jvm_threads_current", "Threads of the JVM"),
             entry("jvm_gc_collections_total", "Garbage collections"),
             entry("jvm_gc_time_ms_total", "Time that garbage collections have taken"),
-            entry("cluster_active_controllers", "1 at the active controller, 0 at all other nodes"),
+            entry("cluster_active_controllers", "1 at the active controller, 0 at the other controllers"),
             entry(
                     "cluster_fenced_brokers",
                     "Registered brokers that are stopped or cut off; only the active controller counts them"),

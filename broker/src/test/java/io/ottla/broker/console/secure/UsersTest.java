@@ -47,6 +47,11 @@ class UsersTest {
                 public Object create(ClientLogin login) {
                     return new Object();
                 }
+
+                @Override
+                public boolean isRefused(Object user) {
+                    return false;
+                }
             },
             () -> nowMs);
 

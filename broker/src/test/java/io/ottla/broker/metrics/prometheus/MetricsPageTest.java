@@ -12,6 +12,7 @@ import io.ottla.broker.logs.SimulatedBroker;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.sasl.SaslLogins;
 import io.ottla.broker.sasl.SaslMechanism;
@@ -74,6 +75,7 @@ class MetricsPageTest {
         Map<MetricName, Sample> samples = new HashMap<>();
         try (Ottla broker = Ottla.start()) {
             Traffic.produce(broker);
+            RequestErrors.count(broker.metrics(), "Fetch", "OFFSET_OUT_OF_RANGE", RequestErrors.CONSOLE_CLIENT_ID);
             add(broker.metrics(), samples);
         }
         GroupTraffic groups = new GroupTraffic();

@@ -1,0 +1,156 @@
+// All pages but that of a topic. Each has the path of what to ask for, and shows the answer.
+'use strict'
+
+/** A controller that runs asks the active one for records several times a second. */
+const SILENT_MS = 5000
+const ERRORS_MAX = 10
+
+const topicLink = name => h('a', { href: `#/topics/${part(name)}` }, name)
+const groupLink = name => h('a', { href: `#/groups/${part(name)}` }, name)
+
+// These say why a page lacks something.
+const refused = it => h('p', { class: 'none' }, `Hidden, since you may not describe the cluster: ${it.refused}`)
+const groupsMissing = it => h('div', null, it.groupsMissing ? h('p', { class: 'warning' }, `Groups may be missing: ${it.groupsMissing}`) : null)
+const more = (count, rest) => (count > 0 ? h('p', { class: 'none' }, `${whole.format(count)} more${rest}`) : null)
+
+const now = () => ({
+  title: 'Now',
+  path: () => 'now',
+  show: it => {
+    if (it.refused) {
+      return [h('h1', { class: `state ${it.level}` }, it.sentence), figures(['Records in', perS(it.recordsPerS)]),
+        section('Traffic, disk and errors', refused(it))]
+    }
+    const errors = it.errors.filter(error => error.total > 0).sort((a, b) => b.recent - a.recent || b.total - a.total)
+    const left = Math.min(...it.folders.map(folder => folder.usableBytes))
+    const recent = sum(errors, error => error.recent)
+    return [
+      h('h1', { class: `state ${it.level}` }, it.sentence),
+      figures(['Records in', perS(it.recordsPerS)],
+        ['Produced', `${bytes(it.traffic.at(-1)?.inBytesPerS ?? 0)}/s`, 'in'], ['Sent', `${bytes(it.traffic.at(-1)?.outBytesPerS ?? 0)}/s`, 'out'],
+        ['Disk left', left < Infinity ? bytes(left) : 'unknown'], ['Errors in 5 s', whole.format(recent), recent > 0 ? 'warning' : null]),
+      chart(it.traffic, it.broker),
+      h('div', { class: 'halves' },
+        section('Disk', folders(it.folders)),
+        section('Errors in answers to clients',
+          table([['Request', error => error.api], ['Error', error => error.error],
+            ['In 5 s', error => whole.format(error.recent), 'number'], ['Since the start', error => whole.format(error.total), 'number']],
+          errors.slice(0, ERRORS_MAX), error => `${error.api} ${error.error}`, 'None since the start'),
+          more(errors.length - ERRORS_MAX, ', which are rarer')))
+    ]
+  }
+})
+
+function chart (points, broker) {
+  const highest = Math.max(1, ...points.flatMap(point => [point.inBytesPerS, point.outBytesPerS]))
+  const line = field => points.map((point, index) =>
+    `${index === 0 ? 'M' : 'L'}${60 - points.length + index} ${(40 - 38 * point[field] / highest).toFixed(2)}`).join('')
+  return h('figure', null,
+    h('svg', { class: 'chart', viewBox: '0 0 59 40', preserveAspectRatio: 'none', role: 'img', 'aria-label': `Traffic, at most ${bytes(highest)}/s` },
+      h('path', { class: 'area', d: points.length > 1 ? `${line('inBytesPerS')}V40H${60 - points.length}Z` : '' }),
+      h('path', { class: 'in', d: line('inBytesPerS') }), h('path', { class: 'out', d: line('outBytesPerS') })),
+    h('figcaption', null, h('span', null, `Broker ${broker}, the last minute`), h('span', null, `highest: ${bytes(highest)}/s`)))
+}
+
+const folders = all => table([
+  ['Folder', folder => folder.path], ['Broker', folder => folder.broker, 'number'],
+  ['Used', folder => bar(1 - folder.usableBytes / folder.totalBytes, 'used', folder.usableBytes < folder.totalBytes / 10)],
+  ['Left', folder => folder.error ?? `${bytes(folder.usableBytes)} of ${bytes(folder.totalBytes)}`, 'number']
+], all, folder => `${folder.broker} ${folder.path}`)
+
+/** A page with a list that can be searched. */
+function list (title, path, extra, show) {
+  const wanted = { find: '', ...extra.values }
+  const change = event => {
+    wanted[event.target.name] = event.target.type === 'checkbox' ? event.target.checked : event.target.value
+    refresh()
+  }
+  return {
+    title,
+    path: () => `${path}?${parameters(wanted)}`,
+    show: it => [
+      h('div', { class: 'head' }, h('h1', null, title, ' ', quiet(whole.format(it.found))),
+        h('form', { role: 'search', onsubmit: event => event.preventDefault() },
+          h('label', null, 'Find', h('input', { name: 'find', type: 'search', placeholder: 'part of a name', oninput: change })), extra.fields(change))),
+      groupsMissing(it),
+      show(it),
+      more(it.found - it[path].length, '. Search to see them.')
+    ]
+  }
+}
+
+const topics = () => list('Topics', 'topics', {
+  values: { sort: 'rate' },
+  fields: change => [
+    h('label', null, 'First', h('select', { name: 'sort', onchange: change }, options({ rate: 'busiest', size: 'largest', name: 'by name' }))),
+    h('label', null, h('input', { type: 'checkbox', name: 'internal', onchange: change }), 'internal')
+  ]
+}, it => table([
+  ['Topic', topic => topicLink(topic.name)],
+  ['Records', topic => (topic.recordsPerS > 0 ? perS(topic.recordsPerS) : quiet(perS(topic.recordsPerS))), 'number'],
+  ['Size', topic => known(topic.sizeBytes, size => (size > 0 ? bytes(size) : quiet('0 B'))), 'number'],
+  ['Partitions', topic => whole.format(topic.partitionCount), 'number'],
+  ['Read by', topic => readers(topic, it)]
+], it.topics, topic => topic.name))
+
+const readers = (topic, answer) => (topic.readerCount === null ? (answer.groupsMissing ? quiet('unknown') : hidden())
+  : topic.readerCount === 0 ? quiet('nobody') : h('ul', null,
+  topic.readers.map(reader => h('li', null, groupLink(reader.group), ' ', lag(reader))),
+  topic.readerCount > topic.readers.length ? h('li', null, quiet(`and ${topic.readerCount - topic.readers.length} more`)) : null))
+
+const groups = () => list('Groups', 'groups', { values: {}, fields: () => [] }, it => table([
+  ['Group', group => groupLink(group.name)], ['State', stateOf], ['Members', group => known(group.memberCount, count => whole.format(count)), 'number'],
+  ['Lag', lag], ['Trend', trend], ['Last rebalance', group => lastChange(group) || quiet('none seen')]
+], it.groups, group => group.name, 'No group found'))
+
+/** The last change of a group's members. Its time is in UTC, and shown like all others in the time zone of the user. */
+const lastChange = group => group.lastChange.replace(/\S+Z$/, at => time(Date.parse(at)).replace(/\.\d+$/, ''))
+
+const STATES = { stable: 'good', empty: 'idle', dead: 'bad' }
+const stateOf = group => h('span', { class: `state ${STATES[group.state.toLowerCase()] ?? 'warning'}` }, group.state)
+
+function trend (group) {
+  if (group.lagPerS === null || group.lag === null) return quiet('…')
+  if (Math.abs(group.lagPerS) < 0.1) return quiet('steady')
+  const [kind, word] = group.lagPerS > 0 ? ['warning', 'growing'] : ['good', 'shrinking']
+  return h('span', { class: kind }, `${word} by ${perS(Math.abs(group.lagPerS))}`)
+}
+
+const group = name => ({
+  title: name,
+  path: () => `groups/${part(name)}`,
+  show: it => [
+    h('h1', null, name),
+    figures(['State', stateOf(it)], ['Lag', lag(it)], ['Trend', trend(it)], ['Coordinator', `Broker ${it.coordinator}`]),
+    h('p', null, it.lastChange ? `Last rebalance: ${lastChange(it)}` : quiet('No rebalance since the console has been watching')),
+    h('div', { class: 'halves' },
+      section('Partitions', it.lag === null && it.positions.length === 0 ? hidden() : table([['Topic', at => topicLink(at.topic)], ['Partition', at => at.partition, 'number'],
+        ['Committed', at => whole.format(at.committed), 'number'], ['Lag', lag]], it.positions, at => `${at.topic} ${at.partition}`),
+      more(it.positionCount - it.positions.length, ', which are no further behind')),
+      section('Members', it.memberCount === null ? hidden() : table([['Client', member => member.client], ['Host', member => member.host.replace('/', '')], ['Member', member => quiet(member.id)]],
+        it.members, member => member.id)))
+  ]
+})
+
+const cluster = () => ({
+  title: 'Cluster',
+  path: () => 'cluster',
+  show: it => [
+    h('h1', null, 'Cluster ', quiet(it.cluster)),
+    table([['Broker', broker => broker.id], ['Address', broker => broker.address], ['Rack', broker => broker.rack ?? quiet('none')],
+      ['State', broker => h('span', { class: broker.problem ? 'state bad' : 'state good' }, broker.problem ?? 'answers')],
+      ['Leads', broker => known(broker.leads, count => whole.format(count)), 'number'],
+      ['Replicas', broker => known(broker.replicas, count => whole.format(count)), 'number'],
+      ['Behind', broker => known(broker.behind, count => h('span', { class: count > 0 ? 'warning' : 'quiet' }, whole.format(count))), 'number']],
+    it.brokers, broker => broker.id),
+    it.refused ? section('Controllers, moving replicas and disk', refused(it)) : h('div', { class: 'halves' },
+      section('Controllers', it.controllerProblem ? h('p', { class: 'bad' }, it.controllerProblem) : table([['Node', controller => controller.id],
+        ['Role', controller => (controller.id === it.activeController ? 'active'
+          : controller.silentMs !== null && controller.silentMs < SILENT_MS ? 'follows' : h('span', { class: 'state bad' }, 'does not answer'))],
+        ['Records behind', controller => whole.format(controller.behind), 'number']], it.controllers ?? [], controller => controller.id)),
+      section('Moving replicas', table([['Topic', move => topicLink(move.topic)], ['Partition', move => move.partition, 'number'],
+        ['To broker', move => move.adding.join(', ')], ['Away from', move => move.removing.join(', ')]],
+      it.moves ?? [], move => `${move.topic} ${move.partition}`, it.moves ? 'Nothing moves' : 'Unknown'))),
+    it.refused ? null : section('Disk', folders(it.folders))
+  ]
+})

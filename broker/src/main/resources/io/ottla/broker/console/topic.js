@@ -1,0 +1,203 @@
+// The page of a topic: partitions, messages, sending and settings.
+'use strict'
+
+/** The broker gives all viewers the same answer for up to this time. */
+const KEPT_MS = 5000
+
+const placeOf = message => `${message.partition}:${message.offset}`
+const isText = it => it?.text !== undefined && !it.cut
+const canEdit = message => message.moreHeaders === 0 && message.headers.every(header => !header.cut && isText(header.value)) &&
+  [message.key, message.value].every(it => it === null || isText(it))
+const cutMark = it => (it?.cut ? quiet('…') : null)
+const choices = (all, text) => [h('option', { value: '' }, text), all.map(it => h('option', { value: it.partition }, it.partition))]
+
+class Topic {
+  wanted = { partition: '', from: 'newest', at: '', find: '', follow: true }
+
+  constructor (name) {
+    const address = `topics/${part(name)}`
+    Object.assign(this, { title: name, address, path: () => address, ends: '', isSettled: false, readAt: 0, settingsAt: 0, wishes: 0, notice: '' })
+  }
+
+  /** Asks for the settings now and then, and for messages if there may be new ones. */
+  async add (it) {
+    // A topic that was deleted and created again has another id, and other messages at the same offsets.
+    if (it.id !== this.id) {
+      Object.assign(this, { id: it.id, before: [], found: null, wishes: this.wishes + 1, settingsAt: 0, complete: new Map(), notice: '' })
+      if (this.wanted.partition >= it.partitionCount) this.wanted.partition = ''
+    }
+    if (Date.now() > this.settingsAt + 10 * INTERVAL_MS) {
+      const answer = await unlessForbidden(ask(`${this.address}/settings?id=${this.id}`), error => ({ error }))
+      Object.assign(this, { settings: answer.settings, settingsError: answer.error, settingsAt: Date.now() })
+    }
+    // New messages would push one that is being read out of sight.
+    const isReading = main.querySelector('.message[open]') !== null
+    const follows = this.wanted.follow && this.wanted.from === 'newest' && this.before.length === 0 && !isReading
+    const ends = it.partitions.map(one => one.endOffset).join()
+    // A kept answer may lack the newest messages. Later, retention deletes messages without changing the ends.
+    const isOld = Date.now() > this.readAt + (this.isSettled ? 15 * INTERVAL_MS : KEPT_MS)
+    if (this.found === null || (follows && ((ends !== this.ends && !this.found.refused) || isOld))) {
+      const isSettled = this.found !== null && ends === this.ends
+      await this.read()
+      Object.assign(this, { ends, isSettled, readAt: Date.now() })
+    }
+  }
+
+  async read () {
+    const { wishes, wanted } = this
+    // The broker keeps answers by their address. With the id, it gives none about a deleted topic of the same name.
+    const query = { id: this.id, partition: wanted.partition, find: wanted.find }
+    if (wanted.from !== 'newest' && this.before.length === 0) {
+      query[wanted.from] = (wanted.from === 'time' ? Date.parse(wanted.at) : wanted.at) || 0
+    }
+    const places = this.before.map(place => `&before=${placeOf(place)}`).join('')
+    const answer = await unlessForbidden(ask(`${this.address}/messages?${parameters(query)}${places}`),
+      error => ({ messages: [], problems: [error], older: [], refused: error }))
+    // If the user has asked for something else meanwhile, this answer is outdated.
+    this.found = wishes === this.wishes ? answer : this.found
+  }
+
+  look (before) {
+    Object.assign(this, { before, found: null, wishes: this.wishes + 1 })
+    refresh()
+  }
+
+  change = event => {
+    this.wanted[event.target.name] = event.target.type === 'checkbox' ? event.target.checked : event.target.value
+    this.wanted.at = event.target.name === 'from' ? '' : this.wanted.at
+    this.look([])
+  }
+
+  choose (partition) {
+    const select = main.querySelector('[name=partition]')
+    select.value = select.value === String(partition) ? '' : partition
+    this.change({ target: select })
+  }
+
+  async post (query, body) {
+    try {
+      const sent = await ask(`${this.address}/messages?${query}`, { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body })
+      this.notice = `Stored in partition ${sent.partition} at offset ${whole.format(sent.offset)}`
+    } catch (failure) {
+      this.notice = failure.status ? failure.message : 'The broker did not answer. The message may have been stored'
+    }
+    this.look(this.before)
+  }
+
+  send = event => {
+    event.preventDefault()
+    const { hasKey, key, to, tombstone, headers, value } = event.target.elements
+    const query = new URLSearchParams(headers.value.split('\n').filter(line => line.trim() !== '').map(line => ['header', line]))
+    hasKey.checked && query.set('key', key.value)
+    to.value !== '' && query.set('partition', to.value)
+    tombstone.checked && query.set('tombstone', '')
+    this.post(query, value.value)
+  }
+
+  edit (message) {
+    const details = document.getElementById('send')
+    const fields = details.querySelector('form').elements
+    details.open = true
+    fields.hasKey.checked = message.key !== null
+    fields.key.value = message.key?.text ?? ''
+    fields.value.value = message.value?.text ?? ''
+    fields.tombstone.checked = message.value === null
+    fields.headers.value = message.headers.map(header => `${header.name}:${header.value?.text ?? ''}`).join('\n')
+    fields.value.focus()
+  }
+
+  async showAll (message) {
+    const answer = await ask(`${this.address}/messages?id=${this.id}&partition=${message.partition}&offset=${message.offset}&limit=1&bytes=1048576`)
+    this.complete.set(placeOf(message), answer.messages.find(found => found.offset === message.offset))
+    refresh()
+  }
+
+  again (message) {
+    if (confirm(`Send message ${placeOf(message)} once more?`)) this.post(`again=${placeOf(message)}`, '')
+  }
+
+  showMessage (message) {
+    const button = (text, onclick) => h('button', { type: 'button', onclick }, text)
+    return h('details', { class: 'message', 'data-key': `message ${this.id} ${placeOf(message)}` },
+      h('summary', null,
+        h('time', null, time(message.time)), h('span', { class: 'place' }, `${message.partition}:${message.offset}`),
+        h('span', { class: 'key foreign' }, message.key === null ? null : payload(message.key)),
+        h('span', { class: 'value foreign' }, message.value?.text ? plain(message.value.text.slice(0, 300)) : payload(message.value))),
+      h('pre', { class: 'foreign', tabindex: 0 }, payload(message.value, laidOut)),
+      message.headers.length === 0 ? null : table([['Header', header => [header.name, cutMark(header)]],
+        ['Value', header => h('span', { class: 'foreign' }, payload(header.value), cutMark(header.value))]],
+        message.headers, header => message.headers.indexOf(header)),
+      h('p', { class: 'actions' },
+        message.moreHeaders > 0 || message.key?.cut || message.value?.cut ? button(`Show all ${bytes(message.value?.bytes ?? 0)}`, () => this.showAll(message)) : null,
+        button('Send again', () => this.again(message)), canEdit(message) ? button('Edit and send', () => this.edit(message)) : null))
+  }
+
+  showFilter (it) {
+    const { wanted, change } = this
+    return h('form', { role: 'search', onsubmit: event => event.preventDefault() },
+      h('label', null, 'Find', h('input', { name: 'find', type: 'search', placeholder: 'text in messages', onchange: change })),
+      h('label', null, 'Partition', h('select', { name: 'partition', onchange: change }, choices(it.partitions, 'all'))),
+      h('label', null, 'From', h('select', { name: 'from', onchange: change }, options({ newest: 'the newest', time: 'a time', offset: 'an offset' }))),
+      h('label', { 'data-key': wanted.from }, {
+        newest: [h('input', { name: 'follow', type: 'checkbox', checked: wanted.follow, onchange: change }), 'follow'],
+        time: ['Time', h('input', { name: 'at', type: 'datetime-local', step: 1, onchange: change })],
+        offset: ['Offset', h('input', { name: 'at', type: 'number', min: 0, onchange: change })]
+      }[wanted.from]))
+  }
+
+  showSending (it) {
+    const details = document.getElementById('sending').content.firstElementChild.cloneNode(true)
+    const { to, key } = details.querySelector('form').elements
+    details.querySelector('form').onsubmit = this.send
+    to.append(...choices(it.partitions, 'by key').flat())
+    key.oninput = event => { event.target.form.elements.hasKey.checked = true }
+    return details
+  }
+
+  showPartitions (it) {
+    // Without traffic, the sizes show which partition gets more than its share.
+    const weight = one => (it.recordsPerS > 0 ? one.recordsPerS : one.sizeBytes)
+    const all = Math.max(sum(it.partitions, weight), Number.MIN_VALUE)
+    const most = Math.max(...it.partitions.map(weight), Number.MIN_VALUE)
+    const hot = it.partitions.filter(one => it.partitions.length > 1 && weight(one) > 1.5 * all / it.partitions.length)
+    const ailing = it.partitions.filter(one => one.leader < 0 || one.inSync.length < one.replicas.length)
+    const names = hot.length > 3 ? `${hot.length} partitions` : `${hot.length === 1 ? 'Partition' : 'Partitions'} ${hot.map(one => one.partition).join(', ')}`
+    return section('Partitions',
+      hot.length === 0 ? null : h('p', { class: 'warning' }, `${names}: ${Math.round(100 * sum(hot, weight) / all)} % of the ${it.recordsPerS > 0 ? 'records' : 'data'}`),
+      it.partitions.length === 1 ? null : h('div', { class: it.partitions.length > 50 ? 'columns many' : 'columns' }, it.partitions.map(one => {
+        const size = one.sizeBytes === null ? '' : `, ${bytes(one.sizeBytes)}`
+        const text = `Partition ${one.partition}: ${perS(one.recordsPerS)}${size}`
+        return h('button', { type: 'button', class: hot.includes(one) ? 'hot' : null, title: text, 'aria-label': text,
+          'aria-pressed': String(this.wanted.partition === String(one.partition)), onclick: () => this.choose(one.partition) },
+        h('svg', { viewBox: '0 0 1 100', preserveAspectRatio: 'none' }, h('rect', { width: 1, height: 100, y: 100 - 100 * weight(one) / most })), one.partition)
+      })),
+      h('details', null, h('summary', { class: ailing.length > 0 ? 'warning' : null }, ailing.length > 0
+        ? `${some(ailing.length, 'partition')} without a leader, or with a replica that is missing or behind`
+        : `${some(it.partitions.length, 'partition')}, all replicas in sync`),
+      table([['Partition', one => one.partition], ['Records', one => perS(one.recordsPerS), 'number'], ['Size', one => known(one.sizeBytes, bytes), 'number'],
+        ['End offset', one => (one.endOffset < 0 ? quiet('unknown') : whole.format(one.endOffset)), 'number'],
+        ['Leader', one => (one.leader < 0 ? h('span', { class: 'bad' }, 'none') : one.leader), 'number'],
+        ['In sync', one => `${one.inSync.length} of ${one.replicas.length}`, 'number']], it.partitions, one => one.partition)))
+  }
+
+  show (it) {
+    const { found, before } = this
+    return [
+      h('h1', null, this.title),
+      figures(['Records in', perS(it.recordsPerS)], ['Size', known(it.sizeBytes, bytes)], ['Read by', readers(it, it)]),
+      groupsMissing(it),
+      this.showPartitions(it),
+      section('Messages', this.showFilter(it), it.internal ? null : this.showSending(it),
+        h('p', { role: 'status' }, this.notice),
+        h('div', null, found.problems.map(problem => h('p', { class: 'warning' }, problem))),
+        h('div', { class: 'messages' }, found.messages.map(message => this.showMessage(this.complete.get(placeOf(message)) ?? message))),
+        h('p', { class: 'none' }, found.messages.length > 0 || found.refused || (found.searched === 0 && found.problems.length > 0) ? null
+          : found.searched === 0 ? 'No messages here ' : `None of the ${whole.format(found.searched)} messages that were searched matches `,
+          found.older.length > 0 ? h('button', { type: 'button', onclick: () => this.look(found.older) }, 'Older') : null, ' ',
+          before.length > 0 ? h('button', { type: 'button', onclick: () => this.look([]) }, 'Newest') : null)),
+      section('Settings that differ from the default',
+        this.settingsError ? h('p', { class: 'warning' }, this.settingsError) : table([['Setting', one => one.name], ['Value', one => (one.secret ? h('i', null, 'secret') : one.value)], ['Set for', one => one.source]],
+          this.settings, one => one.name))
+    ]
+  }
+}

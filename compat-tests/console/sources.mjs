@@ -1,0 +1,14 @@
+// The scripts of the console's page, for tests without a browser.
+
+import { readFileSync } from 'node:fs'
+import { runInContext } from 'node:vm'
+
+const FOLDER = new URL('../../broker/src/main/resources/io/ottla/broker/console/', import.meta.url)
+const read = name => readFileSync(new URL(name, FOLDER), 'utf8')
+
+// Runs them in the order in which the page names them.
+export function runScripts (context) {
+  for (const [, filename] of read('console.html').matchAll(/<script src="(.+?)"/g)) {
+    runInContext(read(filename), context, { filename })
+  }
+}
