@@ -1,11 +1,14 @@
 # Alert rules for Prometheus: name this file under rule_files in prometheus.yml. They apply to all jobs that scrape Ottla.
 #
 # "critical" means that clients get errors now or will within hours, and "warning" that something needs a look today.
+#
+# A node that is down has no series, and rate() and increase() overlook the first value of a series. Several rules have
+# further terms for these cases.
 groups:
   - name: ottla
     rules:
       - alert: OttlaNodeDown
-        expr: up == 0 and on (job, instance) last_over_time(ottla_build_info[1d])
+        expr: up == 0 and on (job) last_over_time(ottla_build_info[1d])
         for: 1m
         labels:
           severity: warning
@@ -14,6 +17,16 @@ groups:
           description: >-
             Look at the end of the node's log, and start it again. The other nodes serve its partitions as long as these
             have more replicas.
+
+      # Service discovery drops the target of a node that is gone. The node may return at another address, so this counts.
+      - alert: OttlaNodesMissing
+        expr: max_over_time((count by (job) (ottla_build_info))[1h:1m]) - count by (job) (up) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} nodes are no longer targets of Prometheus"
+          description: "Start them again. If you have removed them on purpose, this alert ends within an hour."
 
       - alert: OttlaPartitionsOffline
         expr: sum by (job) (ottla_cluster_offline_partitions) > 0
@@ -48,8 +61,16 @@ groups:
             Start the brokers that are down. If all run, ottla_follower_lag_records says which one is behind: look at its
             disk and its network.
 
+      # Remove this rule while the controllers are Apache Kafka's, which lack the metric. The term with ALERTS keeps the
+      # alert up after a day without any node, as long as the job has targets.
       - alert: OttlaNoActiveController
-        expr: sum by (job) (ottla_cluster_active_controllers) == 0
+        expr: >-
+          count by (job) (
+            last_over_time(ottla_build_info[1d])
+            or ottla_cluster_active_controllers
+            or (ALERTS{alertname="OttlaNoActiveController"} and on (job) up)
+          )
+          unless sum by (job) (ottla_cluster_active_controllers) > 0
         for: 1m
         labels:
           severity: critical
@@ -80,8 +101,16 @@ groups:
           description: >-
             Start them, or look at their network. Remove those that will not return by 'ottla kafka-cluster unregister'.
 
+      # The counter has risen between two scrapes, or during a long gap, or before the first scrape of a young process.
       - alert: OttlaUncleanElection
-        expr: sum by (job) (increase(ottla_cluster_unclean_elections_total[15m])) > 0
+        expr: >-
+          count by (job) (
+            increase(ottla_cluster_unclean_elections_total[15m]) > 0
+            or ottla_cluster_unclean_elections_total > last_over_time(ottla_cluster_unclean_elections_total[1d] offset 15m)
+            or (ottla_cluster_unclean_elections_total > 0 and on (job, instance) (
+              time() - process_start_time_seconds < 3600
+              unless process_start_time_seconds == process_start_time_seconds offset 15m))
+          )
         for: 0s
         labels:
           severity: critical
@@ -126,9 +155,16 @@ groups:
             Reading or writing has failed there, and the broker's log says why. Replace the disk, and start the broker
             again: it copies the partitions from the others.
 
+      # A series begins with its first errors. They are new if the node was scraped without them, or has just started.
       - alert: OttlaStorageErrors
         expr: >-
-          sum by (job, instance) (rate(ottla_request_errors_total{error=~"KAFKA_STORAGE_ERROR|CORRUPT_MESSAGE"}[5m])) > 0
+          count by (job, instance) (
+            rate(ottla_request_errors_total{error=~"KAFKA_STORAGE_ERROR|CORRUPT_MESSAGE"}[5m]) > 0
+            or (ottla_request_errors_total{error=~"KAFKA_STORAGE_ERROR|CORRUPT_MESSAGE"} > 0
+              unless ottla_request_errors_total offset 5m and on (job, instance) ottla_build_info offset 5m)
+            or (ottla_request_errors_total{error=~"KAFKA_STORAGE_ERROR|CORRUPT_MESSAGE"} > 0
+              and on (job, instance) time() - process_start_time_seconds < 600)
+          )
         for: 2m
         labels:
           severity: critical

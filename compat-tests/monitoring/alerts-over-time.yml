@@ -1,4 +1,4 @@
-# Cases for 'promtool test rules': alerts that need minutes or hours.
+# Cases for 'promtool test rules': alerts that need minutes.
 #
 # Each series has a value for each interval: '7x2' stands for 7 7 7, '7-1x2' for 7 6 5, and '_' for no value.
 rule_files:
@@ -7,25 +7,6 @@ rule_files:
 evaluation_interval: 1m
 
 tests:
-  - name: a healthy node raises nothing, also while its disk fills and empties by retention
-    interval: 1m
-    input_series:
-      - series: up{job="k", instance="a"}
-        values: 1x600
-      - series: ottla_build_info{job="k", instance="a"}
-        values: 1x600
-      - series: ottla_cluster_active_controllers{job="k", instance="a"}
-        values: 1x600
-      - series: ottla_log_dir_free_bytes{job="k", instance="a", log_dir="d"}
-        values: 50-0.01x299 50-0.01x299
-      - series: ottla_log_dir_volume_bytes{job="k", instance="a", log_dir="d"}
-        values: 100x600
-      - series: ottla_group_lag_seconds{job="k", instance="a", group="g", topic="t"}
-        values: 0 5 0 5 0 5 0 5 0 5x500
-    promql_expr_test:
-      - expr: ALERTS
-        eval_time: 9h
-
   - name: a node that is down for a minute
     interval: 15s
     input_series:
@@ -67,26 +48,6 @@ tests:
           - labels: '{alertname="OttlaSeveralActiveControllers", job="two"}'
             value: 1
 
-  - name: a disk that fills up within a day, and one that is nearly full
-    interval: 1m
-    input_series:
-      - series: ottla_log_dir_free_bytes{job="k", instance="a", log_dir="filling"}
-        values: 30-0.04x400
-      - series: ottla_log_dir_volume_bytes{job="k", instance="a", log_dir="filling"}
-        values: 100x400
-      - series: ottla_log_dir_free_bytes{job="k", instance="a", log_dir="full"}
-        values: 4x400
-      - series: ottla_log_dir_volume_bytes{job="k", instance="a", log_dir="full"}
-        values: 100x400
-    promql_expr_test:
-      - expr: count by (alertname, log_dir) (ALERTS{alertstate="firing"})
-        eval_time: 5h
-        exp_samples:
-          - labels: '{alertname="OttlaDiskFillsUp", log_dir="filling"}'
-            value: 1
-          - labels: '{alertname="OttlaDiskNearlyFull", log_dir="full"}'
-            value: 1
-
   - name: a group whose consumers stand still, and one that catches up
     interval: 1m
     input_series:
@@ -125,6 +86,8 @@ tests:
       - series: ottla_cluster_unclean_elections_total{job="k", instance="a"}
         values: 0x20 1x10
       - series: ottla_build_info{job="k", instance="a"}
+        values: 1x30
+      - series: ottla_cluster_active_controllers{job="k", instance="a"}
         values: 1x30
       - series: process_open_fds{job="k", instance="a"}
         values: 95x30

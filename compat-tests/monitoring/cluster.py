@@ -11,7 +11,7 @@ import urllib.request
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-OTTLA = ROOT / "bin" / "ottla"
+OTTLA = os.environ.get("OTTLA", ROOT / "bin" / "ottla")
 NODES = 3
 DEADLINE_S = 240
 

@@ -16,7 +16,7 @@ STEADY_PER_S = 200
 STEADY_BYTES = 1000
 KILLED = 3
 
-# Alerts that depend on the machine and its load. This test ignores them; alerts-over-time.yml has cases for them.
+# Alerts that depend on the machine and its load. This test ignores them; alerts-*.yml have cases for them.
 OF_THE_MACHINE = {"OttlaDiskFillsUp", "OttlaDiskNearlyFull", "OttlaRequestsWait", "OttlaWritesSlow"}
 
 
