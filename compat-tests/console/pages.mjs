@@ -66,6 +66,54 @@ async function refreshed (page) {
   await page.waitForFunction(ends, await page.evaluate(ends))
 }
 
+// These cases mostly wait for the console's next looks at the cluster, so they run beside the others.
+const waiting = []
+
+waiting.push(check('a topic that is created again shows its own messages and settings', async () => {
+  const topic = 'quiet-3'
+  const send = value => load.producer.send({ topic, messages: [{ value }] })
+  await send('an old message')
+  const page = await open(`#/topics/${topic}`)
+  await page.locator('.message summary', { hasText: 'an old message' }).click()
+  await load.admin.deleteTopics({ topics: [topic] })
+  await load.admin.createTopics({ topics: [{ topic }], waitForLeaders: true })
+  await send('a new message')
+  // The console looks at a thousand topics less often.
+  await page.locator('.message summary', { hasText: 'a new message' }).waitFor({ timeout: 4 * PATIENCE_MS })
+  const configEntries = [{ name: 'retention.ms', value: '7654321' }]
+  await load.admin.alterConfigs({ resources: [{ type: ConfigResourceTypes.TOPIC, name: topic, configEntries }] })
+  await page.getByText('7654321').waitFor()
+  await page.context().close()
+}))
+
+waiting.push(check('the busiest of a thousand topics is first, and others are found', onPage('#/topics', async page => {
+  await page.locator('tbody tr:first-child a', { hasText: 'orders' }).first().waitFor()
+  await page.keyboard.press('/')
+  await page.keyboard.type('quiet-77')
+  await page.getByRole('link', { name: 'quiet-777' }).waitFor()
+  strictEqual(await page.getByRole('searchbox').inputValue(), 'quiet-77')
+})))
+
+waiting.push(check('a hot partition and a group that falls behind stand out', onPage('#/topics/orders', async page => {
+  await page.locator('.columns .hot', { hasText: '2' }).waitFor()
+  strictEqual(await page.locator('.columns .hot').count(), 1)
+  await page.getByRole('link', { name: 'billing' }).click()
+  await page.getByText(/growing by/).waitFor()
+})))
+
+waiting.push(check('messages arrive by themselves, but not while one is being read', onPage('#/topics/orders', async page => {
+  const first = () => page.locator('.message').first().getAttribute('data-key')
+  const before = await first()
+  await page.waitForFunction(old => document.querySelector('.message').dataset.key !== old, before)
+  await page.locator('.message summary').first().click()
+  await refreshed(page)
+  const opened = await page.locator('.message[open]').getAttribute('data-key')
+  await refreshed(page)
+  strictEqual(await page.locator('.message[open]').getAttribute('data-key'), opened)
+  await page.locator('.message[open] summary').click()
+  await page.waitForFunction(old => document.querySelector('.message').dataset.key !== old, await first())
+})))
+
 await check('all pages are reached by the keyboard alone', onPage('#/', async page => {
   for (const title of ['Topics', 'Groups', 'Cluster']) {
     await page.getByRole('link', { name: title, exact: true }).focus()
@@ -82,39 +130,11 @@ await check('traffic is live without a reload', onPage('#/', async page => {
   await page.waitForFunction(old => document.querySelector('.chart .in').getAttribute('d') !== old, before)
 }))
 
-await check('the busiest of a thousand topics is first, and others are found', onPage('#/topics', async page => {
-  await page.locator('tbody tr:first-child a', { hasText: 'orders' }).first().waitFor()
-  await page.keyboard.press('/')
-  await page.keyboard.type('quiet-77')
-  await page.getByRole('link', { name: 'quiet-777' }).waitFor()
-  strictEqual(await page.getByRole('searchbox').inputValue(), 'quiet-77')
-}))
-
-await check('a hot partition and a group that falls behind stand out', onPage('#/topics/orders', async page => {
-  await page.locator('.columns .hot', { hasText: '2' }).waitFor()
-  strictEqual(await page.locator('.columns .hot').count(), 1)
-  await page.getByRole('link', { name: 'billing' }).click()
-  await page.getByText(/growing by/).waitFor()
-}))
-
 await check('a click on a partition shows its messages alone', onPage('#/topics/orders', async page => {
   await page.locator('.place', { hasText: /^2:/ }).first().waitFor()
   await page.getByRole('button', { name: /^Partition 3/ }).click()
   await page.waitForFunction(() => [...document.querySelectorAll('.place')].every(place => place.textContent.startsWith('3:')))
   strictEqual(await page.locator('select[name=partition]').inputValue(), '3')
-}))
-
-await check('messages arrive by themselves, but not while one is being read', onPage('#/topics/orders', async page => {
-  const first = () => page.locator('.message').first().getAttribute('data-key')
-  const before = await first()
-  await page.waitForFunction(old => document.querySelector('.message').dataset.key !== old, before)
-  await page.locator('.message summary').first().click()
-  await refreshed(page)
-  const opened = await page.locator('.message[open]').getAttribute('data-key')
-  await refreshed(page)
-  strictEqual(await page.locator('.message[open]').getAttribute('data-key'), opened)
-  await page.locator('.message[open] summary').click()
-  await page.waitForFunction(old => document.querySelector('.message').dataset.key !== old, await first())
 }))
 
 await check('a message is sent, shown, and sent again', onPage('#/topics/quiet-1', async page => {
@@ -142,23 +162,6 @@ await check('no message becomes a part of the page', onPage('#/topics/ugly', asy
   strictEqual(await page.locator('main img, main script, main b').count(), 0)
   ok(!await page.evaluate(() => window.harmed))
 }))
-
-await check('a topic that is created again shows its own messages and settings', async () => {
-  const topic = 'quiet-3'
-  const send = value => load.producer.send({ topic, messages: [{ value }] })
-  await send('an old message')
-  const page = await open(`#/topics/${topic}`)
-  await page.locator('.message summary', { hasText: 'an old message' }).click()
-  await load.admin.deleteTopics({ topics: [topic] })
-  await load.admin.createTopics({ topics: [{ topic }], waitForLeaders: true })
-  await send('a new message')
-  // The console looks at a thousand topics less often.
-  await page.locator('.message summary', { hasText: 'a new message' }).waitFor({ timeout: 4 * PATIENCE_MS })
-  const configEntries = [{ name: 'retention.ms', value: '7654321' }]
-  await load.admin.alterConfigs({ resources: [{ type: ConfigResourceTypes.TOPIC, name: topic, configEntries }] })
-  await page.getByText('7654321').waitFor()
-  await page.context().close()
-})
 
 await check('a % in the address may stand for itself', async () => {
   const page = await open('#/topics')
@@ -205,6 +208,7 @@ for (const [name, hash] of Object.entries(PAGES)) {
   }))
 }
 
+await Promise.all(waiting)
 await load.stop()
 await check('an open page recovers when the broker has started again', async () => {
   const page = await open('#/topics')
