@@ -87,6 +87,37 @@
     </dependency>
   </dependencies>
 
+  <profiles>
+    <profile>
+      <id>full</id>
+      <build>
+        <plugins>
+          <!-- Makes the class archives, as the packages have them. The tests start hundreds of brokers. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>prepare-ottla</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>${maven.multiModuleProjectDirectory}/broker/target/ottla/bin/ottla</argument>
+                    <argument>prepare</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+
   <build>
     <plugins>
       <!-- Tests of other modules use the classes that select and share brokers. -->

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.testkit.Seeds;
+import io.ottla.testkit.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,16 +17,16 @@ import org.junit.jupiter.api.Test;
 class SeedsTest {
     @Test
     void theQuickAndTheFullTierRunEachSeedOnce() {
-        List<Long> run = seeds(Map.of("ottla.tier", "quick"));
+        List<Long> run = seeds(Tier.QUICK, Map.of());
         assertThat(run).containsExactly(1L, 2L, 3L);
 
-        run.addAll(seeds(Map.of("ottla.tier", "full")));
-        assertThat(run).hasSize(50).isEqualTo(seeds(Map.of()));
+        run.addAll(seeds(Tier.FULL, Map.of()));
+        assertThat(run).hasSize(50).isEqualTo(seeds(Tier.LONG, Map.of()));
     }
 
     @Test
     void optionsOverrideTheTier() {
-        assertThat(seeds(Map.of("ottla.tier", "full", "ottla.seed", "7", "ottla.seeds", "2")))
+        assertThat(seeds(Tier.FULL, Map.of("ottla.seed", "7", "ottla.seeds", "2")))
                 .containsExactly(7L, 8L);
     }
 
@@ -37,11 +38,11 @@ class SeedsTest {
                 .satisfies(failure -> assertThat(failure.getSuppressed()).hasSize(1));
     }
 
-    private static List<Long> seeds(Map<String, String> options) {
+    private static List<Long> seeds(Tier tier, Map<String, String> options) {
         Properties properties = new Properties();
         properties.putAll(options);
         List<Long> run = new ArrayList<>();
-        Seeds.of(50, properties).forEach(run::add);
+        Seeds.of(50, tier, properties).forEach(run::add);
         return run;
     }
 }

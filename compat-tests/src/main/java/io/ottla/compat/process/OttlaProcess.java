@@ -1,6 +1,7 @@
 package io.ottla.compat.process;
 
 import io.ottla.compat.Installation;
+import io.ottla.testkit.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,11 +34,15 @@ final class OttlaProcess extends BrokerProcess {
 
     @Override
     List<String> command() {
-        // Run by sh, because a copied script may have lost its executable bit.
         List<String> command = new ArrayList<>();
+        if (Tier.current() != Tier.LONG) {
+            // A broker that lives for seconds would spend most of its CPU time in the second compiler.
+            command.addAll(List.of("env", "OTTLA_OPTS=-XX:TieredStopAtLevel=1"));
+        }
         if (!settings().ottlaHeap().isEmpty()) {
             command.addAll(List.of("env", "OTTLA_HEAP=" + settings().ottlaHeap()));
         }
+        // Run by sh, because a copied script may have lost its executable bit.
         command.addAll(List.of(
                 "sh",
                 Installation.ottlaHome().resolve("bin/ottla").toString(),

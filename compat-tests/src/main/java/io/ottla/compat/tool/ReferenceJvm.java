@@ -12,12 +12,12 @@ import java.util.List;
 public enum ReferenceJvm {
     /**
      * A small heap and a quick start, for tests. The first run of a main class ends by writing a class archive. With
-     * this archive, later runs start in about a third of the time.
+     * this archive, later runs start in about a third of the time. The tools that are clients share one archive.
      */
     QUICK {
         @Override
         List<String> options(String mainClass, String stockHeap) {
-            return quick(mainClass + ".jsa");
+            return quick((mainClass.startsWith("org.apache.kafka.tools.") ? "tools" : mainClass) + ".jsa");
         }
     },
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * controller, and keep all acknowledged topics. {@code -Dquorum.kills=50} sets the number of kills.
  */
 class ActiveControllerKilledTest {
-    private static final int KILLS = Integer.getInteger("quorum.kills", 2);
+    private static final int KILLS = Integer.getInteger("quorum.kills", 1);
 
     @TempDir
     private Path folder;

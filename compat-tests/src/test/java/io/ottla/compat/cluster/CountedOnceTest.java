@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and the active controller are killed or stopped. The committed counts of each word are 1, 2, 3 and so on, without a
  * gap or a duplicate.
  */
+@Tag("long")
 class CountedOnceTest {
     private static final int LINES_AN_OUTAGE = 100;
     private static final Duration COUNTED_WITHIN = Duration.ofMinutes(5);

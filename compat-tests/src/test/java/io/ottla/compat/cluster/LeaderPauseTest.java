@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * leader, and all acknowledged records are kept. Each round reports the longest time without an acknowledged record.
  * {@code -Dcluster.kills=20} sets the number of rounds.
  */
+@Tag("long")
 class LeaderPauseTest {
     private static final int KILLS = Integer.getInteger("cluster.kills", 2);
     private static final String TOPIC = "numbers";

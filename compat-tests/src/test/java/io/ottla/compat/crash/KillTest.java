@@ -4,6 +4,7 @@ import io.ottla.compat.Await;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,7 @@ class KillTest {
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void acknowledgedRecordsAreReadExactlyOnceAfterAKill(TargetKind kind) throws InterruptedException {
         // Kafka runs here to show that the test is right. It starts slowly, so it is killed only once.
-        int rounds = kind == TargetKind.OTTLA ? 10 : 1;
+        int rounds = kind == TargetKind.OTTLA ? Tier.size(2, 10) : 1;
         try (Target target = kind.create(TargetSettings.in(folder))) {
             target.start();
             try (Load plain = new Load(target, "plain", "none");

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,7 @@ class DemoTest extends OnBothTargets {
     private static final Duration AT_MOST = Duration.ofMinutes(3);
 
     @Test
+    @Tag("long")
     void allChecksHoldOnAGivenBroker() throws Exception {
         String prefix = uniqueTopic("demo") + "-";
         ToolResult result = demo(

@@ -29,7 +29,9 @@ public @interface Seeded {
         @Override
         public Seeds resolveParameter(ParameterContext parameter, ExtensionContext context) {
             return Seeds.of(
-                    context.getRequiredTestMethod().getAnnotation(Seeded.class).value(), System.getProperties());
+                    context.getRequiredTestMethod().getAnnotation(Seeded.class).value(),
+                    Tier.current(),
+                    System.getProperties());
         }
     }
 }

@@ -25,17 +25,17 @@ public record Seeds(long first, long count, boolean areMany) {
     }
 
     /** @param usual the number of seeds of both tiers together */
-    public static Seeds of(int usual, Properties options) {
+    public static Seeds of(int usual, Tier tier, Properties options) {
         long first = Long.parseLong(options.getProperty("ottla.seed", "1"));
         if (options.containsKey("ottla.seeds")) {
             long count = Long.parseLong(options.getProperty("ottla.seeds"));
             return new Seeds(first, count, count >= usual);
         }
         int quick = Math.ceilDiv(usual, QUICK_SHARE);
-        return switch (options.getProperty("ottla.tier", "")) {
-            case "quick" -> new Seeds(first, quick, false);
-            case "full" -> new Seeds(first + quick, usual - quick, true);
-            default -> new Seeds(first, usual, true);
+        return switch (tier) {
+            case QUICK -> new Seeds(first, quick, false);
+            case FULL -> new Seeds(first + quick, usual - quick, true);
+            case LONG -> new Seeds(first, usual, true);
         };
     }
 

@@ -1,0 +1,20 @@
+package io.ottla.testkit;
+
+import java.util.Locale;
+
+/** The tiers of tests, which CONTRIBUTING.md describes. */
+public enum Tier {
+    QUICK,
+    FULL,
+    LONG;
+
+    /** The tier that Maven runs. A test that is started in another way has its long form. */
+    public static Tier current() {
+        return valueOf(System.getProperty("ottla.tier", "long").toUpperCase(Locale.ROOT));
+    }
+
+    /** Chooses the size of a test, such as its number of records or of kills. */
+    public static int size(int usual, int inLongTier) {
+        return current() == LONG ? inLongTier : usual;
+    }
+}
