@@ -58,25 +58,25 @@ final class KeyStores {
 
     /** Returns a store with the private key and its certificates. {@link #keyPassword} returns the key's password. */
     static KeyStore ofKeys(Store store, byte[] content) throws TlsException {
-        checkForm(store);
+        checkForm(store, content);
         try {
             if (store.isPem()) {
                 return pemKeys(store, content);
             }
             checkNoPem(store, content);
-            if (!store.password().isSet()) {
-                throw wrong(store, "ssl.keystore.password is not set");
-            }
-            KeyStore keys = load(store, content);
+            // A key store may have the empty password.
+            KeyStore keys = load(store, content, store.password().value().toCharArray());
             checkKeys(store, keys);
             return keys;
+        } catch (KeyFormException e) {
+            throw wrong(store, e.withAdvice(store.location()));
         } catch (GeneralSecurityException e) {
             throw wrong(store, e.getMessage());
         }
     }
 
     static KeyStore ofTrusted(Store store, byte[] content) throws TlsException {
-        checkForm(store);
+        checkForm(store, content);
         try {
             KeyStore trusted;
             if (store.isPem()) {
@@ -86,7 +86,11 @@ final class KeyStores {
                 }
             } else {
                 checkNoPem(store, content);
-                trusted = load(store, content);
+                // Without a password, the certificates can be read, but are not checked for damage.
+                trusted = load(
+                        store,
+                        content,
+                        store.password().isSet() ? store.password().value().toCharArray() : null);
             }
             if (trusted.size() == 0) {
                 throw wrong(
@@ -116,13 +120,22 @@ final class KeyStores {
         return new TlsException(place + ": " + why);
     }
 
-    private static void checkForm(Store store) throws TlsException {
+    private static void checkForm(Store store, byte[] content) throws TlsException {
         boolean isText = store.key().isSet() || store.certificates().isSet();
         if (isText && !store.isPem()) {
             throw wrong(store, "keys and certificates in the settings need " + store.prefix() + "type=PEM");
         }
         if (isText && !store.location().isEmpty()) {
             throw wrong(store, "the store is both a file and text in the settings; remove one");
+        }
+        if (store.isPem()
+                && text(content).chars().anyMatch(letter -> letter < '\t')
+                && !text(content).contains("-----BEGIN ")) {
+            throw wrong(
+                    store,
+                    "it is binary, and no PEM file. For a store, set " + store.prefix()
+                            + "type=PKCS12 or JKS. Convert a key"
+                            + " in DER by: openssl pkey -inform DER -in FILE, and a certificate by: openssl x509 -inform DER -in FILE");
         }
         if (store.isPem() && store.password().isSet()) {
             throw wrong(
@@ -138,7 +151,8 @@ final class KeyStores {
         }
     }
 
-    private static KeyStore load(Store store, byte[] content) throws GeneralSecurityException, TlsException {
+    private static KeyStore load(Store store, byte[] content, char[] password)
+            throws GeneralSecurityException, TlsException {
         KeyStore keys;
         try {
             keys = KeyStore.getInstance(store.type());
@@ -146,14 +160,13 @@ final class KeyStores {
             throw wrong(store, store.prefix() + "type=" + store.type() + " is unknown; use PKCS12, JKS or PEM");
         }
         try {
-            // Without a password, the certificates can be read, but are not checked for damage.
-            keys.load(
-                    new ByteArrayInputStream(content),
-                    store.password().isSet() ? store.password().value().toCharArray() : null);
+            keys.load(new ByteArrayInputStream(content), password);
             return keys;
         } catch (IOException e) {
             throw e.getCause() instanceof UnrecoverableKeyException
-                    ? wrong(store, store.prefix() + "password is wrong")
+                    ? wrong(
+                            store,
+                            store.prefix() + "password is " + (store.password().isSet() ? "wrong" : "not set"))
                     : wrong(store, "it is no complete store of the type " + store.type());
         }
     }

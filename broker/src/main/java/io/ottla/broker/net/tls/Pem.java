@@ -3,7 +3,6 @@ package io.ottla.broker.net.tls;
 import io.ottla.broker.net.certificate.Der;
 import io.ottla.controller.configdef.Secret;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -14,13 +13,10 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Cipher;
-import javax.crypto.EncryptedPrivateKeyInfo;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 
 /**
  * Reads private keys and certificates from PEM text. Text around the blocks is ignored. The messages of exceptions do
@@ -35,6 +31,11 @@ final class Pem {
     /** The algorithm of an RSA key, without parameters. */
     private static final byte[] RSA = Der.sequence(Der.object("1.2.840.113549.1.1.1"), Der.nothing());
 
+    private static final String EC = "1.2.840.10045.2.1";
+
+    /** The last header of a block with OpenSSL's traditional encryption: the cipher, and its iv. */
+    private static final Pattern ENCRYPTION = Pattern.compile("DEK-Info:\\s*([\\w-]+),((?:\\p{XDigit}{2}){8,16})");
+
     private static final byte[] VERSION_0 = Der.integer(BigInteger.ZERO);
 
     private Pem() {}
@@ -46,6 +47,8 @@ final class Pem {
         while (blocks.find()) {
             if (blocks.group(1).endsWith("CERTIFICATE")) {
                 certificates.add(factory.generateCertificate(new ByteArrayInputStream(decode(blocks.group(2)))));
+            } else if (blocks.group(1).equals("PKCS7")) {
+                certificates.addAll(factory.generateCertificates(new ByteArrayInputStream(decode(blocks.group(2)))));
             }
         }
         if (certificates.isEmpty()) {
@@ -58,37 +61,58 @@ final class Pem {
     static PrivateKey privateKey(String text, Secret password) throws GeneralSecurityException {
         Matcher blocks = BLOCK.matcher(text);
         while (blocks.find()) {
-            if (blocks.group(2).contains("ENCRYPTED") || blocks.group(1).equals("EC PRIVATE KEY")) {
-                throw new GeneralSecurityException("its private key has an old form;"
-                        + " convert it by: openssl pkcs8 -topk8 -in old.pem -out new.pem");
-            }
-            switch (blocks.group(1)) {
-                case "PRIVATE KEY" -> {
-                    return pkcs8(decode(blocks.group(2)));
-                }
-                case "ENCRYPTED PRIVATE KEY" -> {
-                    return pkcs8(decrypt(decode(blocks.group(2)), password));
-                }
-                case "RSA PRIVATE KEY" -> {
-                    return pkcs8(Der.sequence(VERSION_0, RSA, Der.octets(decode(blocks.group(2)))));
-                }
-                default -> {
-                    // Another block, such as a certificate or the parameters of a curve.
-                }
+            if (blocks.group(1).endsWith("PRIVATE KEY")) {
+                return key(blocks.group(1), content(blocks.group(2), password), password);
             }
         }
         throw new GeneralSecurityException("there is no private key in it (-----BEGIN PRIVATE KEY-----)");
     }
 
+    private static byte[] content(String block, Secret password) throws GeneralSecurityException {
+        Matcher header = ENCRYPTION.matcher(block);
+        return header.find()
+                ? new EncryptedKeys(password)
+                        .traditional(
+                                header.group(1),
+                                HexFormat.of().parseHex(header.group(2)),
+                                decode(block.substring(header.end())))
+                : decode(block);
+    }
+
+    private static PrivateKey key(String label, byte[] content, Secret password) throws GeneralSecurityException {
+        return switch (label) {
+            case "PRIVATE KEY" -> pkcs8(content);
+            case "ENCRYPTED PRIVATE KEY" -> pkcs8(new EncryptedKeys(password).pkcs8(content));
+            case "RSA PRIVATE KEY" -> pkcs8(Der.sequence(VERSION_0, RSA, Der.octets(content)));
+            case "EC PRIVATE KEY" -> {
+                // The parts are a version, the secret number, and the curve (RFC 5915).
+                byte[] curve = DerElement.of(content).part(2).content();
+                yield pkcs8(Der.sequence(VERSION_0, Der.sequence(Der.object(EC), curve), Der.octets(content)));
+            }
+            case "OPENSSH PRIVATE KEY" ->
+                throw new GeneralSecurityException("its private key has the form of OpenSSH; convert a"
+                        + " copy of the key by: ssh-keygen -p -m PKCS8 -N '' -f COPY, and put that in its place");
+            default -> throw new KeyFormException("its private key has the form " + label + ", which Java lacks", "");
+        };
+    }
+
     private static byte[] decode(String base64) throws GeneralSecurityException {
         try {
-            return Base64.getDecoder().decode(base64.replaceAll("\\s", ""));
+            // Text from JSON, such as the output of cfssl, has its line ends as a backslash and a letter.
+            return Base64.getDecoder().decode(base64.replaceAll("\\s|\\\\[nr]", ""));
         } catch (IllegalArgumentException noBase64) {
             throw new GeneralSecurityException("a block in it is damaged");
         }
     }
 
     private static PrivateKey pkcs8(byte[] encoded) throws GeneralSecurityException {
+        DerElement kind = DerElement.of(encoded).part(1);
+        if (kind.part(0).is(EC) && kind.part(1).isSequence()) {
+            throw new KeyFormException(
+                    "its private key has the numbers of its curve, but Java needs the curve's name, in the"
+                            + " certificate too",
+                    " -ec_param_enc named_curve");
+        }
         for (String algorithm : KEY_ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
@@ -97,35 +121,5 @@ final class Pem {
             }
         }
         throw new GeneralSecurityException("its private key is damaged, or of an unknown kind");
-    }
-
-    private static byte[] decrypt(byte[] encrypted, Secret password) throws GeneralSecurityException {
-        if (!password.isSet()) {
-            throw new GeneralSecurityException("its private key is encrypted, and ssl.key.password is not set");
-        }
-        EncryptedPrivateKeyInfo info;
-        try {
-            info = new EncryptedPrivateKeyInfo(encrypted);
-        } catch (IOException damaged) {
-            throw new GeneralSecurityException(
-                    "its private key is damaged, or encrypted in a way that Java lacks, such as scrypt");
-        }
-        if (info.getAlgParameters() == null) {
-            throw new GeneralSecurityException("its private key is damaged");
-        }
-        // With PBES2, the usual scheme, the name of the cipher is in the parameters.
-        String algorithm =
-                info.getAlgName().equals("PBES2") ? info.getAlgParameters().toString() : info.getAlgName();
-        Cipher cipher = Cipher.getInstance(algorithm);
-        PBEKeySpec key = new PBEKeySpec(password.value().toCharArray());
-        cipher.init(
-                Cipher.DECRYPT_MODE,
-                SecretKeyFactory.getInstance(algorithm).generateSecret(key),
-                info.getAlgParameters());
-        try {
-            return info.getKeySpec(cipher).getEncoded();
-        } catch (GeneralSecurityException e) {
-            throw new GeneralSecurityException("ssl.key.password is wrong for its private key");
-        }
     }
 }

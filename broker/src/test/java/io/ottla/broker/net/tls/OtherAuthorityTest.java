@@ -16,8 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLEngineResult.HandshakeStatus;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,14 +80,15 @@ class OtherAuthorityTest {
         TlsEndpoint node = open(used, "broker.pem", false);
         SSLEngine client = client(old);
         SSLEngine server = node.forClient().engine();
-        shakeHands(client, server);
+        TrialHandshake.run(client, server);
 
         use(next, "broker.pem");
         use(next, "ca.pem");
         refresh(node);
 
-        shakeHands(client(next), node.forClient().engine());
-        assertThatThrownBy(() -> shakeHands(client(old), node.forClient().engine()))
+        TrialHandshake.run(client(next), node.forClient().engine());
+        assertThatThrownBy(
+                        () -> TrialHandshake.run(client(old), node.forClient().engine()))
                 .isInstanceOf(SSLHandshakeException.class);
         ByteBuffer record = ByteBuffer.allocate(BUFFER_BYTES);
         client.wrap(ByteBuffer.wrap(new byte[] {7}), record);
@@ -118,33 +117,5 @@ class OtherAuthorityTest {
 
     private static SSLEngine client(Path folder) throws TlsException {
         return open(folder, "client.pem", false).toNode("localhost", 9092).engine();
-    }
-
-    private static void shakeHands(SSLEngine client, SSLEngine server) throws SSLException {
-        ByteBuffer toServer = ByteBuffer.allocate(BUFFER_BYTES);
-        ByteBuffer toClient = ByteBuffer.allocate(BUFFER_BYTES);
-        client.beginHandshake();
-        server.beginHandshake();
-        while (!isDone(client) || !isDone(server)) {
-            step(client, toClient, toServer);
-            step(server, toServer, toClient);
-        }
-    }
-
-    private static boolean isDone(SSLEngine engine) {
-        return engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING;
-    }
-
-    private static void step(SSLEngine engine, ByteBuffer received, ByteBuffer sent) throws SSLException {
-        HandshakeStatus status = engine.getHandshakeStatus();
-        if (status == HandshakeStatus.NEED_TASK) {
-            engine.getDelegatedTask().run();
-        } else if (status == HandshakeStatus.NEED_WRAP) {
-            engine.wrap(ByteBuffer.allocate(0), sent);
-        } else if (status == HandshakeStatus.NEED_UNWRAP) {
-            received.flip();
-            engine.unwrap(received, ByteBuffer.allocate(BUFFER_BYTES));
-            received.compact();
-        }
     }
 }
