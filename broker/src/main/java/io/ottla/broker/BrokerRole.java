@@ -360,8 +360,6 @@ final class BrokerRole {
                 .guards()
                 .configure(configs.values().booleanValue("transaction.partition.verification.enable")));
         whenConfigured(configs -> logDirsConfigured());
-        tls.ifPresent(
-                endpoints -> whenConfigured(configs -> settings.tls(configs).forEach(endpoints::configure)));
         controller.addListener(quotas);
         controller.addListener(
                 new BrokerHealth(follower.service().views(), follower.service().partitions(), node.metrics()));

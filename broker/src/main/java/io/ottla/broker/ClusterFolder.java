@@ -2,11 +2,17 @@ package io.ottla.broker;
 
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.FormatSettings;
+import io.ottla.broker.config.NodeSettings;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.format.FirstUser;
 import io.ottla.broker.format.FirstVoters;
 import io.ottla.broker.format.FolderFormat;
 import io.ottla.broker.format.FormatOptions;
+import io.ottla.controller.decide.Ids;
+import io.ottla.controller.image.ListenerEndpoint;
+import io.ottla.controller.image.SecurityImage;
 import io.ottla.storage.dirs.DataFolderException;
+import io.ottla.storage.dirs.FoundFolders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +21,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Formats the empty data folder of a node whose settings name other nodes. */
+/** Formats the empty data folder of a node whose settings name other nodes, or the first users. */
 final class ClusterFolder {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFolder.class);
 
@@ -39,25 +45,63 @@ final class ClusterFolder {
                     + " cluster id on all nodes. If a node has data already, take the cluster.id in its"
                     + " meta.properties");
         }
+        write(node, settings.node().newClusterId().get(), new FirstVoters.BySettings());
+    }
+
+    /** Formats the folders of a single node with its first users, if all of them are empty. */
+    static void formatForUsers(Node node) throws DataFolderException, IOException {
+        Settings settings = node.settings();
+        boolean isNew = FoundFolders.isEmpty(node.disk(), settings.storage().metadataLogDir());
+        for (Path folder : settings.storage().logDirs()) {
+            isNew &= FoundFolders.isEmpty(node.disk(), folder);
+        }
+        if (isNew) {
+            write(
+                    node,
+                    settings.node()
+                            .newClusterId()
+                            .orElseGet(() -> Ids.random(node.random()).toString()),
+                    settings.controller().quorum().voters().isEmpty()
+                            ? new FirstVoters.ThisNode()
+                            : new FirstVoters.BySettings());
+        }
+    }
+
+    /** Names the first users that the cluster lacks. It may be older than the settings, or they may have been deleted. */
+    static void warnOfMissingUsers(Settings settings, SecurityImage stored) {
+        for (NodeSettings.NewUser user : settings.node().newUsers()) {
+            String name = user.credentials().user();
+            if (!stored.scram()
+                    .containsKey(new SecurityImage.ScramUser(user.mechanism().type(), name))) {
+                LOG.warn(
+                        "User {} cannot log in by {}: KAFKA_CLIENT_USERS and its like add such users only at the first start"
+                                + " of the controllers. Add the user by kafka-configs --entity-type users",
+                        name,
+                        user.mechanism().saslName());
+            }
+        }
+    }
+
+    private static void write(Node node, String clusterId, FirstVoters voters) throws DataFolderException, IOException {
+        Settings settings = node.settings();
+        List<FirstUser> users = settings.node().newUsers().stream()
+                .map(user -> FirstUser.of(user, node.random()))
+                .toList();
         FormatOptions options = new FormatOptions(
-                folder,
-                settings.node().newClusterId().get(),
-                new FirstVoters.BySettings(),
-                Map.of(),
-                Optional.empty(),
-                true);
+                settings.storage().metadataLogDir(), clusterId, voters, Map.of(), Optional.empty(), true, users);
         new FolderFormat(options, formatSettings(settings), node.random())
                 .run(node.disk(), node.clockMs().getAsLong(), LOG::info);
     }
 
     private static FormatSettings formatSettings(Settings settings) {
+        ListenerEndpoint own = ControllerSetup.listeners(settings, List.of()).getFirst();
         return new FormatSettings(
                 settings.node().nodeId(),
                 true,
                 settings.node().isController(),
                 !settings.controller().quorum().voters().isEmpty(),
                 settings.controller().quorum().listenerName(),
-                new Endpoint("localhost", 0),
+                new Endpoint(own.host(), own.port()),
                 settings.storage().logDirs(),
                 settings.storage().metadataLogDir(),
                 List.of());

@@ -56,7 +56,7 @@ final class ControllerSetup {
                 DelegationTokenKeys.rules(settings.configs()));
     }
 
-    private static List<ListenerEndpoint> listeners(Settings settings, List<BoundListener> bound) {
+    static List<ListenerEndpoint> listeners(Settings settings, List<BoundListener> bound) {
         boolean isOpen = settings.controller().quorum().isOpen();
         List<ListenerEndpoint> listeners = settings.network().controllerListeners().stream()
                 .map(listener -> endpoint(listener, isOpen, bound))

@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Checks the data folders and opens them. A failed check changes no folder. However, an empty metadata folder is
- * formatted before the checks if the settings of the metadata quorum name another node.
+ * formatted before the checks if the settings of the metadata quorum name another node, or if a new cluster gets users.
  */
 final class DataFolderOpening {
     private DataFolderOpening() {}
@@ -28,6 +28,8 @@ final class DataFolderOpening {
         Path metadataFolder = settings.storage().metadataLogDir();
         if (settings.controller().quorum().hasOthers() && FoundFolders.isEmpty(disk, metadataFolder)) {
             ClusterFolder.format(node);
+        } else if (!settings.node().newUsers().isEmpty()) {
+            ClusterFolder.formatForUsers(node);
         }
         OpenRequest request = new OpenRequest(
                 settings.storage().logDirs(),

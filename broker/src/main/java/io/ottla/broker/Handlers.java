@@ -163,7 +163,9 @@ final class Handlers {
     private Optional<String> refusalOfTls(BrokerConfigs changed) {
         if (tls.isPresent()) {
             try {
-                for (TlsSettings each : settings.tls(changed)) {
+                BrokerConfigs present = settings.configs()
+                        .at(controller.image(), settings.node().nodeId());
+                for (TlsSettings each : settings.changedTls(present, changed)) {
                     tls.get().check(each);
                 }
             } catch (SettingsException | TlsException e) {

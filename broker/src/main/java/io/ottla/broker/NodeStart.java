@@ -128,8 +128,15 @@ final class NodeStart {
         // After a failure in the constructor, start() would not clean up.
         beforeStop = TopicsImage.EMPTY;
         Controller controller = openController(dirs, quorum);
+        if (tls.isPresent()) {
+            controller.addListener(new OwnConfigsFollower(
+                    settings.configs(),
+                    node.id(),
+                    configs -> tls.get().follow(listener -> settings.tls(listener, configs))));
+        }
         if (broker.isPresent()) {
             broker.get().serve(controller, beforeStop, quorum);
+            ClusterFolder.warnOfMissingUsers(settings, controller.image().security());
         } else {
             node.progress().complete();
         }
@@ -252,6 +259,7 @@ final class NodeStart {
         }
         TlsEndpoints opened = TlsEndpoints.open(used);
         node.parts().add("The certificates", opened::close);
+        opened.follow(listener -> settings.tls(listener, settings.configs()));
         return Optional.of(opened);
     }
 

@@ -14,12 +14,30 @@ import java.util.Set;
  * @param newClusterId the cluster id for empty data folders, if the source has one
  * @param byVariables whether any key was given in the form of an environment variable, such as {@code KAFKA_LOG_DIRS}.
  *     Files may have such keys, too
+ * @param sources the origins of the values that were read from other files, by key
+ * @param ofBitnami the variables that only Bitnami's image knows, by their names in capitals
  */
 public record GivenKeys(
-        Map<String, String> values, Map<String, String> places, Optional<String> newClusterId, boolean byVariables) {
+        Map<String, String> values,
+        Map<String, String> places,
+        Optional<String> newClusterId,
+        boolean byVariables,
+        Map<String, ValueSource> sources,
+        Map<String, String> ofBitnami) {
     public GivenKeys {
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
         places = Map.copyOf(places);
+        sources = Map.copyOf(sources);
+        ofBitnami = Map.copyOf(ofBitnami);
+    }
+
+    /** Keys that need neither other files nor Bitnami's rules. */
+    public GivenKeys(
+            Map<String, String> values,
+            Map<String, String> places,
+            Optional<String> newClusterId,
+            boolean byVariables) {
+        this(values, places, newClusterId, byVariables, Map.of(), Map.of());
     }
 
     /** Keys without places or a cluster id. */

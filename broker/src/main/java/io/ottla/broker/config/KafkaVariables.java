@@ -1,7 +1,5 @@
 package io.ottla.broker.config;
 
-import io.ottla.broker.config.file.FileText;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -12,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +19,8 @@ import java.util.stream.Stream;
  * escape character, as in {@code server.properties}. Bitnami's images call the same variables {@code KAFKA_CFG_...}.
  *
  * <p>Some variables name files in {@link #SECRETS}. {@code KAFKA_SSL_KEYSTORE_FILENAME} is a key store, and {@code
- * KAFKA_SSL_KEYSTORE_CREDENTIALS} a file with its password.
+ * KAFKA_SSL_KEYSTORE_CREDENTIALS} a file with its password. A variable that ends in {@code _FILE} names a file with the value of
+ * its key. Each call of {@link #read} uses its own instance.
  */
 public final class KafkaVariables {
     private static final String PREFIX = "KAFKA_";
@@ -70,7 +70,25 @@ public final class KafkaVariables {
     /** The host of a listener. It may contain a variable such as {@code ${provider:key}}. */
     private static final Pattern HOST = Pattern.compile("://(?:\\[[^]]*]|(?:\\$\\{[^}]*}|[^:,])*):");
 
-    private KafkaVariables() {}
+    private static final String FILE = ".file";
+
+    private final Path secrets;
+
+    /** The values of the variables that name listeners, with commas between them. */
+    private final String listeners;
+
+    private final Map<String, String> values = new LinkedHashMap<>();
+    private final Map<String, String> places = new LinkedHashMap<>();
+    private final Map<String, ValueSource> sources = new LinkedHashMap<>();
+    private final Map<String, String> ofBitnami = new LinkedHashMap<>();
+
+    private KafkaVariables(Map<String, String> variables, Path secrets) {
+        this.secrets = secrets;
+        this.listeners = variables.keySet().stream()
+                .filter(name -> keyOf(name).endsWith("listeners") || keyOf(name).endsWith("protocol.map"))
+                .map(variables::get)
+                .collect(Collectors.joining(","));
+    }
 
     /** True if a variable with this name is meant for a broker or its process. */
     static boolean has(String name) {
@@ -84,46 +102,101 @@ public final class KafkaVariables {
 
     /** @param secrets the folder of key stores and passwords */
     static GivenKeys read(Map<String, String> environment, Path secrets) {
-        Map<String, String> values = new LinkedHashMap<>();
-        Map<String, String> places = new LinkedHashMap<>();
-        boolean hasTls = environment.values().stream().anyMatch(text -> text.contains("SSL"));
-        new TreeMap<>(environment).forEach((name, text) -> {
-            if (has(name) && !name.equals(CLUSTER_ID) && !ABOUT_THE_PROCESS.contains(name.toUpperCase(Locale.ROOT))) {
-                String named = keyOf(name);
-                String value = value(name, named, text);
-                String key = FILES.getOrDefault(named, named);
-                boolean isFile = !key.equals(named) && !value.isBlank();
-                // Kafka's images look for passwords only where a listener has TLS.
-                if (isFile && key.endsWith(".password") && !hasTls && !Files.exists(secrets.resolve(value))) {
-                    return;
-                }
-                values.put(key, isFile ? ofFile(key, name, secrets, value) : value);
-                places.put(key, name);
-            }
-        });
-        listenWhereAdvertised(values);
+        Map<String, String> variables = new TreeMap<>(environment);
+        variables
+                .keySet()
+                .removeIf(name -> !has(name)
+                        || name.equals(CLUSTER_ID)
+                        || ABOUT_THE_PROCESS.contains(name.toUpperCase(Locale.ROOT)));
+        KafkaVariables keys = new KafkaVariables(variables, secrets);
+        variables.forEach(keys::add);
+        keys.readFiles();
+        listenWhereAdvertised(keys.values);
         Optional<String> clusterId = Stream.concat(Stream.of(CLUSTER_ID), BITNAMI_CLUSTER_IDS.stream())
                 .map(name -> Spelling.plain(name, environment.getOrDefault(name, "")))
                 .filter(id -> !id.isBlank())
                 .findFirst();
-        return new GivenKeys(values, places, clusterId, !values.isEmpty());
+        return new GivenKeys(keys.values, keys.places, clusterId, !keys.values.isEmpty(), keys.sources, keys.ofBitnami);
     }
 
-    /** The file's path for a key that ends with {@code .location}; otherwise the password in the file. */
-    private static String ofFile(String key, String variable, Path secrets, String value) {
-        Path file = secrets.resolve(value);
+    private void add(String name, String text) {
+        String capitals = name.toUpperCase(Locale.ROOT);
+        if (capitals.equals("KAFKA_OPTS_FILE") && !text.isBlank()) {
+            throw new SettingsException(
+                            "options in a file are not read, and may be about logins; put them into KAFKA_OPTS")
+                    .at(name);
+        }
+        boolean isKey = !BitnamiVariables.has(capitals);
+        if ((!isKey || capitals.startsWith(BITNAMI_PREFIX)) && !text.isBlank()) {
+            ofBitnami.put(capitals, text);
+        }
+        if (isKey) {
+            String key = spelt(keyOf(name));
+            put(key, value(name, key, text), name);
+        }
+    }
+
+    private void put(String key, String value, String variable) {
+        String other = values.getOrDefault(key, "");
+        if (other.isBlank() || !ProtectingKeys.has(key)) {
+            values.put(key, value);
+            places.put(key, variable);
+        } else if (!value.isBlank() && !value.equals(other)) {
+            throw new SettingsException(
+                    places.get(key) + " and " + variable + " give different values to " + key + "; remove one of them");
+        }
+    }
+
+    /** Restores the underscores and hyphens in the names of a listener and a mechanism, as in {@code sasl_ssl}. */
+    private String spelt(String key) {
+        return key.startsWith(ListenerKey.PREFIX)
+                ? ListenerKey.parse(key)
+                        .flatMap(own -> own.speltFor(List.of(listeners.split("[^\\w-]+"))))
+                        .orElse(key)
+                : key;
+    }
+
+    /** Replaces the keys that name files by the keys that the broker reads. */
+    private void readFiles() {
+        for (String named : List.copyOf(values.keySet())) {
+            String key = named.endsWith(FILE) ? named.substring(0, named.length() - FILE.length()) : named;
+            if (FILES.containsKey(named)) {
+                addSecret(
+                        FILES.get(named),
+                        places.remove(named),
+                        Spelling.unquoted(values.remove(named).strip()));
+            } else if (!UnknownKeys.isKnown(named)
+                    && UnknownKeys.isKnown(key)
+                    && !values.get(named).isBlank()) {
+                String variable = places.remove(named);
+                addSource(spelt(key), variable, ValueSource.ofFileVariable(variable, values.remove(named)));
+            }
+        }
+    }
+
+    private void addSecret(String key, String variable, String name) {
+        Path file = secrets.resolve(name);
+        // Kafka's images prefer these files to the key's own variable only if a listener's name ends with SSL.
+        boolean prevails =
+                values.getOrDefault(key, "").isBlank() || (listeners.contains("SSL://") && Files.exists(file));
+        if (name.isEmpty() || !prevails) {
+            return;
+        }
         if (key.endsWith(".location")) {
-            return file.toString();
+            values.put(key, file.toString());
+            places.put(key, variable);
+        } else if (listeners.contains("SSL") || Files.exists(file)) {
+            addSource(
+                    key,
+                    variable,
+                    ValueSource.ofFile(file, variable, "a file in " + secrets + " that holds the password"));
         }
-        try {
-            return FileText.read(file).strip();
-        } catch (IOException e) {
-            // The variable may hold the password itself by mistake, so the message repeats no part of it.
-            throw new SettingsException("this variable must name a file in " + secrets
-                            + " that holds the password, but that file cannot be read: "
-                            + e.getClass().getSimpleName())
-                    .at(variable);
-        }
+    }
+
+    private void addSource(String key, String variable, ValueSource source) {
+        values.put(key, Spelling.value(key, source.read()));
+        places.put(key, variable);
+        sources.put(key, source);
     }
 
     private static String keyOf(String variable) {

@@ -1,7 +1,6 @@
 package io.ottla.broker.config;
 
 import io.ottla.controller.access.AccessKeys;
-import io.ottla.controller.access.AccessPolicy;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigValues;
 import java.util.Collection;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Warns about configured keys that have no effect. {@link Refusals} refuses the keys that are unsafe to ignore. */
 final class KeysWithoutEffect {
@@ -54,21 +52,7 @@ final class KeysWithoutEffect {
             "transaction.state.log.load.buffer.size",
             "unstable.feature.versions.enable");
 
-    private static final String JAAS = "sasl.jaas.config";
-
-    /** The number of parts in {@code listener.name.<listener>.<mechanism>.sasl.jaas.config}. */
-    private static final int JAAS_PARTS = 7;
-
     private KeysWithoutEffect() {}
-
-    /** A warning about a JAAS key that lacks its listener or its mechanism. Kafka ignores such a key too. */
-    static Optional<String> jaasWarning(Collection<String> given) {
-        return given.stream()
-                .filter(key -> key.endsWith(JAAS) && key.split("\\.").length < JAAS_PARTS)
-                .findFirst()
-                .map(key -> key + " has no effect: the key must name a listener and a mechanism, as in"
-                        + " listener.name.x.scram-sha-256." + JAAS);
-    }
 
     /** A warning about a key of the authorizer when no authorizer is set. */
     static Optional<String> accessWarning(Map<String, String> given) {
@@ -78,27 +62,6 @@ final class KeysWithoutEffect {
                         .filter(AccessKeys::has)
                         .findFirst()
                         .map(key -> key + " has no effect without authorizer.class.name, so clients may do everything");
-    }
-
-    /** A warning about an entry of {@code super.users} that matches no client. */
-    static Optional<String> superUserWarning(Map<String, String> given) {
-        Optional<AccessPolicy> policy = AccessKeys.policy(given);
-        if (policy.isEmpty()) {
-            return Optional.empty();
-        }
-        // As constants, these patterns would be compiled at each start, even without an authorizer.
-        Pattern secondPrincipal = Pattern.compile(",\\s*User:");
-        Pattern blankInName = Pattern.compile("=.*,\\s+[\\w.]+=");
-        for (String user : policy.get().superUsers()) {
-            if (secondPrincipal.matcher(user).find()) {
-                return Optional.of("super.users has \"" + user + "\" as a single user; write semicolons between users");
-            }
-            if (blankInName.matcher(user).find()) {
-                return Optional.of("super.users has \"" + user
-                        + "\", but names in certificates have no blanks after commas, as in User:CN=a,O=b");
-            }
-        }
-        return Optional.empty();
     }
 
     /** One warning that names all of {@link #KEYS} that are set to other values than Kafka's defaults. */

@@ -79,12 +79,31 @@ final class ListenerReader {
         return protocols.getOrDefault(name, SecurityProtocol.PLAINTEXT);
     }
 
-    /**
-     * The name of the listener for other brokers.
-     *
-     * @param protocolGiven whether {@code security.inter.broker.protocol} was set explicitly
-     */
-    String interBroker(boolean protocolGiven) {
+    /** The protocols of this node's listeners and of the controllers' listener, by name. The caller may change the map. */
+    Map<String, SecurityProtocol> inUse() {
+        Map<String, SecurityProtocol> used = new LinkedHashMap<>();
+        endpoints("listeners").keySet().forEach(name -> used.put(name, protocol(name)));
+        used.put(normalised(values.list("controller.listener.names").getFirst()), ofControllers());
+        return used;
+    }
+
+    /** True if this node uses neither TLS nor logins. */
+    boolean arePlain() {
+        return inUse().values().stream().allMatch(protocol -> protocol == SecurityProtocol.PLAINTEXT);
+    }
+
+    /** The names of all listeners that have a protocol. Some may exist only at other nodes. */
+    Set<String> names() {
+        return protocols.keySet();
+    }
+
+    boolean isOfControllers(String listener) {
+        return controllerNames.contains(listener);
+    }
+
+    /** The name of the listener for other brokers. */
+    String interBroker() {
+        boolean protocolGiven = given.containsKey("security.inter.broker.protocol");
         String name = values.optionalText("inter.broker.listener.name").orElse(null);
         String key = name == null ? "security.inter.broker.protocol" : "inter.broker.listener.name";
         if (name != null && protocolGiven) {
@@ -94,7 +113,9 @@ final class ListenerReader {
                     "nothing while inter.broker.listener.name is set");
         }
         String wanted = normalised(name == null ? values.text("security.inter.broker.protocol") : name);
-        List<String> names = forClients().stream().map(Listener::name).toList();
+        List<String> names = endpoints("listeners").keySet().stream()
+                .filter(listener -> !isOfControllers(listener))
+                .toList();
         if (names.contains(wanted)) {
             return wanted;
         }

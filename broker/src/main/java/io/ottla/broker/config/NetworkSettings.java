@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param interBrokerListenerName the listener that other brokers connect to
  * @param ofControllers the protocol by which this node reaches the controllers
  * @param ownLogins this node's logins at other nodes
+ * @param sources the origins of values that are kept outside the settings, by key
  */
 public record NetworkSettings(
         List<Listener> listeners,
@@ -35,11 +36,23 @@ public record NetworkSettings(
         String interBrokerListenerName,
         SecurityProtocol ofControllers,
         ServerSettings server,
-        OwnLogins ownLogins) {
+        OwnLogins ownLogins,
+        Map<String, ValueSource> sources) {
+
+    /** Settings that hold all of their values themselves. */
+    public NetworkSettings(
+            List<Listener> listeners,
+            List<Listener> controllerListeners,
+            String interBrokerListenerName,
+            SecurityProtocol ofControllers,
+            ServerSettings server,
+            OwnLogins ownLogins) {
+        this(listeners, controllerListeners, interBrokerListenerName, ofControllers, server, ownLogins, Map.of());
+    }
 
     NetworkSettings withOwnLogins(OwnLogins logins) {
         return new NetworkSettings(
-                listeners, controllerListeners, interBrokerListenerName, ofControllers, server, logins);
+                listeners, controllerListeners, interBrokerListenerName, ofControllers, server, logins, sources);
     }
 
     /** The entry of {@code listeners} with this name. */
@@ -65,25 +78,33 @@ public record NetworkSettings(
         return addresses(controllerListeners, tls, users, metrics);
     }
 
-    /**
-     * The TLS settings of all encrypted listeners on which this node accepts connections, or to which it connects.
-     *
-     * @param configs the configuration, which may have changed since the start
-     * @param controllerListener the name of the controllers' listener
-     */
-    List<TlsSettings> tls(BrokerConfigs configs, String controllerListener) {
+    /** The encrypted listeners on which this node accepts connections, or to which it connects. */
+    Map<String, SecurityProtocol> encrypted(QuorumSettings quorum) {
         Map<String, SecurityProtocol> encrypted = new LinkedHashMap<>();
-        encrypted.put(controllerListener, ofControllers);
+        encrypted.put(quorum.listenerName(), ofControllers);
         listeners.forEach(listener -> encrypted.put(listener.name(), listener.securityProtocol()));
         controllerListeners.forEach(listener -> encrypted.put(listener.name(), listener.securityProtocol()));
         encrypted.values().removeIf(protocol -> !protocol.encrypted());
-        return encrypted.entrySet().stream()
-                .map(entry -> TlsReader.read(
-                        entry.getKey(),
-                        entry.getValue(),
-                        configs.given(),
-                        entry.getKey().equals(interBrokerListenerName)))
-                .toList();
+        return encrypted;
+    }
+
+    TlsSettings tls(String listener, BrokerConfigs configs, QuorumSettings quorum) {
+        return TlsReader.read(
+                listener,
+                encrypted(quorum).get(listener),
+                new StoreValues(configs, sources).of(listener),
+                use(listener, quorum));
+    }
+
+    private TlsSettings.Use use(String listener, QuorumSettings quorum) {
+        boolean isOfQuorum = quorum.isOpen() && listener.equals(quorum.listenerName());
+        if (isOfQuorum && controllerListeners.isEmpty()) {
+            return TlsSettings.Use.TO_CONTROLLERS;
+        }
+        if (!isOfQuorum && !listener.equals(interBrokerListenerName)) {
+            return TlsSettings.Use.FOR_CLIENTS;
+        }
+        return quorum.hasOthers() ? TlsSettings.Use.BETWEEN_NODES : TlsSettings.Use.FOR_LATER_NODES;
     }
 
     /**
@@ -148,7 +169,7 @@ public record NetworkSettings(
     private static boolean needsCertificate(Listener listener, Map<String, String> given) {
         SecurityProtocol protocol = listener.securityProtocol();
         return protocol.encrypted()
-                && TlsReader.read(listener.name(), protocol, given, false).clientAuth() == ClientAuth.REQUIRED;
+                && TlsReader.read(listener.name(), protocol, given).clientAuth() == ClientAuth.REQUIRED;
     }
 
     private List<ListenAddress> addresses(

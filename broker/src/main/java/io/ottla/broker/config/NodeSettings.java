@@ -1,5 +1,8 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.sasl.jaas.Credentials;
+import io.ottla.controller.image.ScramMechanism;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -9,8 +12,18 @@ import java.util.Set;
  * @param roles never empty
  * @param newClusterId the cluster id for empty data folders. It may be any text; without it, the id is drawn at random.
  *     Folders that already belong to a cluster keep their id.
+ * @param newUsers the users that a cluster gets if it begins with this node's empty data folders
  */
-public record NodeSettings(int nodeId, Set<Role> roles, Optional<String> rack, Optional<String> newClusterId) {
+public record NodeSettings(
+        int nodeId, Set<Role> roles, Optional<String> rack, Optional<String> newClusterId, List<NewUser> newUsers) {
+
+    /** A node that gives a new cluster no users. */
+    public NodeSettings(int nodeId, Set<Role> roles, Optional<String> rack, Optional<String> newClusterId) {
+        this(nodeId, roles, rack, newClusterId, List.of());
+    }
+
+    /** A user that logs in by SCRAM. */
+    public record NewUser(ScramMechanism mechanism, Credentials credentials) {}
 
     /** A part that a process plays in its cluster ({@code process.roles}). */
     public enum Role {

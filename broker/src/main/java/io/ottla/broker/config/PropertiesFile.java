@@ -133,6 +133,12 @@ public final class PropertiesFile {
         GivenKeys byVariables = KafkaVariables.read(variables);
         values.putAll(byVariables.values());
         byVariables.places().forEach((key, variable) -> places.put(key, places.get(variable)));
-        return new GivenKeys(values, places, byVariables.newClusterId(), !variables.isEmpty());
+        return new GivenKeys(
+                values,
+                places,
+                byVariables.newClusterId(),
+                !variables.isEmpty(),
+                byVariables.sources(),
+                byVariables.ofBitnami());
     }
 }

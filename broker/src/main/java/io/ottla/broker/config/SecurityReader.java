@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /** Reads how each listener protects its connections, and how this node logs in to others. */
 final class SecurityReader {
-    private static final String AT_BROKERS = "sasl.mechanism.inter.broker.protocol";
-    private static final String AT_CONTROLLERS = "sasl.mechanism.controller.protocol";
+    static final String AT_BROKERS = "sasl.mechanism.inter.broker.protocol";
+    static final String AT_CONTROLLERS = "sasl.mechanism.controller.protocol";
 
     private SecurityReader() {}
 
@@ -31,7 +31,7 @@ final class SecurityReader {
     }
 
     private static void checkHasKeys(String listener, SecurityProtocol protocol, Map<String, String> given) {
-        if (!TlsReader.read(listener, protocol, given, false).keys().isSet()) {
+        if (!TlsReader.read(listener, protocol, given).keys().isSet()) {
             throw new SettingsException("listener " + listener + " needs a certificate: set ssl.keystore.location to a"
                     + " file with a private key and its certificates");
         }

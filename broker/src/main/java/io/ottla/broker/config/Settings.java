@@ -1,5 +1,6 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.config.provider.ConfigProviders;
 import io.ottla.broker.coordinator.group.GroupCoordinatorSettings;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinatorSettings;
 import io.ottla.broker.net.tls.TlsSettings;
@@ -46,7 +47,32 @@ public record Settings(
      * @param current the node's configuration, which may have changed since its start
      */
     public List<TlsSettings> tls(BrokerConfigs current) {
-        return network.tls(current, controller.quorum().listenerName());
+        return network.encrypted(controller.quorum()).keySet().stream()
+                .map(listener -> tls(listener, current))
+                .toList();
+    }
+
+    /**
+     * The TLS settings of one listener. Reads values from other files again, and so waits for the disk.
+     *
+     * @throws SettingsException when a value is wrong, or cannot be read
+     */
+    public TlsSettings tls(String listener, BrokerConfigs current) {
+        return network.tls(listener, current, controller.quorum());
+    }
+
+    /**
+     * The new TLS settings of the listeners whose {@code ssl.*} keys a client wants to change.
+     *
+     * @throws SettingsException when a key or a value is wrong
+     */
+    public List<TlsSettings> changedTls(BrokerConfigs before, BrokerConfigs after) {
+        after.dynamicOfThis().keySet().forEach(TlsReader::checkKey);
+        return network.encrypted(controller.quorum()).keySet().stream()
+                .filter(listener ->
+                        !TlsReader.dynamicKeys(listener, before).equals(TlsReader.dynamicKeys(listener, after)))
+                .map(listener -> tls(listener, after))
+                .toList();
     }
 
     /**
@@ -104,6 +130,9 @@ public record Settings(
         /** The place of each key, for messages: {@code server.properties, line 3}. */
         private final Map<String, String> places = new LinkedHashMap<>();
 
+        private final Map<String, ValueSource> sources = new LinkedHashMap<>();
+        private final Map<String, String> ofBitnami = new LinkedHashMap<>();
+
         private Map<String, String> environment = System.getenv();
         private boolean temporaryData;
         private String newClusterId;
@@ -115,6 +144,7 @@ public record Settings(
         public Builder set(String key, String value) {
             properties.put(key, value);
             places.remove(key);
+            sources.remove(key);
             return this;
         }
 
@@ -128,6 +158,8 @@ public record Settings(
                     .forEach(properties.keySet()::removeAll);
             given.values().forEach(this::set);
             places.putAll(given.places());
+            sources.putAll(given.sources());
+            ofBitnami.putAll(given.ofBitnami());
             given.newClusterId().ifPresent(this::newClusterId);
             return this;
         }
@@ -172,11 +204,23 @@ public record Settings(
 
         /** @throws SettingsException when a value is wrong, or two values contradict each other */
         public Settings build() {
+            Map<String, ValueSource> allSources = new LinkedHashMap<>(sources);
+            if (properties.containsKey(ConfigProviders.KEY)) {
+                allSources.putAll(ValueSource.ofProviders(properties, environment));
+            }
             try {
                 return SettingsReader.withoutVariables(
                         properties,
                         environment,
-                        values -> SettingsReader.read(values, places, newClusterId, temporaryData));
+                        values -> SettingsReader.read(
+                                new GivenKeys(
+                                        values,
+                                        places,
+                                        Optional.ofNullable(newClusterId),
+                                        false,
+                                        allSources,
+                                        ofBitnami),
+                                temporaryData));
             } catch (SettingsException e) {
                 throw e.at(places);
             }

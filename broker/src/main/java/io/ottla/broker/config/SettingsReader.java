@@ -58,40 +58,43 @@ final class SettingsReader {
 
     private static final int STOCK_RECEIVE_BUFFER_BYTES = 102_400;
 
-    /** The keys that name the controllers. Without them, a node is the only one of its cluster. */
-    private static final List<String> QUORUM =
-            List.of("controller.quorum.voters", "controller.quorum.bootstrap.servers");
-
+    private final NodeKeys keys;
     private final BrokerConfigs configs;
     private final ConfigValues values;
+    private final ListenerReader listeners;
 
-    private SettingsReader(BrokerConfigs configs, ConfigValues values) {
-        this.configs = configs;
-        this.values = values;
+    private SettingsReader(NodeKeys keys) {
+        this.keys = keys;
+        this.configs = BrokerConfigs.of(keys.values());
+        this.values = configs.values();
+        checkTogether(values);
+        this.listeners = new ListenerReader(values, configs.given());
     }
 
-    /**
-     * @param places where each key was found, for messages
-     * @param newClusterId null when it is not set
-     */
-    static Settings read(
-            Map<String, String> given, Map<String, String> places, String newClusterId, boolean temporaryData) {
-        Map<String, String> properties = checked(given);
-        List<String> warnings = new ArrayList<>(UnknownKeys.warnings(properties.keySet(), places));
-        if (QUORUM.stream().allMatch(key -> properties.getOrDefault(key, "").isBlank())) {
-            warnings.addAll(ReplicationFactors.limitToOne(properties));
+    /** @param given the keys of all sources, without variables of config providers */
+    static Settings read(GivenKeys given, boolean temporaryData) {
+        NodeKeys keys = new NodeKeys(
+                checked(given.values()),
+                given.places(),
+                new LinkedHashMap<>(given.sources()),
+                new ArrayList<>(UnknownKeys.warnings(given.values().keySet(), given.places())));
+        List<NodeSettings.NewUser> newUsers =
+                given.ofBitnami().isEmpty() ? List.of() : BitnamiVariables.apply(given.ofBitnami(), keys);
+        MissingFeatures.drop(keys);
+        if (!keys.nameControllers()) {
+            keys.warnings().addAll(ReplicationFactors.limitToOne(keys.values()));
         }
-        BrokerConfigs configs = BrokerConfigs.of(properties);
-        ConfigValues values = configs.values();
-        checkTogether(values);
-        Refusals.check(properties, values);
-        KeysWithoutEffect.warning(properties.keySet(), values).ifPresent(warnings::add);
-        KeysWithoutEffect.jaasWarning(properties.keySet()).ifPresent(warnings::add);
-        KeysWithoutEffect.accessWarning(properties).ifPresent(warnings::add);
-        KeysWithoutEffect.superUserWarning(properties).ifPresent(warnings::add);
-        lateHeartbeats(values).ifPresent(warnings::add);
-        return new SettingsReader(configs, values)
-                .settings(Optional.ofNullable(newClusterId), List.copyOf(warnings), temporaryData);
+        SettingsReader reader = new SettingsReader(keys);
+        reader.checkEffects();
+        return reader.settings(given.newClusterId(), newUsers, temporaryData);
+    }
+
+    private void checkEffects() {
+        Refusals.check(keys, values, listeners);
+        new ProtectingKeys(keys, listeners).check();
+        KeysWithoutEffect.warning(keys.values().keySet(), values).ifPresent(keys.warnings()::add);
+        KeysWithoutEffect.accessWarning(keys.values()).ifPresent(keys.warnings()::add);
+        lateHeartbeats(values).ifPresent(keys.warnings()::add);
     }
 
     /**
@@ -168,19 +171,17 @@ final class SettingsReader {
                         + ": the broker may be fenced between two heartbeats");
     }
 
-    private Settings settings(Optional<String> newClusterId, List<String> warnings, boolean temporaryData) {
-        NodeSettings node =
-                new NodeSettings(values.intValue("node.id"), roles(), values.optionalText("broker.rack"), newClusterId);
+    private Settings settings(
+            Optional<String> newClusterId, List<NodeSettings.NewUser> newUsers, boolean temporaryData) {
+        NodeSettings node = new NodeSettings(
+                values.intValue("node.id"), roles(), values.optionalText("broker.rack"), newClusterId, newUsers);
         NetworkSettings network = network(node);
         Optional<Endpoint> metricsListener = metricsListener();
         Optional<Endpoint> consoleListener = consoleListener(node, network);
         KRaftSettings controller = controller(node, network);
         if (controller.quorum().isOpen()) {
             network = network.withOwnLogins(SecurityReader.ownLogins(
-                    configs.given(),
-                    new ListenerReader(values, configs.given()),
-                    controller.quorum(),
-                    network.interBrokerListenerName()));
+                    configs.given(), listeners, controller.quorum(), network.interBrokerListenerName()));
         }
         BrokerSettings broker = broker();
         OttlaKeys.compressionCheck(configs.given());
@@ -203,7 +204,7 @@ final class SettingsReader {
                 transactions,
                 transactionGuards,
                 configs,
-                warnings);
+                List.copyOf(keys.warnings()));
     }
 
     private Optional<Endpoint> metricsListener() {
@@ -250,17 +251,15 @@ final class SettingsReader {
     }
 
     private NetworkSettings network(NodeSettings node) {
-        ListenerReader listeners = new ListenerReader(values, configs.given());
         listeners.checkRoles(node);
         return new NetworkSettings(
                 listeners.forClients(),
                 listeners.forControllers(),
-                node.isBroker()
-                        ? listeners.interBroker(configs.given().containsKey("security.inter.broker.protocol"))
-                        : "",
+                node.isBroker() ? listeners.interBroker() : "",
                 listeners.ofControllers(),
                 server(),
-                OwnLogins.NONE);
+                OwnLogins.NONE,
+                Map.copyOf(keys.sources()));
     }
 
     private ServerSettings server() {

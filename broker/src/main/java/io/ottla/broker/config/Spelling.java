@@ -1,6 +1,7 @@
 package io.ottla.broker.config;
 
 import io.ottla.controller.configdef.ConfigDefinitions;
+import io.ottla.controller.configdef.ConfigKey;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,14 +56,16 @@ final class Spelling {
 
     /** True if quotes, blanks and separators around a value of this key are never part of the value. */
     static boolean isPlain(String key) {
-        return OttlaKeys.has(key)
-                || ConfigDefinitions.broker()
-                        .find(key)
-                        .filter(known -> !known.sensitive())
-                        .isPresent();
+        String general = ListenerKey.generalOf(key);
+        return UnknownKeys.isGeneral(general)
+                && ConfigDefinitions.broker()
+                        .find(general)
+                        .filter(ConfigKey::sensitive)
+                        .isEmpty();
     }
 
-    private static String unquoted(String value) {
+    /** Removes the quotes around a whole value. */
+    static String unquoted(String value) {
         Matcher quoted = IN_QUOTES.matcher(value);
         if (!quoted.matches()) {
             return value;

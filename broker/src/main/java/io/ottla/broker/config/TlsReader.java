@@ -2,10 +2,12 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.net.tls.PrincipalRules;
 import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
 import io.ottla.controller.configdef.InvalidConfigException;
 import io.ottla.controller.configdef.Secret;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,29 +18,43 @@ import java.util.Optional;
  * ssl.*}.
  */
 final class TlsReader {
-    private static final String PREFIX = "listener.name.";
+    private static final String PREFIX = ListenerKey.PREFIX;
+
+    /** Ottla does the work of this class itself. */
+    private static final String KAFKAS_FACTORY = "org.apache.kafka.common.security.ssl.DefaultSslEngineFactory";
 
     private final String prefix;
     private final Map<String, String> given;
 
     private TlsReader(String listener, Map<String, String> given) {
-        this.prefix = PREFIX + listener.toLowerCase(Locale.ROOT) + ".";
+        this.prefix = ListenerKey.prefix(listener);
         this.given = given;
     }
 
     /**
      * @param listener the name of the listener, in upper case
      * @param given all keys that are set
-     * @param isForNodes whether other brokers connect to the listener
-     * @throws SettingsException when a value is wrong, or a key is misspelt and would have no effect
+     * @throws SettingsException when a value is wrong
      */
-    static TlsSettings read(String listener, SecurityProtocol protocol, Map<String, String> given, boolean isForNodes) {
-        given.keySet().forEach(TlsReader::checkKey);
-        return new TlsReader(listener, given).settings(listener, protocol, isForNodes);
+    static TlsSettings read(
+            String listener, SecurityProtocol protocol, Map<String, String> given, TlsSettings.Use use) {
+        return new TlsReader(listener, given).settings(listener, protocol, use);
     }
 
-    /** Refuses unknown keys. If a misspelt key were ignored, the listener would be less strict than it seems. */
-    private static void checkKey(String name) {
+    /** Reads the settings as those of a listener for clients. */
+    static TlsSettings read(String listener, SecurityProtocol protocol, Map<String, String> given) {
+        return read(listener, protocol, given, TlsSettings.Use.FOR_CLIENTS);
+    }
+
+    /** The {@code ssl.*} keys that clients have set for a listener, with their values. */
+    static Map<String, String> dynamicKeys(String listener, BrokerConfigs configs) {
+        Map<String, String> own = new LinkedHashMap<>(configs.dynamicOfThis());
+        own.keySet().removeIf(key -> !key.startsWith(ListenerKey.prefix(listener) + "ssl."));
+        return own;
+    }
+
+    /** Refuses a misspelt key from a client. If it were ignored, the listener would be less strict than it seems. */
+    static void checkKey(String name) {
         // The key listener.name.ssl.max.connections is no TLS setting. In it, "ssl" is the name of the listener.
         int dot = name.startsWith(PREFIX) ? name.lastIndexOf(".ssl.") : -1;
         boolean isOfListener = dot >= PREFIX.length();
@@ -53,8 +69,8 @@ final class TlsReader {
         }
     }
 
-    private TlsSettings settings(String listener, SecurityProtocol protocol, boolean isForNodes) {
-        if (!text("ssl.engine.factory.class").isEmpty()) {
+    private TlsSettings settings(String listener, SecurityProtocol protocol, TlsSettings.Use use) {
+        if (!List.of("", KAFKAS_FACTORY).contains(text("ssl.engine.factory.class"))) {
             throw wrong("ssl.engine.factory.class", "nothing, since Ottla loads no plug-in classes");
         }
         return new TlsSettings(
@@ -87,7 +103,7 @@ final class TlsReader {
                 principalRules(),
                 text("ssl.endpoint.identification.algorithm"),
                 new TlsSettings.OwnCertificate(
-                        isForNodes, isAllowed("ssl.allow.dn.changes"), isAllowed("ssl.allow.san.changes")));
+                        use, isAllowed("ssl.allow.dn.changes"), isAllowed("ssl.allow.san.changes")));
     }
 
     /** As in Kafka, listeners with SASL ignore the general key {@code ssl.client.auth}. */

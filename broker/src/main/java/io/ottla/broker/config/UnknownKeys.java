@@ -1,6 +1,5 @@
 package io.ottla.broker.config;
 
-import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Warns about unknown configuration keys. Each key that looks like a typing error gets its own line. Keys of other
@@ -29,6 +29,10 @@ final class UnknownKeys {
             Map.entry("zookeeper.", "Ottla needs no ZooKeeper"),
             Map.entry("jmx.", "there is no JMX; ottla.metrics.listener offers metrics over HTTP"),
             Map.entry("confluent.", "only Confluent's own server knows them"));
+
+    /** Kafka reads these keys, although its list of a broker's keys lacks them. */
+    private static final List<String> UNLISTED =
+            List.of("super.users", "allow.everyone.if.no.acl.found", "sasl.oauthbearer.header.urlencode");
 
     private UnknownKeys() {}
 
@@ -65,25 +69,18 @@ final class UnknownKeys {
     }
 
     static boolean isKnown(String key) {
-        return ConfigDefinitions.broker().find(key).isPresent()
-                || OttlaKeys.has(key)
-                || AccessKeys.has(key)
-                || isListenersOwn(key);
+        return isGeneral(key) || ListenerKey.parse(key).isPresent();
     }
 
-    /**
-     * True if the key has the form {@code listener.name.<listener>.<key>} or {@code
-     * listener.name.<listener>.<mechanism>.<key>}, with a known key at the end.
-     */
-    private static boolean isListenersOwn(String key) {
-        return key.startsWith("listener.name.")
-                && ConfigDefinitions.broker().keys().stream().anyMatch(known -> key.endsWith("." + known.name()));
+    /** True for a known key without the prefix of a listener. */
+    static boolean isGeneral(String key) {
+        return ConfigDefinitions.broker().find(key).isPresent() || OttlaKeys.has(key) || UNLISTED.contains(key);
     }
 
-    private static Optional<String> closest(String given) {
-        String key = given.toLowerCase(Locale.ROOT);
-        return ConfigDefinitions.broker().keys().stream()
-                .map(ConfigKey::name)
+    /** The known key that was probably meant. */
+    static Optional<String> closest(String given) {
+        String key = given.toLowerCase(Locale.ROOT).replace('_', '.').replace('-', '.');
+        return Stream.concat(ConfigDefinitions.broker().keys().stream().map(ConfigKey::name), UNLISTED.stream())
                 .filter(name -> typos(key, name) <= MAX_TYPOS)
                 .min(Comparator.comparingInt(name -> typos(key, name)));
     }

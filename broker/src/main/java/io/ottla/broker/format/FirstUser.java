@@ -1,5 +1,6 @@
 package io.ottla.broker.format;
 
+import io.ottla.broker.config.NodeSettings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.controller.image.OctetString;
 import io.ottla.controller.image.ScramMechanism;
@@ -60,6 +61,14 @@ public record FirstUser(ScramUser user, ScramCredential credential) {
                 salted == null
                         ? mechanism.credential(usedSalt, password, iterations)
                         : mechanism.credential(octets(usedSalt), octets(base64("saltedpassword", salted)), iterations));
+    }
+
+    /** @param random draws the salt */
+    public static FirstUser of(NodeSettings.NewUser user, RandomGenerator random) {
+        return new FirstUser(
+                new ScramUser(user.mechanism().type(), user.credentials().user()),
+                user.mechanism()
+                        .credential(randomSalt(random), user.credentials().password(), ScramMechanism.ITERATIONS_MIN));
     }
 
     private static ScramMechanism mechanism(String name) {

@@ -43,18 +43,6 @@ class AccessKeysTest {
                 .startsWith("super.users has no effect without authorizer.class.name");
     }
 
-    /** Kafka gives no warning. It reads the first text as a single user with the name {@code a,User:b}. */
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {"User:a,User:b | semicolons between users", "User:c;User:CN=a, O=b | no blanks after commas"})
-    void aSuperUserThatMatchesNoClientCausesAWarning(String users, String cause) {
-        assertThat(withAuthorizer().set("super.users", users).build().warnings())
-                .singleElement()
-                .asString()
-                .contains(cause);
-    }
-
     @ParameterizedTest
     @CsvSource({"super.users, alice", "allow.everyone.if.no.acl.found, yes"})
     void aWrongValueStopsTheStart(String key, String value) {

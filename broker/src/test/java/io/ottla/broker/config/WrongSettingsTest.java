@@ -30,14 +30,7 @@ class WrongSettingsTest {
         authorizer.class.name     | a.b.C            | org.apache.kafka.metadata.authorizer.StandardAuthorizer, \
         since no others can be loaded
         remote.log.storage.system.enable | true      | false, since there is no tiered storage
-        transaction.two.phase.commit.enable | true   | false, since transactions have one coordinator
-        metric.reporters          | a.b.C            | nothing, since metrics reporters cannot be loaded; \
-        ottla.metrics.listener offers metrics over HTTP
-        kafka.metrics.reporters   | a.b.C            | nothing, since metrics reporters cannot be loaded; \
-        ottla.metrics.listener offers metrics over HTTP
-        security.providers        | a.b.C            | nothing, since security providers cannot be loaded
         listener.name.plaintext.principal.builder.class | a.b.C | nothing, since principal builders cannot be loaded
-        group.consumer.assignors  | a.b.C            | uniform or range, since no others can be loaded
         group.coordinator.rebalance.protocols | consumer | a list that contains classic
         offsets.topic.compression.codec | 5          | 0 for none, 1 for gzip, 2 for snappy, 3 for lz4, 4 for zstd
         ottla.disk.reserve.bytes  | -1               | a whole number of bytes, at least 0

@@ -56,12 +56,20 @@ public final class ConfigProviders {
         Map<String, ConfigProvider> providers = new LinkedHashMap<>();
         for (String part : values.getOrDefault(KEY, "").split(",", -1)) {
             String name = part.strip();
-            if (!name.isEmpty() && !providers.containsKey(name)) {
+            if (!name.isEmpty() && !providers.containsKey(name) && !isForeignAndUnused(name)) {
                 providers.put(name, take(name));
             }
         }
         values.replaceAll((key, text) -> text.contains("${") ? replaced(key, text, providers) : text);
         return new ResolvedKeys(values, variables);
+    }
+
+    /** Such a provider does no harm. Its keys stay in {@link #values}, and get the warning for unknown keys. */
+    private boolean isForeignAndUnused(String name) {
+        return !List.of(ENVIRONMENT, FILE, FOLDER)
+                        .contains(values.getOrDefault(KEY + "." + name + ".class", "")
+                                .strip())
+                && values.values().stream().noneMatch(text -> text.contains("${" + name + ":"));
     }
 
     /** Makes a provider from the settings that configure it, and removes them from {@link #values}. */

@@ -7,8 +7,10 @@ import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
@@ -51,11 +53,11 @@ final class TlsContext {
         }
 
         /** A fingerprint of the content. It shows whether the files have changed. */
-        byte[] digest() {
+        String digest() {
             try {
                 MessageDigest digest = MessageDigest.getInstance("SHA-256");
                 digest.update(digest.digest(keys));
-                return digest.digest(trusted);
+                return HexFormat.of().formatHex(digest.digest(trusted));
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException(e);
             }
@@ -135,6 +137,14 @@ final class TlsContext {
         return engine;
     }
 
+    /** A client with this listener's algorithms that checks no host names. */
+    SSLEngine asClient(SSLContext keysAndTrust) {
+        SSLEngine engine = keysAndTrust.createSSLEngine();
+        engine.setUseClientMode(true);
+        restrict(engine);
+        return engine;
+    }
+
     /** The context itself, for code that cannot use an engine of {@link #forClient}. */
     SSLContext java() {
         return context;
@@ -175,7 +185,7 @@ final class TlsContext {
 
     /** The certificate of this node; empty if it has none. */
     Optional<X509Certificate> ownCertificate() {
-        return ownChain().map(chain -> chain[0]);
+        return ownChains().stream().findFirst().map(chain -> chain[0]);
     }
 
     /** True if this node shows the certificate to its clients. A key store may have several of them. */
@@ -188,34 +198,31 @@ final class TlsContext {
         }
     }
 
-    private Optional<X509Certificate[]> ownChain() {
+    /** The certificates of each key in the key store, with the key's own first. */
+    List<X509Certificate[]> ownChains() {
         if (keys.isEmpty()) {
-            return Optional.empty();
+            return List.of();
         }
         try {
+            List<X509Certificate[]> chains = new ArrayList<>();
             for (String alias : Collections.list(keys.get().aliases())) {
                 if (keys.get().isKeyEntry(alias) && keys.get().getCertificate(alias) instanceof X509Certificate) {
                     Certificate[] chain = keys.get().getCertificateChain(alias);
-                    return Optional.of(Arrays.copyOf(chain, chain.length, X509Certificate[].class));
+                    chains.add(Arrays.copyOf(chain, chain.length, X509Certificate[].class));
                 }
             }
-            return Optional.empty();
+            return chains;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /** True if nodes with the same trust store accept this node's certificate now. Called only if it has one. */
-    boolean isAcceptedByNodes() {
-        try {
-            for (TrustManager judge : judges) {
-                if (judge instanceof X509TrustManager certificates) {
-                    certificates.checkServerTrusted(ownChain().orElseThrow(), ANY_KEY);
-                }
+    /** Checks that nodes with the same trust store accept this node as a client. Called only if it has a certificate. */
+    void checkTrustedAsClient() throws CertificateException {
+        for (TrustManager judge : judges) {
+            if (judge instanceof X509TrustManager certificates) {
+                certificates.checkClientTrusted(ownChains().getFirst(), ANY_KEY);
             }
-            return true;
-        } catch (CertificateException e) {
-            return false;
         }
     }
 

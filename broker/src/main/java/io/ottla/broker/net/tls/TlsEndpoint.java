@@ -1,12 +1,15 @@
 package io.ottla.broker.net.tls;
 
 import io.netty.handler.ssl.SslHandler;
+import io.ottla.broker.net.tls.CertificateTrial.Flaw;
 import io.ottla.broker.session.Principal;
 import io.ottla.broker.session.Session;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
@@ -34,20 +37,23 @@ public final class TlsEndpoint {
     private final Executor handshakes;
     private volatile TlsContext context;
 
-    /** The digest of the key and certificate files that are in use. */
-    private byte[] used;
+    /** The settings at one moment, and the digest of the files that they name. */
+    private record Look(TlsSettings settings, String digest) {}
 
-    /**
-     * The digest that the last look at the files found. New files are used when two looks find the same digest. Before
-     * that, a file may be half written.
-     */
-    private byte[] lastLook;
+    /** Reads the present settings. They may hold keys and certificates from other files. */
+    private Supplier<TlsSettings> wanted;
+
+    private Look used;
+
+    /** New files are used when two looks find the same. Before that, a file may be half written. */
+    private Look lastLook;
 
     /** The last logged problem, so that a lasting problem is logged only once. Empty if there is none. */
     private String complaint = "";
 
-    private TlsEndpoint(TlsContext context, byte[] used, Executor handshakes) {
+    private TlsEndpoint(TlsContext context, Look used, Executor handshakes) {
         this.context = context;
+        this.wanted = used::settings;
         this.used = used;
         this.lastLook = used;
         this.handshakes = handshakes;
@@ -57,11 +63,8 @@ public final class TlsEndpoint {
         try {
             TlsContext.Files files = TlsContext.Files.read(settings);
             TlsContext context = TlsContext.of(settings, files);
-            Instant now = Instant.now();
-            OwnCertificates.checkValidity(context, now);
-            TlsEndpoint opened = new TlsEndpoint(context, files.digest(), handshakes);
-            opened.warnOfValidity(now);
-            return opened;
+            warn(settings, OwnCertificates.check(context, Instant.now()));
+            return new TlsEndpoint(context, new Look(settings, files.digest()), handshakes);
         } catch (TlsException e) {
             throw new TlsException("listener " + settings.listener() + ": " + e.getMessage());
         }
@@ -103,85 +106,78 @@ public final class TlsEndpoint {
     }
 
     /**
-     * Reads the key and certificate files. Uses new content once two calls in a row have found it. If it cannot be
-     * used, each later call tries again, because a new certificate may begin to be valid a moment later.
+     * Reads the settings and their files. Uses new content once two calls in a row have found it. If it cannot be used,
+     * each later call tries again, because a new certificate may begin to be valid a moment later.
      */
     void refresh(Instant now) {
-        TlsSettings settings = context.settings();
+        look(now, false);
+    }
+
+    /** Takes the settings from another source. If they differ from those in use, they are tried at once. */
+    void follow(Supplier<TlsSettings> settings) {
+        wanted = settings;
+        look(Instant.now(), true);
+    }
+
+    private void look(Instant now, boolean isAskedFor) {
         try {
+            TlsSettings settings = wanted.get();
             TlsContext.Files files = TlsContext.Files.read(settings);
-            byte[] found = files.digest();
-            boolean isSettled = Arrays.equals(found, lastLook);
+            Look found = new Look(settings, files.digest());
+            boolean isSettled = found.equals(lastLook) || (isAskedFor && !settings.equals(used.settings()));
             lastLook = found;
-            if (Arrays.equals(found, used)) {
+            if (found.equals(used)) {
                 complaint = "";
             } else if (isSettled) {
-                replace(settings, files, now);
+                replace(TlsContext.of(settings, files), now);
                 used = found;
             }
         } catch (TlsException | RuntimeException e) {
             // For a damaged file, Java may throw any runtime exception. Later refreshes must still run.
-            keep(settings, e);
-        }
-    }
-
-    /** Uses changed settings. If they cannot be used, the old ones stay in use. */
-    void configure(TlsSettings settings) {
-        if (settings.equals(context.settings())) {
-            return;
-        }
-        try {
-            TlsContext.Files files = TlsContext.Files.read(settings);
-            replace(settings, files, Instant.now());
-            used = files.digest();
-            lastLook = used;
-        } catch (TlsException | RuntimeException e) {
-            keep(settings, e);
+            keep(e);
         }
     }
 
     /**
-     * Checks if {@link #configure} could use these settings. Called from any thread. Reads the key and certificate
+     * Checks if the listener could change to these settings. Called from any thread. Reads the key and certificate
      * files, and so waits for the disk.
      *
      * @throws TlsException when the settings cannot be used
      */
     void check(TlsSettings settings) throws TlsException {
-        if (!settings.equals(context.settings())) {
-            successor(settings, TlsContext.Files.read(settings), Instant.now());
-        }
+        OwnCertificates.checkChange(context, TlsContext.of(settings, TlsContext.Files.read(settings)), Instant.now());
     }
 
-    private TlsContext successor(TlsSettings settings, TlsContext.Files files, Instant now) throws TlsException {
-        TlsContext successor = TlsContext.of(settings, files);
-        OwnCertificates.checkValidity(successor, now);
-        OwnCertificates.checkChange(context, successor);
-        return successor;
-    }
-
-    private void replace(TlsSettings settings, TlsContext.Files files, Instant now) throws TlsException {
-        context = successor(settings, files, now);
+    private void replace(TlsContext successor, Instant now) throws TlsException {
+        List<Flaw> flaws = OwnCertificates.checkChange(context, successor, now);
+        context = successor;
         complaint = "";
-        LOG.info("Listener {} uses its new keys and certificates for new connections", settings.listener());
-        warnOfValidity(now);
+        LOG.info(
+                "Listener {} uses its new keys and certificates for new connections",
+                successor.settings().listener());
+        warn(successor.settings(), flaws);
     }
 
-    private void keep(TlsSettings settings, Exception why) {
-        String problem = why instanceof TlsException ? why.getMessage() : why.toString();
+    private void keep(Exception why) {
+        String problem = Objects.requireNonNullElse(why.getMessage(), why.toString());
         if (!problem.equals(complaint)) {
             complaint = problem;
             LOG.error(
                     "Listener {} keeps its old keys and certificates, since the new ones cannot be used: {}",
-                    settings.listener(),
+                    context.settings().listener(),
                     complaint);
         }
     }
 
-    private void warnOfValidity(Instant now) {
-        OwnCertificates.expiry(context, now)
-                .ifPresent(expiry -> LOG.warn(
-                        "Clients will refuse listener {}: {}",
-                        context.settings().listener(),
-                        KeyStores.wrong(context.settings().keys(), expiry).getMessage()));
+    private static void warn(TlsSettings settings, List<Flaw> flaws) {
+        // A single node needs no trust store.
+        flaws.stream()
+                .filter(flaw -> flaw.kind() != CertificateTrial.Kind.UNTRUSTED
+                        || settings.trusted().isSet())
+                .findFirst()
+                .ifPresent(flaw -> LOG.warn(
+                        "Connections of listener {} may fail: {}",
+                        settings.listener(),
+                        KeyStores.wrong(settings.keys(), flaw.why()).getMessage()));
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * The TLS of a node's listeners. A pool of threads runs the handshakes. Another thread reads the key and certificate
@@ -82,15 +83,17 @@ public final class TlsEndpoints implements AutoCloseable {
         }
     }
 
-    /** Gives a listener changed settings. Another thread applies them soon. Called from any thread. */
-    public void configure(TlsSettings settings) {
-        TlsEndpoint endpoint = byListener.get(settings.listener());
-        if (endpoint != null) {
-            try {
-                stores.execute(() -> endpoint.configure(settings));
-            } catch (RejectedExecutionException closed) {
-                // The node stops, and needs no other certificates.
-            }
+    /**
+     * Sets the source of the listeners' settings. Another thread asks it soon, and again at each look at the files.
+     * Called from any thread.
+     *
+     * @param settings reads the present settings of the listener with a name
+     */
+    public void follow(Function<String, TlsSettings> settings) {
+        try {
+            stores.execute(() -> byListener.forEach((name, endpoint) -> endpoint.follow(() -> settings.apply(name))));
+        } catch (RejectedExecutionException closed) {
+            // The node stops, and needs no other certificates.
         }
     }
 

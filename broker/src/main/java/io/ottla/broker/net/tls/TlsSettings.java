@@ -72,11 +72,32 @@ public record TlsSettings(
     /**
      * The rules for the certificate of this node.
      *
-     * @param isForNodes whether other brokers connect to the listener. They would refuse an expired certificate
      * @param mayChangeName whether a running node may get a certificate with another name
      * @param mayLoseHosts whether a running node may get a certificate that lacks a host name of the present one
      */
-    public record OwnCertificate(boolean isForNodes, boolean mayChangeName, boolean mayLoseHosts) {}
+    public record OwnCertificate(Use use, boolean mayChangeName, boolean mayLoseHosts) {
+        /** The rules for a node that is alone so far. */
+        public OwnCertificate(boolean isForNodes, boolean mayChangeName, boolean mayLoseHosts) {
+            this(isForNodes ? Use.FOR_LATER_NODES : Use.FOR_CLIENTS, mayChangeName, mayLoseHosts);
+        }
+
+        /** True if other nodes may get to see the certificate. */
+        public boolean isForNodes() {
+            return use != Use.FOR_CLIENTS;
+        }
+    }
+
+    /** The connections that have the settings of a listener. */
+    public enum Use {
+        /** Only clients connect to the listener. */
+        FOR_CLIENTS,
+        /** Other nodes connect to the listener, and this node to theirs. */
+        BETWEEN_NODES,
+        /** The listener is for other nodes, but the settings name none. */
+        FOR_LATER_NODES,
+        /** This node has no such listener, and only connects to that of the controllers. */
+        TO_CONTROLLERS
+    }
 
     public enum ClientAuth {
         NONE,

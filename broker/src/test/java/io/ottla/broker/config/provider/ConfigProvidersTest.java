@@ -146,7 +146,7 @@ class ConfigProvidersTest {
     void providerClassesOtherThanKafkasAreRefused() {
         given.put("config.providers.env.class", "com.example.Vault");
 
-        assertThatThrownBy(() -> resolved("a"))
+        assertThatThrownBy(() -> resolved("${env:A}"))
                 .hasMessage("wrong value for config.providers.env.class: \"com.example.Vault\" (allowed: " + PACKAGE
                         + "EnvVarConfigProvider, " + PACKAGE + "FileConfigProvider or " + PACKAGE
                         + "DirectoryConfigProvider, since no others can be loaded)");

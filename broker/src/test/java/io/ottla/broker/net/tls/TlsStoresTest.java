@@ -215,7 +215,7 @@ class TlsStoresTest {
         assertThatThrownBy(() -> TlsEndpoint.open(between(expired, other, true), Runnable::run))
                 .hasMessageStartingWith(
                         "listener SSL: " + expired + " (ssl.keystore.location): its certificate is valid")
-                .hasMessageEndingWith("so other brokers would refuse it");
+                .hasMessageEndingWith("so other nodes would refuse it");
         assertThat(TlsEndpoint.open(between(expired, other, false), Runnable::run))
                 .isNotNull();
         assertThat(TlsEndpoint.open(between(expired, stores.certificate(expired), true), Runnable::run))

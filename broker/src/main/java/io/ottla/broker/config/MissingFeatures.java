@@ -1,0 +1,51 @@
+package io.ottla.broker.config;
+
+import io.ottla.broker.coordinator.group.consumer.assignor.Assignor;
+import java.util.List;
+
+/**
+ * Drops the settings for features that Ottla lacks, where that bypasses no rule and harms no data. Each gets one
+ * warning. {@link Refusals} has the others.
+ */
+final class MissingFeatures {
+    private static final String NO_REPORTERS =
+            "metrics reporters cannot be loaded; ottla.metrics.listener offers metrics over HTTP";
+
+    private static final String SELECTOR = "replica.selector.class";
+    private static final String ASSIGNORS = "group.consumer.assignors";
+
+    /** The only replica selector that is part of Kafka. */
+    private static final String RACK_AWARE_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+
+    private MissingFeatures() {}
+
+    static void drop(NodeKeys keys) {
+        drop(keys, "metric.reporters", NO_REPORTERS);
+        drop(keys, "kafka.metrics.reporters", NO_REPORTERS);
+        drop(keys, "unstable.api.versions.enable", "only stable versions of requests are offered");
+        drop(keys, "transaction.two.phase.commit.enable", "clients are not offered two-phase commit");
+        if (!keys.get(SELECTOR).equals(RACK_AWARE_SELECTOR)) {
+            drop(keys, SELECTOR, "consumers read from leaders, since the only selector is " + RACK_AWARE_SELECTOR);
+        }
+        if (keys.has(ASSIGNORS)) {
+            dropAssignors(keys);
+        }
+    }
+
+    private static void drop(NodeKeys keys, String key, String why) {
+        if (keys.has(key) && !Refusals.isDefault(key, keys.get(key))) {
+            keys.values().remove(key);
+            keys.warnings().add(key + " is ignored: " + why);
+        }
+    }
+
+    private static void dropAssignors(NodeKeys keys) {
+        List<String> given = List.of(keys.get(ASSIGNORS).split("\\s*,\\s*"));
+        List<String> known =
+                given.stream().filter(name -> Assignor.named(name) != null).toList();
+        if (known.size() < given.size()) {
+            keys.values().put(ASSIGNORS, known.isEmpty() ? "uniform,range" : String.join(",", known));
+            keys.warnings().add(ASSIGNORS + " names classes that cannot be loaded: groups use " + keys.get(ASSIGNORS));
+        }
+    }
+}

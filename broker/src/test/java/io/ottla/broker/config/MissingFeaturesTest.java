@@ -1,0 +1,60 @@
+package io.ottla.broker.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ottla.broker.coordinator.group.consumer.state.ConfiguredTimings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A setting for a missing feature gets one warning if ignoring it bypasses no rule and harms no data. */
+class MissingFeaturesTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "unstable.api.versions.enable, true",
+        "transaction.two.phase.commit.enable, true",
+        "metric.reporters, io.confluent.metrics.reporter.ConfluentMetricsReporter",
+        "kafka.metrics.reporters, a.B",
+        "replica.selector.class, a.B",
+        "group.consumer.assignors, a.B",
+        "security.providers, a.B"
+    })
+    void theStartGoesOnWithAWarning(String key, String value) {
+        assertThat(Settings.builder().set(key, value).build().warnings())
+                .singleElement()
+                .asString()
+                .startsWith(key);
+    }
+
+    @Test
+    void groupsUseTheAssignorsThatAreLeft() {
+        Settings settings =
+                Settings.builder().set("group.consumer.assignors", "a.B, range").build();
+
+        assertThat(ConfiguredTimings.settings(settings.configs()).assignors()).containsExactly("range");
+    }
+
+    @Test
+    void aConfigProviderThatNoValueUsesNeedsNoClass() {
+        Settings settings = Settings.builder()
+                .set("config.providers", "vault")
+                .set("config.providers.vault.class", "a.B")
+                .build();
+
+        assertThat(settings.warnings()).singleElement().asString().contains("config.providers.vault.class");
+    }
+
+    @Test
+    void tlsAllowsKafkasOwnFactoryButNoSecurityProviders() {
+        Settings.Builder builder = Settings.builder()
+                .set("listeners", "SSL://:9092")
+                .set("ssl.keystore.location", "keys.p12")
+                .set("ssl.engine.factory.class", "org.apache.kafka.common.security.ssl.DefaultSslEngineFactory");
+
+        assertThat(builder.build().warnings()).isEmpty();
+        assertThatThrownBy(builder.set("security.providers", "a.B")::build)
+                .hasMessageContaining("security providers cannot be loaded");
+    }
+}

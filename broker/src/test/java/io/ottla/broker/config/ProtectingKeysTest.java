@@ -1,0 +1,108 @@
+package io.ottla.broker.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ottla.controller.access.AccessKeys;
+import io.ottla.controller.access.AccessPolicy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A key that says who gets in, or with which rights, takes effect or stops the start by name. */
+class ProtectingKeysTest {
+    @TempDir
+    private Path folder;
+
+    private Settings settings(String... lines) throws IOException {
+        Path file = Files.writeString(folder.resolve("server.properties"), """
+                KAFKA_LISTENERS=SASL_SSL://:9092
+                ssl.keystore.location=keys.p12
+                sasl.enabled.mechanisms=SCRAM-SHA-256
+                authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+                """ + String.join("\n", lines));
+        return Settings.builder(PropertiesFile.read(file)).build();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"super.users, allow.everyone.if.no.acl.found", "KAFKA_SUPER_USERS, KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND"
+    })
+    void quotesAroundTheAuthorizersValuesAreDropped(String users, String allow) throws IOException {
+        Settings settings = settings(users + "=\"User:ops;User:nodes\"", allow + "='true'");
+
+        assertThat(AccessKeys.policy(settings.configs().given()))
+                .contains(new AccessPolicy(Set.of("User:ops", "User:nodes"), true));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        authoriser.class.name=a.B                            | did you mean authorizer.class.name?
+        KAFKA_AUTHORIZER_CLASS=a.B                           | unknown key authorizer.class,
+        superusers=User:a                                    | did you mean super.users?
+        listener=SSL://:9093                                 | did you mean listeners?
+        sasl.oauthbearer.audience=kafka                      | unknown key sasl.oauthbearer.audience,
+        connection.max.reauth.ms=1000                        | did you mean connections.max.reauth.ms?
+        listeners.name.sasl_ssl.ssl.client.auth=required     | unknown key listeners.name
+        listener.name.outside.ssl.client.auth=required       | has no listener "outside"
+        listener.name.sasl_ssl.plain.ssl.client.auth=required | has no listener "sasl_ssl.plain"
+        listener.name.sasl.ssl.connections.max.reauth.ms=1   | write listener.name.sasl_ssl.connections
+        listener.name.sasl_ssl.authorizer.class.name=a.B     | has no effect for a single listener
+        sasl.jaas.config=a.B required user_shop="tulip";     | must name a listener and a mechanism
+        super.users=User:a,User:b                            | semicolons between users
+        super.users=User:c;User:CN=a, O=b                    | no blanks after commas
+        super.users=user:a                                   | User: and a name
+        super.users=User:a;"User:b"                          | User: and a name
+        super.users=User:a # the admin                       | User: and a name
+        authorizer.class.name=&allow.everyone.if.no.acl.found=false   | keeps nobody out without an authorizer
+        KAFKA_CFG_SSL_CLIENT_AUTH=required&KAFKA_SSL_CLIENT_AUTH=none | give different values
+        """)
+    void aKeyThatWouldHaveNoEffectStopsTheStart(String lines, String message) {
+        assertThatThrownBy(() -> settings(lines.split("&")))
+                .isInstanceOf(SettingsException.class)
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("tulip");
+    }
+
+    @Test
+    void aVariableFindsItsListenerAndMechanismWithSingleUnderscores() throws IOException {
+        Settings settings = settings("KAFKA_LISTENER_NAME_SASL_SSL_SCRAM_SHA_256_CONNECTIONS_MAX_REAUTH_MS=7");
+
+        assertThat(settings.configs().given())
+                .containsEntry("listener.name.sasl_ssl.scram-sha-256.connections.max.reauth.ms", "7");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KAFKA_SSL_KEYSTORE_PASSWORD_FILE", "KAFKA_SSL_KEYSTORE_CREDENTIALS"})
+    void aPasswordInAFileIsReadAgain(String variable) throws IOException {
+        Path file = Files.writeString(folder.resolve("password"), "tulip\n");
+        Settings settings = settings(variable + "=\"" + file + "\"");
+        Files.writeString(file, "fern\n");
+
+        assertThat(settings.tls(settings.configs()).getFirst().keys().password().value())
+                .isEqualTo("fern");
+    }
+
+    @Test
+    void anEmptyVariableDoesNotTakeTheTrustStoreAway() throws IOException {
+        assertThat(settings("KAFKA_SSL_TRUSTSTORE_FILENAME=ca.jks", "KAFKA_SSL_TRUSTSTORE_LOCATION=")
+                        .configs()
+                        .given())
+                .containsEntry("ssl.truststore.location", "/etc/kafka/secrets/ca.jks");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "KAFKA_SSL_SERVICE_HOST=127.0.0.1",
+        "KAFKA_TLS_PORT_9093_TCP_PROTO=tcp",
+        "sasl.mechanism=PLAIN",
+        "ssl.client.auth=required"
+    })
+    void aHarmlessKeyOnlyGetsAWarning(String line) throws IOException {
+        assertThat(settings(line).warnings()).hasSize(1);
+    }
+}
