@@ -11,6 +11,7 @@ import io.ottla.broker.api.describequorum.DescribeQuorumHandler;
 import io.ottla.broker.api.electleaders.ElectLeadersHandler;
 import io.ottla.broker.api.listpartitionreassignments.ListPartitionReassignmentsHandler;
 import io.ottla.broker.api.unregisterbroker.UnregisterBrokerHandler;
+import io.ottla.broker.api.unregistercontroller.UnregisterControllerHandler;
 import io.ottla.broker.api.updatefeatures.UpdateFeaturesHandler;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.dispatch.ApiHandler;
@@ -37,6 +38,7 @@ final class AdminHandlers {
                 new AlterClientQuotasHandler(controller),
                 new UpdateFeaturesHandler(controller),
                 new DescribeQuorumHandler(controller::quorum),
-                new UnregisterBrokerHandler(controller));
+                new UnregisterBrokerHandler(controller),
+                new UnregisterControllerHandler(controller));
     }
 }

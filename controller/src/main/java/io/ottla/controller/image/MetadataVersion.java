@@ -72,6 +72,10 @@ public record MetadataVersion(short level) implements Comparable<MetadataVersion
         return level >= CONTROLLER_REGISTRATION;
     }
 
+    public boolean hasControllerUnregistration() {
+        return level >= CONTROLLER_UNREGISTRATION;
+    }
+
     /** Tells if the log records the data folder of each replica (KIP-858). */
     public boolean hasDirectoryAssignment() {
         return level >= DIRECTORY_ASSIGNMENT;

@@ -1,0 +1,2 @@
+/** UnregisterController: an operator removes a stopped controller from the metadata. */
+package io.ottla.broker.api.unregistercontroller;
