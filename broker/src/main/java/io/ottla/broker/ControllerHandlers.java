@@ -24,6 +24,7 @@ import io.ottla.broker.api.vote.VoteHandler;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.logging.LogLevels;
 import io.ottla.broker.quorum.InboundRequests;
 import io.ottla.controller.Controller;
 import java.util.ArrayList;
@@ -37,12 +38,11 @@ final class ControllerHandlers {
         List<ApiHandler<?, ?>> offered = new ArrayList<>(forMembers(quorum));
         offered.addAll(forVoters(settings, quorum));
         offered.addAll(forBrokers(controller));
-        offered.addAll(AdminHandlers.of(
-                settings,
-                controller,
-                new ConfigOfThisBroker(settings.node().nodeId(), settings.configs(), controller::image)));
+        ConfigOfThisBroker ownConfig =
+                new ConfigOfThisBroker(settings.node().nodeId(), settings.configs(), controller::image);
+        offered.addAll(AdminHandlers.of(settings, controller, ownConfig));
         offered.add(new AlterConfigsHandler(controller));
-        offered.add(new IncrementalAlterConfigsHandler(controller));
+        offered.add(IncrementalAlterConfigsHandler.ofController(controller, ownConfig, LogLevels.ofThisProcess()));
         offered.addAll(SecurityHandlers.of(settings, controller));
         offered.add(new DescribeClusterHandler(new ControllerMembers(controller)));
         offered.add(new EnvelopeHandler(List.copyOf(offered)));

@@ -83,7 +83,7 @@ class SharedConfigsTest {
                 IncrementalAlterConfigsResponse::read);
         IncrementalAlterConfigsResponse response = callBoth(
                 new IncrementalAlterConfigsHandler(active, ownConfig(active), levels),
-                new IncrementalAlterConfigsHandler(active),
+                IncrementalAlterConfigsHandler.ofController(active, ownConfig(active), levels),
                 request,
                 IncrementalAlterConfigsResponse::read);
 

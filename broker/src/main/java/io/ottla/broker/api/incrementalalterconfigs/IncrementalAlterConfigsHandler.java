@@ -1,5 +1,8 @@
 package io.ottla.broker.api.incrementalalterconfigs;
 
+import static io.ottla.controller.access.Operation.ALTER_CONFIGS;
+import static io.ottla.controller.access.Operation.CLUSTER_ACTION;
+
 import io.ottla.broker.activecontroller.SharedHandler;
 import io.ottla.broker.api.AlteredResource;
 import io.ottla.broker.api.ConfigOfThisBroker;
@@ -38,31 +41,35 @@ import java.util.function.Function;
  * or removes them. A resource can be a topic, a broker, the default of all brokers, a group or a subscription to client
  * metrics.
  *
- * <p>A broker accepts changes of its own configuration, and not of another broker's. It also changes the levels of its
- * own loggers, which hold until the process ends.
+ * <p>A broker accepts changes of its own configuration, and not of another broker's. A broker or a
+ * controller also changes the levels of its own loggers, which hold until the process ends.
  */
 public final class IncrementalAlterConfigsHandler
         implements SharedHandler<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> {
 
     private final ActiveController controller;
     private final Optional<ConfigOfThisBroker> config;
-    private final Optional<LoggerChange> loggers;
+    private final LoggerChange loggers;
 
     /** Creates the handler for the clients of a broker. */
     public IncrementalAlterConfigsHandler(Controller controller, ConfigOfThisBroker config, LogLevels logLevels) {
+        this(controller, Optional.of(config), new LoggerChange(config, logLevels));
+    }
+
+    private IncrementalAlterConfigsHandler(
+            ActiveController controller, Optional<ConfigOfThisBroker> config, LoggerChange loggers) {
         this.controller = controller;
-        this.config = Optional.of(config);
-        this.loggers = Optional.of(new LoggerChange(config, logLevels));
+        this.config = config;
+        this.loggers = loggers;
     }
 
     /**
      * Creates the handler for the controllers' listener. It accepts changes to the configuration of any broker, and
      * does not check their values. A broker checks the values before it forwards a request.
      */
-    public IncrementalAlterConfigsHandler(ActiveController controller) {
-        this.controller = controller;
-        this.config = Optional.empty();
-        this.loggers = Optional.empty();
+    public static IncrementalAlterConfigsHandler ofController(
+            ActiveController controller, ConfigOfThisBroker ownConfig, LogLevels logLevels) {
+        return new IncrementalAlterConfigsHandler(controller, Optional.empty(), new LoggerChange(ownConfig, logLevels));
     }
 
     @Override
@@ -73,12 +80,7 @@ public final class IncrementalAlterConfigsHandler
     @Override
     public Permit<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> permit(
             RequestContext context, IncrementalAlterConfigsRequest request) {
-        return Parted.of(
-                        request.resources(),
-                        resource -> AlteredResource.refusal(
-                                context.access(),
-                                io.ottla.controller.access.Operation.ALTER_CONFIGS,
-                                new AlteredResource(resource.resourceType(), resource.resourceName())))
+        return Parted.of(request.resources(), resource -> refusalOfRights(context, named(resource)))
                 .permit(
                         request::resources,
                         (response, refused, error) -> response.responses(Parted.joined(
@@ -86,6 +88,12 @@ public final class IncrementalAlterConfigsHandler
                                 failure(context, new IncrementalAlterConfigsRequest().resources(refused), error)
                                         .orElseThrow()
                                         .responses())));
+    }
+
+    /** As in Kafka, the log levels of a controller need the right ClusterAction instead of AlterConfigs. */
+    private ErrorCode refusalOfRights(RequestContext context, AlteredResource asked) {
+        boolean isLoggerOfController = config.isEmpty() && asked.resource().type() == ConfigResource.Type.BROKER_LOGGER;
+        return AlteredResource.refusal(context.access(), isLoggerOfController ? CLUSTER_ACTION : ALTER_CONFIGS, asked);
     }
 
     @Override
@@ -134,7 +142,7 @@ public final class IncrementalAlterConfigsHandler
             if (refusal.isPresent()) {
                 settled.put(name, refusal);
             } else if (name.resource().type() == ConfigResource.Type.BROKER_LOGGER) {
-                settled.put(name, loggers.orElseThrow().apply(resource, request.validateOnly()));
+                settled.put(name, loggers.apply(resource, request.validateOnly()));
             }
         }
         return settled;
@@ -185,8 +193,7 @@ public final class IncrementalAlterConfigsHandler
         return switch (ConfigResource.Type.of(resource.resourceType())) {
             case BROKER -> config.isPresent() ? refusalOfBroker(config.get(), resource) : unknownOperation(resource);
             case TOPIC, GROUP, CLIENT_METRICS -> unknownOperation(resource);
-            case BROKER_LOGGER ->
-                loggers.isPresent() ? Optional.empty() : named(resource).refusalOfType();
+            case BROKER_LOGGER -> Optional.empty();
             case UNKNOWN -> named(resource).refusalOfType();
         };
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Changes the levels of this broker's loggers (KIP-412). If one of the changes is wrong, none is made. */
+/** Changes the levels of this node's loggers (KIP-412). If one of the changes is wrong, none is made. */
 record LoggerChange(ConfigOfThisBroker config, LogLevels levels) {
 
     private static final Logger LOG = LoggerFactory.getLogger(LoggerChange.class);
