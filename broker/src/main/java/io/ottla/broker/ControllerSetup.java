@@ -2,6 +2,7 @@ package io.ottla.broker;
 
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Listener;
+import io.ottla.broker.config.QuorumSettings;
 import io.ottla.broker.config.SecurityProtocol;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.net.BoundListener;
@@ -57,9 +58,8 @@ final class ControllerSetup {
     }
 
     static List<ListenerEndpoint> listeners(Settings settings, List<BoundListener> bound) {
-        boolean isOpen = settings.controller().quorum().isOpen();
         List<ListenerEndpoint> listeners = settings.network().controllerListeners().stream()
-                .map(listener -> endpoint(listener, isOpen, bound))
+                .map(listener -> endpoint(listener, settings, bound))
                 .toList();
         return listeners.isEmpty() ? List.of(unreachable(settings)) : listeners;
     }
@@ -71,9 +71,8 @@ final class ControllerSetup {
     }
 
     /** The address at which the other nodes reach a listener. */
-    private static ListenerEndpoint endpoint(Listener listener, boolean isOpen, List<BoundListener> bound) {
-        String host = listener.host().isEmpty() ? ClientAddresses.ownName(isOpen) : listener.host();
-        Endpoint address = listener.advertised().orElse(new Endpoint(host, listener.port()));
+    private static ListenerEndpoint endpoint(Listener listener, Settings settings, List<BoundListener> bound) {
+        Endpoint address = listener.advertised().orElseGet(() -> unadvertised(listener, settings));
         int port = address.port();
         for (BoundListener open : bound) {
             if (port == 0 && open.name().equals(listener.name())) {
@@ -85,5 +84,22 @@ final class ControllerSetup {
                 address.host(),
                 port,
                 listener.securityProtocol().id());
+    }
+
+    /**
+     * The address of a listener that advertises none. If it is bound to every address, this node's entry in {@code
+     * controller.quorum.voters} comes before the machine's name, as in Kafka: the other nodes are known to reach it.
+     */
+    private static Endpoint unadvertised(Listener listener, Settings settings) {
+        if (!listener.host().isEmpty()) {
+            return new Endpoint(listener.host(), listener.port());
+        }
+        QuorumSettings quorum = settings.controller().quorum();
+        for (QuorumSettings.Voter voter : quorum.voters()) {
+            if (voter.nodeId() == settings.node().nodeId() && listener.name().equals(quorum.listenerName())) {
+                return voter.endpoint();
+            }
+        }
+        return new Endpoint(ClientAddresses.ownName(quorum.isOpen()), listener.port());
     }
 }

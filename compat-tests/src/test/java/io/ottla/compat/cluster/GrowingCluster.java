@@ -95,7 +95,8 @@ final class GrowingCluster implements AutoCloseable {
         }
     }
 
-    private static String controller(TargetSettings node) {
+    /** The address of a node's controller. */
+    static String controller(TargetSettings node) {
         return node.host() + ":" + node.controllerPort();
     }
 
