@@ -12,6 +12,7 @@ import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.decide.FenceLostBroker;
 import io.ottla.controller.decide.FenceStaleBroker;
 import io.ottla.controller.decide.TokenRules;
+import io.ottla.controller.decide.VoterFacts;
 import io.ottla.controller.decide.partition.AlterPartitionReassignments;
 import io.ottla.controller.decide.partition.ElectLeaders;
 import io.ottla.controller.driver.BrokerSessions;
@@ -105,8 +106,8 @@ final class SimulatedController {
 
     /** Decides a command, and returns the answer. Returns empty while the controller is cut off. */
     <R> Optional<Decision<R>> decide(Command<R> command) {
-        Decision<R> decision = command.decide(
-                new DecisionInput(newest(), clockMs.getAsLong(), nextOffset(), (short) 1, random, sessions, rules));
+        Decision<R> decision = command.decide(new DecisionInput(
+                newest(), clockMs.getAsLong(), nextOffset(), VoterFacts.DYNAMIC, random, sessions, rules));
         if (decision instanceof Decision.Accepted<R> accepted) {
             if (uncommitted.isPresent()) {
                 uncommitted.get().decisions().add(accepted.records());

@@ -9,18 +9,21 @@ import java.util.random.RandomGenerator;
  * command.
  *
  * @param nextOffset the offset in the metadata log that the decision's first record gets
- * @param kraftVersion the level of {@code kraft.version}, which the quorum keeps outside of the image
  */
 public record DecisionInput(
         ClusterImage image,
         long nowMs,
         long nextOffset,
-        short kraftVersion,
+        VoterFacts voters,
         RandomGenerator random,
         SessionView sessions,
         DecisionRules rules) {
 
     public MetadataVersion version() {
         return image.metadataVersion();
+    }
+
+    public short kraftVersion() {
+        return voters.kraftVersion();
     }
 }

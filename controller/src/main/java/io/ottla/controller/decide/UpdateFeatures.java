@@ -117,16 +117,26 @@ public record UpdateFeatures(List<Update> updates, boolean validateOnly) impleme
         }
         return switch (update.feature()) {
             case MetadataVersion.FEATURE -> metadataDowngrade(update, input);
-            case FeaturesImage.KRAFT_VERSION ->
-                update.level() >= current
-                        ? Optional.empty()
-                        : invalid(update, "Can't downgrade the version of this feature.");
+            case FeaturesImage.KRAFT_VERSION -> kraftVersionChange(update, input.voters());
             case FeaturesImage.ELIGIBLE_LEADER_REPLICAS_VERSION -> elrDependency(update, input);
             default -> Optional.empty();
         };
     }
 
-    /** Checks that every registered node supports the level. */
+    private static Optional<String> kraftVersionChange(Update update, VoterFacts voters) {
+        if (update.level() < voters.kraftVersion()) {
+            return invalid(update, "Can't downgrade the version of this feature.");
+        }
+        if (update.level() > voters.kraftVersion() && !voters.unreadyIds().isEmpty()) {
+            return invalid(
+                    update,
+                    "The voters " + voters.unreadyIds() + " have not told the active controller that they support it."
+                            + " Start them, with Ottla or with Kafka 4.1 or later, and try again in a few seconds.");
+        }
+        return Optional.empty();
+    }
+
+    /** Checks that every registered node supports the level, and that every static voter is registered. */
     private static Optional<String> unsupported(Update update, DecisionInput input) {
         ClusterImage image = input.image();
         Optional<String> problem = unsupported(
@@ -141,7 +151,18 @@ public record UpdateFeatures(List<Update> updates, boolean validateOnly) impleme
                 problem = problem.or(() -> unsupported(update, "Controller " + controller.id(), controller.features()));
             }
         }
-        return problem;
+        return problem.or(() -> unregisteredVoter(input));
+    }
+
+    private static Optional<String> unregisteredVoter(DecisionInput input) {
+        if (!input.version().hasControllerRegistration()) {
+            return Optional.empty();
+        }
+        return input.voters().staticIds().stream()
+                .filter(id -> id != input.rules().nodeId()
+                        && !input.image().nodes().controllers().containsKey(id))
+                .findFirst()
+                .map(id -> "Controller " + id + " has not registered, so its features are unknown. Start it first.");
     }
 
     private static Optional<String> unsupported(Update update, String who, Map<String, FeatureRange> supported) {

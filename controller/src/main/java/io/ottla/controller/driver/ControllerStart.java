@@ -263,8 +263,9 @@ public final class ControllerStart {
     private Quorum quorum(MetadataReplay replay, MetadataLog log, SnapshotStore store) throws IOException {
         QuorumStateFile file = new QuorumStateFile(environment.disk(), folder.quorumState());
         short kraftVersion = replay.quorum().latest().kraftVersion();
+        // The record that raised kraft.version may still be cut off. The static voters then count again.
         QuorumHistory history = kraftVersion > 0
-                ? replay.quorum()
+                ? replay.quorum().withStatic(voterSet(settings.voters()))
                 : QuorumHistory.of(new QuorumHistory.State(kraftVersion, staticVoters(file, replay)));
         if (kraftVersion > Quorum.KRAFT_VERSION_MAX) {
             throw new IOException("The metadata log in " + folder.log() + " has kraft.version " + kraftVersion
@@ -292,10 +293,21 @@ public final class ControllerStart {
                 environment.random());
         SnapshotTransfer snapshots = new SnapshotTransfer(environment.disk(), folder, store, settings.clusterId());
         Outbox outbox = new Outbox(
-                network,
-                settings.quorum().bootstrapServers(),
-                settings.listeners().get(0).listener());
+                network, bootstrapServers(), settings.listeners().get(0).listener());
         return new Quorum(core, history, file, log, snapshots, outbox);
+    }
+
+    /** The other voters in the settings stand in for missing bootstrap servers. The log may have older addresses. */
+    private List<HostAndPort> bootstrapServers() {
+        List<HostAndPort> servers = new ArrayList<>(settings.quorum().bootstrapServers());
+        if (servers.isEmpty()) {
+            for (ControllerSettings.Voter voter : settings.voters()) {
+                if (voter.id() != self.id()) {
+                    servers.add(new HostAndPort(voter.host(), voter.port()));
+                }
+            }
+        }
+        return servers;
     }
 
     /**
@@ -321,7 +333,11 @@ public final class ControllerStart {
             (ids.isEmpty() ? replay.votersOfLastElection() : ids)
                     .forEach(id -> voters.add(new ControllerSettings.Voter(id, own.host(), own.port())));
         }
-        String listener = own.listener();
+        return voterSet(voters);
+    }
+
+    private VoterSet voterSet(List<ControllerSettings.Voter> voters) {
+        String listener = settings.listeners().get(0).listener();
         return new VoterSet(voters.stream()
                 .map(voter -> new Voter(
                         new ReplicaKey(voter.id(), Uuid.ZERO),

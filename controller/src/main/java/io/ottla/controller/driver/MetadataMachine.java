@@ -28,14 +28,6 @@ import org.slf4j.LoggerFactory;
 final class MetadataMachine {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataMachine.class);
 
-    /**
-     * Refuses to raise {@code kraft.version} while there are other voters. Raising it stores the folder id of each
-     * voter, and this node knows only its own.
-     */
-    private static final ApiError STATIC_VOTERS = new ApiError(
-            ErrorCode.INVALID_UPDATE_VERSION,
-            "kraft.version can be raised only while the metadata quorum has a single voter.");
-
     private final MetadataLog log;
     private final Quorum quorum;
     private final BrokerSessions sessions;
@@ -68,12 +60,8 @@ final class MetadataMachine {
     /** Decides {@code pending}, stages the resulting records and applies them to the image. */
     void execute(PendingCommand<?> pending, long nowMs) {
         DecisionInput input = new DecisionInput(
-                builder.image(), nowMs, log.nextOffset(), quorum.kraftVersion(), random, sessions, rules);
+                builder.image(), nowMs, log.nextOffset(), quorum.voterFacts(), random, sessions, rules);
         if (pending.decide(input) instanceof Decision.Accepted<?> accepted) {
-            if (accepted.kraftVersion().isPresent() && !quorum.isAlone()) {
-                pending.overrule(STATIC_VOTERS);
-                return;
-            }
             Optional<ApiError> tooLarge = append(accepted.records(), accepted.atomic(), nowMs);
             if (tooLarge.isPresent()) {
                 pending.overrule(tooLarge.get());

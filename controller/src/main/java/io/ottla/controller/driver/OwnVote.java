@@ -48,6 +48,9 @@ final class OwnVote {
      */
     private int toldEpoch;
 
+    /** The epoch of the last request. Its answer may come in a later epoch. */
+    private int askedEpoch;
+
     /** The time at which the next request may go out, by the quorum's clock. */
     private long dueMs;
 
@@ -80,12 +83,14 @@ final class OwnVote {
         long steadyMs = quorum.clock().at(nowMs);
         if (epoch != quorum.epoch()) {
             epoch = quorum.epoch();
-            dueMs = steadyMs + periodMs;
+            // A static voter reports at once: this writes no record, and an upgrade may wait for it.
+            dueMs = isStaticVoter() ? steadyMs : steadyMs + periodMs;
         }
         Optional<VoterChange> change = isUpToDate ? missing(mayJoin) : Optional.empty();
         if (change.isPresent()) {
             if (steadyMs >= dueMs) {
                 quorum.askLeader(change.get());
+                askedEpoch = epoch;
                 dueMs = steadyMs + periodMs;
             }
             deadlineMs = dueMs;
@@ -95,6 +100,11 @@ final class OwnVote {
     /** The latest time at which {@link #run} has to be called. */
     long nextDeadlineMs() {
         return quorum.clock().settableMs(deadlineMs);
+    }
+
+    private boolean isStaticVoter() {
+        return quorum.kraftVersion() == 0
+                && quorum.voters().isVoter(quorum.self().key());
     }
 
     private boolean hadVote() throws IOException {
@@ -113,9 +123,7 @@ final class OwnVote {
         Voter self = quorum.self();
         Optional<Voter> entry = quorum.voters().voter(self.key().id());
         if (quorum.kraftVersion() == 0) {
-            return entry.isPresent() && toldEpoch != epoch
-                    ? Optional.of(new VoterChange.Update(self))
-                    : Optional.empty();
+            return isStaticVoter() && toldEpoch != epoch ? Optional.of(new VoterChange.Update(self)) : Optional.empty();
         }
         if (entry.isPresent() && entry.get().key().equals(self.key())) {
             return entry.get().describesSameAs(self) ? Optional.empty() : Optional.of(new VoterChange.Update(self));
@@ -130,7 +138,7 @@ final class OwnVote {
     void take(VoterEvent.Answered answer) {
         ErrorCode error = answer.result().code();
         if (error == ErrorCode.NONE) {
-            toldEpoch = epoch;
+            toldEpoch = askedEpoch;
             lastProblem = "";
             return;
         }

@@ -1,6 +1,7 @@
 package io.ottla.controller.driver;
 
 import io.ottla.controller.VoterChange;
+import io.ottla.controller.decide.VoterFacts;
 import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.raft.Envelope;
@@ -12,6 +13,7 @@ import io.ottla.controller.raft.Ready;
 import io.ottla.controller.raft.ReplicaKey;
 import io.ottla.controller.raft.Role;
 import io.ottla.controller.raft.Voter;
+import io.ottla.controller.raft.VoterHistory;
 import io.ottla.controller.raft.VoterSet;
 import io.ottla.controller.record.Checkpoint;
 import io.ottla.controller.record.ControlRecords;
@@ -44,6 +46,7 @@ final class Quorum {
     private final SnapshotTransfer snapshots;
     private final Outbox outbox;
     private final SteadyClock clock = new SteadyClock();
+    private final VoterReports reports = new VoterReports();
 
     /**
      * The voters and {@code kraft.version}, from the log. Static voters come from the settings. Take the endpoints of
@@ -140,6 +143,7 @@ final class Quorum {
     }
 
     private void begin(Ready.EpochStart epoch, long nowMs) {
+        reports.beginEpoch(self);
         ControlRecords records = new ControlRecords(log.nextOffset(), epoch.epoch(), nowMs)
                 .leaderChange(epoch.leaderId(), epoch.voters(), epoch.grantingVoters());
         QuorumHistory.State state = history.latest();
@@ -161,10 +165,9 @@ final class Quorum {
             snapshots.install(piece.snapshot(), nowMs);
             log.restartAt(piece.snapshot(), nowMs);
             installed = Optional.of(loaded);
-            if (loaded.quorum().latest().kraftVersion() > 0) {
-                history = loaded.quorum();
-                step(new RaftInput.KnownVoters(history.latest().voters()), nowMs);
-            }
+            // A snapshot names no static voters. They count again, even if the replaced log had raised kraft.version.
+            history = loaded.quorum().latest().kraftVersion() > 0 ? loaded.quorum() : history.truncatedTo(0);
+            step(new RaftInput.KnownVoters(VoterHistory.of(voters())), nowMs);
         }
     }
 
@@ -212,9 +215,22 @@ final class Quorum {
                 && applied.offset() + 1 >= leaderCommitted.offset();
     }
 
-    /** Raises {@code kraft.version} to {@code level}, and stages the records that store the voters in the log. */
+    /** Notes what a static voter tells this leader about itself. */
+    void reported(Voter voter) {
+        reports.add(voter);
+    }
+
+    /** The facts for the decisions of this leader. */
+    VoterFacts voterFacts() {
+        return kraftVersion() > 0 ? VoterFacts.DYNAMIC : reports.facts(voters(), core.followers());
+    }
+
+    /**
+     * Raises {@code kraft.version} to {@code level}, and stages the records that store the voters in the log. All
+     * voters must be ready, as {@link #voterFacts} tells.
+     */
     void raiseKraftVersion(short level, long nowMs) {
-        VoterSet voters = history.latest().voters().with(self);
+        VoterSet voters = reports.voters();
         ControlRecords records = new ControlRecords(log.nextOffset(), epoch(), nowMs)
                 .kraftVersion(level)
                 .voters(VoterRecords.toRecord(voters));
@@ -287,7 +303,7 @@ final class Quorum {
         step(new RaftInput.Durable(log.nextOffset()), nowMs);
         if (hasNewKeys) {
             hasNewKeys = false;
-            step(new RaftInput.KnownVoters(history.latest().voters()), nowMs);
+            step(new RaftInput.KnownVoters(history.voters()), nowMs);
         }
         // The leader may have announced this high watermark before this node had the records.
         log.updateHighWatermark(highWatermark());

@@ -68,10 +68,11 @@ record QuorumHistory(NavigableMap<Long, State> states) {
         return removed;
     }
 
-    /** Tells if a committed record or snapshot names {@code replica} as a voter. */
+    /** Tells if a committed record or snapshot names {@code replica}, with its folder, as a voter. */
     boolean wasVoter(ReplicaKey replica, long highWatermark) {
         return states.headMap(highWatermark).values().stream()
-                .anyMatch(state -> state.voters().isVoter(replica));
+                .flatMap(state -> state.voters().all().stream())
+                .anyMatch(voter -> voter.key().equals(replica));
     }
 
     /** Tells if a record of the log has set the voters. A snapshot may have replaced that record since. */
@@ -88,6 +89,11 @@ record QuorumHistory(NavigableMap<Long, State> states) {
         TreeMap<Long, State> more = new TreeMap<>(states);
         more.put(offset, state);
         return new QuorumHistory(more);
+    }
+
+    /** A copy in which {@code voters} count until the log names voters. A quorum that was founded as dynamic ignores them. */
+    QuorumHistory withStatic(VoterSet voters) {
+        return states.get(BEFORE_LOG).kraftVersion() > 0 ? this : with(BEFORE_LOG, new State((short) 0, voters));
     }
 
     /** A copy without the records from {@code endOffset} on. */

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * <pre>
  *   Add: reachable, supports kraft.version, caught up ─► record in the log ─► committed: answer
  *   Remove: record in the log ─► committed: answer
- *   Update: record in the log, answer
+ *   Update: record in the log, answer. For a static voter, a note in memory replaces the record
  * </pre>
  *
  * <p>A request to add a voter may ask for an answer before the commit. A removed voter becomes an observer. Only
@@ -132,7 +132,7 @@ final class VoterChanges {
                 if (quorum.kraftVersion() > 0) {
                     write(voters.with(update.voter()), false, nowMs);
                 } else {
-                    // Static voters have their addresses from the settings.
+                    quorum.reported(update.voter());
                     end(DONE);
                 }
             }

@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Builds and checks the messages of UpdateRaftVoter, version 0. By this request, a voter tells the leader its addresses
- * and the range of {@code kraft.version} that it supports. If the voters are static, the leader confirms the request
- * and changes nothing, since their addresses come from the settings.
+ * and the range of {@code kraft.version} that it supports. If the voters are static, the leader only remembers
+ * the request, for an upgrade of {@code kraft.version}.
  */
 public final class UpdateRaftVoterMessages {
     private static final int NO_NODE = -1;

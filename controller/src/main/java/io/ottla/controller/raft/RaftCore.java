@@ -76,7 +76,7 @@ public final class RaftCore {
         } else if (input instanceof RaftInput.ChangeVoters change) {
             replication.change(change.voters(), nowMs);
         } else if (input instanceof RaftInput.KnownVoters known) {
-            member.voterHistory = VoterHistory.of(known.voters());
+            member.voterHistory = known.voters();
         } else if (input instanceof RaftInput.Start) {
             elections.start(nowMs);
         } else if (input instanceof RaftInput.Resign) {

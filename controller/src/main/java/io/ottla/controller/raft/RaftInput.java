@@ -44,11 +44,10 @@ public sealed interface RaftInput {
     record ChangeVoters(VoterSet voters) implements RaftInput {}
 
     /**
-     * The committed voters replace all voters that the member knows. This is the next event after the member has
-     * installed a snapshot that names the voters. It also comes when a cluster with one voter begins to keep its voters
-     * in the log instead of the settings.
+     * These voters replace all that the member knows. This is the next event after the member has installed a snapshot.
+     * It also comes when the member, as the leader, has written the static voters to the log.
      */
-    record KnownVoters(VoterSet voters) implements RaftInput {}
+    record KnownVoters(VoterHistory voters) implements RaftInput {}
 
     /** The member is shutting down, and gives up its leadership. */
     record Resign() implements RaftInput {}

@@ -39,11 +39,11 @@ public record VoterHistory(NavigableMap<Long, VoterSet> sets) {
 
     /**
      * The voters before the last addition or removal. A voter that was removed is still among them, and can lead until
-     * its removal is committed. Skips records that have changed only the voters' addresses.
+     * its removal is committed. Skips records that have changed only the voters' addresses, or added their folders.
      */
     VoterSet previous() {
         return sets.descendingMap().values().stream()
-                .filter(voters -> !voters.keys().equals(latest().keys()))
+                .filter(voters -> !voters.hasSameIds(latest()))
                 .findFirst()
                 .orElse(latest());
     }

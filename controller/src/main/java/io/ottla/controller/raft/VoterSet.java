@@ -33,8 +33,8 @@ public final class VoterSet {
         return byId.keySet();
     }
 
-    List<ReplicaKey> keys() {
-        return byId.values().stream().map(Voter::key).toList();
+    boolean hasSameIds(VoterSet other) {
+        return byId.keySet().equals(other.byId.keySet());
     }
 
     public int size() {

@@ -159,7 +159,7 @@ public final class DecidingCluster {
     public <R> Decision<R> decide(Command<R> command) {
         DecisionRules rules = new DecisionRules(1, 3, (short) 1, new FakeConfigRules(), FeaturePolicy.CURRENT, tokens);
         return command.decide(
-                new DecisionInput(image(), sessions.nowMs, nextOffset, (short) 1, random, sessions, rules));
+                new DecisionInput(image(), sessions.nowMs, nextOffset, VoterFacts.DYNAMIC, random, sessions, rules));
     }
 
     public void use(TokenRules rules) {

@@ -428,6 +428,11 @@ final class ControllerSimulation {
         }
     }
 
+    /** Lets the network lose and delay messages again, after {@link #heal}. */
+    void resumeFaults() {
+        isCalm = false;
+    }
+
     SimulatedController leader() {
         return active().orElseThrow();
     }

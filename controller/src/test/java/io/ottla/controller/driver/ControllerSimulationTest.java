@@ -56,22 +56,6 @@ final class ControllerSimulationTest {
         }
     }
 
-    /**
-     * Raising {@code kraft.version} stores the id of each voter's data folder. The leader knows only its own folder, so
-     * it refuses.
-     */
-    @Test
-    void staticVotersOfSeveralNodesStayStatic() throws IOException {
-        ControllerSimulation simulation = new ControllerSimulation(1, 3, 0, 0);
-        simulation.heal();
-        Update update = new Update("kraft.version", (short) 1, UpdateFeatures.UpgradeType.UPGRADE);
-
-        Harness.Answer<?> answer = simulation.call(new UpdateFeatures(List.of(update), false));
-
-        assertThat(answer.error.message()).contains("single voter");
-        simulation.heal();
-    }
-
     /** Raising {@code kraft.version} to 1 makes the first voter dynamic. Only then can others join. */
     @Test
     void aSecondVoterCanJoinAfterTheFirstBecameDynamic() throws IOException {

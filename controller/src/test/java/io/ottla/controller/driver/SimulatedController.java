@@ -295,6 +295,12 @@ final class SimulatedController implements QuorumNetwork {
         loop = Optional.empty();
         disk = new SimulatedDisk(random.nextLong());
         disk.createFolders(FOLDER);
+        if (!staticVoters.isEmpty()) {
+            // A static voter starts only in a formatted folder.
+            MetadataFolder folder = new MetadataFolder(FOLDER);
+            disk.createFolders(folder.log());
+            new ClusterFormat(disk, folder).write(VoterSet.EMPTY, FeaturePolicy.CURRENT, 0);
+        }
         disk.forceDirectory(FOLDER.getParent());
         directory = new Uuid(id, random.nextLong());
         joinsAsVoter = true;

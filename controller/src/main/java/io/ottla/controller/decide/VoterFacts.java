@@ -1,0 +1,20 @@
+package io.ottla.controller.decide;
+
+import java.util.List;
+
+/**
+ * What a decision may know about the voters. The quorum keeps these facts outside of the image. Immutable.
+ *
+ * @param kraftVersion 0 if the voters are static, which means that they are in the settings; 1 if they are in the log
+ * @param staticIds the ids of the static voters; none if the voters are in the log
+ * @param unreadyIds the static voters that cannot be written to the log, since the leader does not know their folders
+ *     and addresses, or since they lack level 1
+ */
+public record VoterFacts(short kraftVersion, List<Integer> staticIds, List<Integer> unreadyIds) {
+    public static final VoterFacts DYNAMIC = new VoterFacts((short) 1, List.of(), List.of());
+
+    public VoterFacts {
+        staticIds = List.copyOf(staticIds);
+        unreadyIds = List.copyOf(unreadyIds);
+    }
+}
