@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
 final class ClusterFolder {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFolder.class);
 
+    private static final String LOST_VOTES = ". If this voter has lost its folder, first let the other voters catch up"
+            + " with their leader, as docs/operations.md says under 'A lost folder'";
+
     private ClusterFolder() {}
 
     /**
@@ -37,13 +40,12 @@ final class ClusterFolder {
     static void format(Node node) throws DataFolderException, IOException {
         Settings settings = node.settings();
         Path folder = settings.storage().metadataLogDir();
-        boolean knowsVoters = !settings.controller().quorum().voters().isEmpty()
-                || !settings.node().isController();
+        boolean knowsVoters = isStaticVoter(settings) || !settings.node().isController();
         if (settings.node().newClusterId().isEmpty() || !knowsVoters) {
             throw new DataFolderException("The data folder " + folder
                     + " is missing or empty, and the settings name other nodes. Run 'ottla format' first, with the same"
                     + " cluster id on all nodes. If a node has data already, take the cluster.id in its"
-                    + " meta.properties");
+                    + " meta.properties" + (isStaticVoter(settings) ? LOST_VOTES : ""));
         }
         write(node, settings.node().newClusterId().get(), new FirstVoters.BySettings());
     }
@@ -91,6 +93,11 @@ final class ClusterFolder {
                 settings.storage().metadataLogDir(), clusterId, voters, Map.of(), Optional.empty(), true, users);
         new FolderFormat(options, formatSettings(settings), node.random())
                 .run(node.disk(), node.clockMs().getAsLong(), LOG::info);
+    }
+
+    private static boolean isStaticVoter(Settings settings) {
+        return settings.node().isController()
+                && !settings.controller().quorum().voters().isEmpty();
     }
 
     private static FormatSettings formatSettings(Settings settings) {

@@ -88,6 +88,10 @@ public final class ClusterProgram {
                 .description("Uses TLS for all connections, and lets in only clients with a certificate. Makes the"
                         + " certificates at the first start, and tells where the settings for clients are.")
                 .build());
+        cluster.addOption(OptionSpec.builder(LocalCluster.REPLACE_LOST)
+                .description("Gives a new data folder to each node that has lost its own, and fills it from the other"
+                        + " nodes. Most nodes must still have their data.")
+                .build());
         cluster.addOption(CommandLineModel.helpOption());
         return cluster;
     }
@@ -113,7 +117,7 @@ public final class ClusterProgram {
                 out.print(parsed.commandSpec().commandLine().getUsageMessage());
                 return ExitCode.OK;
             }
-            return serve(cluster(parsed));
+            return serve(cluster(parsed), parsed.hasMatchedOption(LocalCluster.REPLACE_LOST));
         } catch (ParameterException e) {
             return fail(CommandLineModel.reason(e) + "; see 'ottla cluster --help'", ExitCode.WRONG_USE);
         } catch (SettingsException e) {
@@ -153,16 +157,16 @@ public final class ClusterProgram {
         return new LocalCluster(count, port, firstPorts, folder, launcher, isSecure);
     }
 
-    private int serve(LocalCluster cluster) throws IOException, InterruptedException {
+    private int serve(LocalCluster cluster, boolean replacesLost) throws IOException, InterruptedException {
         Instant since = Instant.now();
-        if (cluster.prepare() && !format(cluster)) {
-            return ExitCode.FAILED;
-        }
+        List<LocalNode> empty = cluster.prepare(replacesLost);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(cluster), "stop"));
-        Optional<String> failure = cluster.startMissing();
-        if (failure.isPresent()) {
-            // Ctrl-C during the start ends the nodes. That is not reported as their failure.
-            return cluster.isStopping() ? ExitCode.FAILED : fail(failure.get(), ExitCode.FAILED);
+        // A node with a new folder would vote for a node that lacks committed metadata. So the nodes with data start
+        // first. Once they serve, each has all of the metadata.
+        List<LocalNode> kept =
+                cluster.nodes().stream().filter(LocalNode::isFormatted).toList();
+        if (!start(cluster, kept) || !format(empty, kept) || !start(cluster, empty)) {
+            return ExitCode.FAILED;
         }
         isServing = true;
         out.println("The cluster is ready after "
@@ -183,10 +187,23 @@ public final class ClusterProgram {
         return ExitCode.OK;
     }
 
-    private boolean format(LocalCluster cluster) {
-        String clusterId = Ids.random(new SecureRandom()).toString();
+    /** Starts nodes, and tells if all of them serve. */
+    private boolean start(LocalCluster cluster, List<LocalNode> nodes) throws IOException, InterruptedException {
+        Optional<String> failure = cluster.start(nodes);
+        // Ctrl-C during the start ends the nodes. That is not reported as their failure.
+        if (failure.isPresent() && !cluster.isStopping()) {
+            err.println("ottla: " + failure.get());
+        }
+        return failure.isEmpty();
+    }
+
+    /** Formats the {@code empty} nodes for the cluster of the {@code kept} ones, or else for a new cluster. */
+    private boolean format(List<LocalNode> empty, List<LocalNode> kept) {
+        String clusterId = kept.isEmpty()
+                ? Ids.random(new SecureRandom()).toString()
+                : kept.getFirst().clusterId();
         FormatProgram format = new FormatProgram(new PrintStream(OutputStream.nullOutputStream()), err);
-        return cluster.nodes().stream()
+        return empty.stream()
                 .map(node -> List.of(
                         "format",
                         "--cluster-id",
@@ -213,7 +230,7 @@ public final class ClusterProgram {
         while (lines.readLine() != null) {
             List<LocalNode> missing =
                     cluster.nodes().stream().filter(node -> !node.isAlive()).toList();
-            cluster.startMissing().ifPresent(failure -> err.println("ottla: " + failure));
+            start(cluster, missing);
             missing.stream().filter(LocalNode::isAlive).forEach(node -> introduce(node, cluster));
         }
         // The input has ended, so Enter can no longer restart a node. The cluster runs until a signal.

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 final class LocalCluster {
     static final String METRICS = "ottla.metrics.listener";
     static final String CONSOLE = "ottla.console.listener";
+    static final String REPLACE_LOST = "--replace-lost";
 
     private static final int REPLICAS_MAX = 3;
     private static final int PORT_MAX = 65_535;
@@ -96,17 +97,11 @@ final class LocalCluster {
     }
 
     /**
-     * Starts the nodes that do not run, and waits until they serve clients. Returns a message about the first node that
-     * fails; empty if all serve.
+     * Starts those of the {@code wanted} nodes that do not run, and waits until they serve clients. Returns a message
+     * about the first node that fails; empty if all serve.
      */
-    Optional<String> startMissing() throws IOException, InterruptedException {
-        List<LocalNode> starting = new ArrayList<>();
-        for (LocalNode node : nodes) {
-            if (!node.isAlive()) {
-                node.start();
-                starting.add(node);
-            }
-        }
+    Optional<String> start(List<LocalNode> wanted) throws IOException, InterruptedException {
+        List<LocalNode> starting = launch(wanted);
         // A node may wait for another one that has ended. So all are watched at once.
         while (!starting.isEmpty()) {
             starting.getFirst().process().waitFor(LOOK_MS, TimeUnit.MILLISECONDS);
@@ -120,11 +115,23 @@ final class LocalCluster {
                 }
             }
         }
-        return Optional.empty();
+        return isStopping ? Optional.of("the cluster is stopping") : Optional.empty();
+    }
+
+    /** Starts processes, and returns their nodes. Starts none after {@link #stop}, since nothing would end them. */
+    private synchronized List<LocalNode> launch(List<LocalNode> wanted) throws IOException {
+        List<LocalNode> launched = new ArrayList<>();
+        for (LocalNode node : wanted) {
+            if (!node.isAlive() && !isStopping) {
+                node.start();
+                launched.add(node);
+            }
+        }
+        return launched;
     }
 
     /** Stops all nodes, and waits for their end. */
-    void stop() throws InterruptedException {
+    synchronized void stop() throws InterruptedException {
         isStopping = true;
         List<Process> running = nodes.stream()
                 .filter(LocalNode::isAlive)
@@ -167,21 +174,17 @@ final class LocalCluster {
     /**
      * Writes the settings of the nodes.
      *
-     * @return whether their data folders still have to be formatted
-     * @throws SettingsException when the nodes run already, only some of them have data, or the folder holds a cluster
-     *     of more nodes
+     * @param replacesLost whether a node may lack its data while the others have theirs
+     * @return the nodes whose data folders still have to be formatted
+     * @throws SettingsException when the nodes run already, lost data cannot be replaced, or the folder holds a cluster
+     *     of another size
      */
-    boolean prepare() throws IOException {
+    List<LocalNode> prepare(boolean replacesLost) throws IOException {
         refuseIfRunning();
-        List<LocalNode> empty = nodes.stream()
-                .filter(node -> !Files.exists(node.data().resolve("meta.properties")))
-                .toList();
-        boolean isNew = empty.size() == nodes.size();
-        if (!isNew && !empty.isEmpty()) {
-            throw new SettingsException(
-                    empty.getFirst().data() + " is missing, but other nodes have their data; start as"
-                            + " many nodes as before, restore this folder, or begin a new cluster in another one by"
-                            + " --data");
+        List<LocalNode> empty =
+                nodes.stream().filter(node -> !node.isFormatted()).toList();
+        if (!empty.isEmpty() && empty.size() < nodes.size()) {
+            checkReplaceable(empty, replacesLost);
         }
         if (Files.exists(folder.resolve("node-" + (nodes.size() + 1)))) {
             throw new SettingsException(folder + " holds a cluster of more than " + nodes.size()
@@ -194,7 +197,23 @@ final class LocalCluster {
             Files.createDirectories(node.data());
             Files.writeString(node.settings(), settingsOf(node), StandardCharsets.UTF_8);
         }
-        return isNew;
+        return empty;
+    }
+
+    private void checkReplaceable(List<LocalNode> lost, boolean replacesLost) {
+        String problem = lost.getFirst().data() + " is missing, but other nodes have their data; ";
+        if (nodes.stream().noneMatch(node -> node.formerClusterSize() == nodes.size())) {
+            throw new SettingsException(
+                    problem + "start as many nodes as before, or begin a new cluster in another folder by --data");
+        }
+        if (2 * lost.size() >= nodes.size()) {
+            throw new SettingsException(problem + "they are too few to elect a leader, so restore this folder, or begin"
+                    + " a new cluster in another one by --data");
+        }
+        if (!replacesLost) {
+            throw new SettingsException(problem + "restore this folder, or give " + REPLACE_LOST
+                    + " to fill a new one from the other nodes");
+        }
     }
 
     /** Refuses a second start, which would overwrite the settings of the running nodes and rename their log files. */
@@ -220,6 +239,7 @@ final class LocalCluster {
             listeners=%s://%s,CONTROLLER://localhost:%d
             controller.listener.names=CONTROLLER
             controller.quorum.voters=%s
+            controller.quorum.auto.join.enable=true
             log.dirs=%s
             default.replication.factor=%d
             min.insync.replicas=%d

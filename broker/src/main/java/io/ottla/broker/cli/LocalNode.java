@@ -1,5 +1,7 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.config.PropertiesFile;
+import io.ottla.storage.dirs.MetaProperties;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -65,6 +67,27 @@ final class LocalNode {
 
     Path data() {
         return folder.resolve("data");
+    }
+
+    boolean isFormatted() {
+        return Files.exists(metaProperties());
+    }
+
+    /** The cluster for which the data folder is formatted. */
+    String clusterId() {
+        return PropertiesFile.read(metaProperties()).values().get("cluster.id");
+    }
+
+    /** The number of nodes in the settings of the last start; 0 if these are gone. */
+    int formerClusterSize() {
+        String voters = Files.exists(settings())
+                ? PropertiesFile.read(settings()).values().get("controller.quorum.voters")
+                : null;
+        return voters == null ? 0 : voters.split(",", -1).length;
+    }
+
+    private Path metaProperties() {
+        return data().resolve(MetaProperties.FILE_NAME);
     }
 
     private Path log() {

@@ -49,7 +49,7 @@ class LocalClusterTest {
     @Test
     void eachNodeKnowsAllControllersAndItsOwnFolder() throws IOException {
         LocalCluster cluster = cluster(3);
-        assertThat(cluster.prepare()).isTrue();
+        assertThat(cluster.prepare(false)).isEqualTo(cluster.nodes());
 
         assertThat(cluster.addresses()).isEqualTo("localhost:29092,localhost:29093,localhost:29094");
         GivenKeys second = PropertiesFile.read(cluster.nodes().get(1).settings());
@@ -69,7 +69,7 @@ class LocalClusterTest {
     @Test
     void aSingleNodeHasOneReplica() throws IOException {
         LocalCluster cluster = cluster(1);
-        cluster.prepare();
+        cluster.prepare(false);
 
         assertThat(PropertiesFile.read(cluster.nodes().getFirst().settings()).values())
                 .containsEntry("default.replication.factor", "1")
@@ -79,10 +79,10 @@ class LocalClusterTest {
     @Test
     void aSecureClusterKeepsItsCertificates() throws IOException {
         LocalCluster cluster = cluster(3, true);
-        cluster.prepare();
+        cluster.prepare(false);
         Path client = cluster.clientSettings().orElseThrow();
         String key = Files.readString(client.resolveSibling("client.pem"));
-        cluster.prepare();
+        cluster.prepare(false);
 
         assertThat(client.resolveSibling("client.pem")).hasContent(key);
         assertThat(PropertiesFile.read(cluster.nodes().getFirst().settings()).values())
@@ -91,29 +91,48 @@ class LocalClusterTest {
                 .containsEntry("ssl.client.auth", "required");
     }
 
-    @Test
-    void aLostDataFolderIsNotReplacedByAnEmptyOne() throws IOException {
-        LocalCluster cluster = cluster(3);
-        cluster.prepare();
-        for (LocalNode node : cluster.nodes().subList(0, 2)) {
+    private LocalCluster clusterWithData(int nodes, int nodesWithData) throws IOException {
+        LocalCluster cluster = cluster(nodes);
+        for (LocalNode node : cluster.prepare(false).subList(0, nodesWithData)) {
             Files.createFile(node.data().resolve("meta.properties"));
         }
+        return cluster;
+    }
 
-        assertThatThrownBy(cluster::prepare)
+    @Test
+    void aLostDataFolderIsReplacedOnlyOnRequest() throws IOException {
+        LocalCluster cluster = clusterWithData(3, 2);
+
+        assertThatThrownBy(() -> cluster.prepare(false))
                 .isInstanceOf(SettingsException.class)
-                .hasMessageContaining("node-3")
-                .hasMessageContaining("start as many nodes as before");
+                .hasMessageContainingAll("node-3", "--replace-lost");
+        assertThat(cluster.prepare(true)).containsExactly(cluster.nodes().getLast());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "3, 1", "4, 2"})
+    void lostFoldersAreNotReplacedWithoutAMajority(int nodes, int nodesWithData) throws IOException {
+        LocalCluster cluster = clusterWithData(nodes, nodesWithData);
+
+        assertThatThrownBy(() -> cluster.prepare(true)).hasMessageContaining("too few");
+    }
+
+    @Test
+    void aFurtherNodeIsNotTakenForALostOne() throws IOException {
+        clusterWithData(3, 3);
+
+        assertThatThrownBy(() -> cluster(4).prepare(true)).hasMessageContaining("start as many nodes as before");
     }
 
     @Test
     void aClusterIsNotStartedWithFewerNodesThanItHas() throws IOException {
         LocalCluster larger = cluster(3);
-        larger.prepare();
+        larger.prepare(false);
         for (LocalNode node : larger.nodes()) {
             Files.createFile(node.data().resolve("meta.properties"));
         }
 
-        assertThatThrownBy(cluster(2)::prepare)
+        assertThatThrownBy(() -> cluster(2).prepare(false))
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining("more than 2 nodes");
     }
@@ -122,13 +141,13 @@ class LocalClusterTest {
     @Test
     void aClusterThatRunsIsNotStartedAgain() throws Exception {
         LocalCluster cluster = cluster(3);
-        cluster.prepare();
+        cluster.prepare(false);
         LocalNode second = cluster.nodes().get(1);
         Files.writeString(second.settings(), "those of the running node");
         try (AutoCloseable lock =
                 new FileDisk().lock(second.data().resolve(".lock")).orElseThrow()) {
             assertThat(lock).isNotNull();
-            assertThatThrownBy(cluster::prepare)
+            assertThatThrownBy(() -> cluster.prepare(false))
                     .isInstanceOf(SettingsException.class)
                     .hasMessageContaining("is running; stop it");
         }
@@ -141,11 +160,11 @@ class LocalClusterTest {
     @Timeout(60)
     void aNodeThatEndsIsNamedWhileAnotherOneWaits() throws Exception {
         LocalCluster cluster = cluster(2);
-        cluster.prepare();
+        cluster.prepare(false);
         Files.writeString(
                 temp.resolve("launcher"), "case $3 in *node-1*) exec sleep 300 ;; *) echo 'disk full' ;; esac");
         try {
-            assertThat(cluster.startMissing()).contains("node 2 did not start: disk full");
+            assertThat(cluster.start(cluster.nodes())).contains("node 2 did not start: disk full");
         } finally {
             cluster.stop();
         }

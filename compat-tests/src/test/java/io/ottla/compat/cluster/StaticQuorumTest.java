@@ -1,0 +1,142 @@
+package io.ottla.compat.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.compat.Await;
+import io.ottla.compat.TemporaryFolder;
+import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.Target;
+import io.ottla.compat.process.TargetKind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidUpdateVersionException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Follows the steps of docs/operations.md for a cluster with {@code controller.quorum.voters}. */
+@Timeout(900)
+class StaticQuorumTest {
+    private static final Duration DONE_WITHIN = Duration.ofSeconds(90);
+    private static final String TOPIC = "kept";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aLostFolderIsReplacedAndTheVotersBecomeDynamic() throws Exception {
+        try (Nodes nodes = Nodes.start(
+                        folder, Collections.nCopies(3, TargetKind.OTTLA), Founding.BY_OTTLA, Nodes.Quorum.STATIC);
+                Admin admin = nodes.admin()) {
+            Nodes.create(admin, new NewTopic(TOPIC, 1, (short) 3));
+            Map<Integer, List<Long>> acknowledged;
+            try (NumberedRecords records = new NumberedRecords(nodes, TOPIC, 1)) {
+                records.awaitMore(0, 10);
+                acknowledged = records.end();
+            }
+
+            replaceFolder(nodes, admin, nodes.idOfActiveController());
+            new Replicas(admin, nodes.all()).awaitEqualLogs(new TopicPartition(TOPIC, 0));
+            upgrade(admin);
+            removeActiveController(nodes, admin);
+
+            new NumberedLog(nodes, TOPIC, 1).check(acknowledged);
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"OTTLA", "REFERENCE"})
+    void votersOfOttlaAndKafkaBecomeDynamic(TargetKind leading) throws Exception {
+        TargetKind other = leading == TargetKind.OTTLA ? TargetKind.REFERENCE : TargetKind.OTTLA;
+        try (Nodes nodes =
+                        Nodes.start(folder, List.of(leading, leading, other), Founding.BY_OTTLA, Nodes.Quorum.STATIC);
+                Admin admin = nodes.admin()) {
+            if (nodes.idOfActiveController() == 3) {
+                nodes.node(3).stop();
+                awaitOthersCaughtUp(admin, 3);
+                nodes.node(3).start();
+            }
+
+            upgrade(admin);
+            assertThat(KafkaErrors.in(nodes.all())).isEmpty();
+            removeActiveController(nodes, admin);
+
+            // The two voters that remain are of both kinds, and a commit needs both.
+            Nodes.create(admin, new NewTopic(TOPIC, 1, (short) 2));
+        }
+    }
+
+    private static void replaceFolder(Nodes nodes, Admin admin, int id) {
+        Target lost = nodes.node(id);
+        lost.kill();
+        TemporaryFolder.delete(lost.dataFolder());
+        awaitOthersCaughtUp(admin, id);
+        String clusterId = Clients.ask(() -> admin.describeCluster().clusterId());
+        Founding.BY_OTTLA.format(
+                GrowingCluster.properties(lost), clusterId, List.of("--no-initial-controllers", "--ignore-formatted"));
+        lost.start();
+    }
+
+    private static void awaitOthersCaughtUp(Admin admin, int stoppedId) {
+        Await.until(DONE_WITHIN, () -> "voters without a lag in " + quorum(admin), () -> {
+            QuorumInfo now = quorum(admin);
+            return now.voters().stream()
+                    .filter(voter -> voter.replicaId() != stoppedId)
+                    .allMatch(voter -> now.highWatermark() > 0 && voter.logEndOffset() == now.highWatermark());
+        });
+    }
+
+    private static void upgrade(Admin admin) {
+        Map<String, FeatureUpdate> level =
+                Map.of("kraft.version", new FeatureUpdate((short) 1, FeatureUpdate.UpgradeType.UPGRADE));
+        Await.until(DONE_WITHIN, () -> "the upgrade of " + quorum(admin), () -> {
+            try {
+                Clients.ask(() ->
+                        admin.updateFeatures(level, new UpdateFeaturesOptions()).all());
+                return true;
+            } catch (InvalidUpdateVersionException notAllHaveReported) {
+                return false;
+            }
+        });
+        assertThat(quorum(admin).voters())
+                .extracting(QuorumInfo.ReplicaState::replicaDirectoryId)
+                .hasSize(3)
+                .doesNotContain(Uuid.ZERO_UUID);
+    }
+
+    private static void removeActiveController(Nodes nodes, Admin admin) {
+        QuorumInfo before = quorum(admin);
+        int id = before.leaderId();
+        Uuid directory = before.voters().stream()
+                .filter(voter -> voter.replicaId() == id)
+                .findFirst()
+                .orElseThrow()
+                .replicaDirectoryId();
+        Clients.ask(() -> admin.removeRaftVoter(id, directory).all());
+        nodes.node(id).stop();
+        Clients.ask(() -> admin.unregisterController(id).all());
+
+        assertThat(quorum(admin).voters())
+                .extracting(QuorumInfo.ReplicaState::replicaId)
+                .hasSize(2)
+                .doesNotContain(id);
+    }
+
+    private static QuorumInfo quorum(Admin admin) {
+        return Clients.ask(() -> admin.describeMetadataQuorum().quorumInfo());
+    }
+}
