@@ -22,7 +22,7 @@ final class MatrixPage {
 
         ## APIs and their versions
 
-        These are the APIs of a single node. Ottla also has AddRaftVoter and RemoveRaftVoter where nodes form a cluster.
+        A single node of Ottla that opens no controller listener leaves out AddRaftVoter and RemoveRaftVoter.
 
         | API | Ottla | Kafka |
         |---|---|---|

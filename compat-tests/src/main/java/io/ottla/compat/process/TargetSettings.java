@@ -72,6 +72,13 @@ public record TargetSettings(
                 .with("group.consumer.assignment.interval.ms", "100");
     }
 
+    /** These settings for a single node that opens its controller listener, as Kafka always does. */
+    public TargetSettings withOpenController() {
+        String controller = host() + ":" + controllerPort;
+        return with("listeners", "PLAINTEXT://" + host() + ":" + port + ",CONTROLLER://" + controller)
+                .with("controller.quorum.voters", NODE_ID + "@" + controller);
+    }
+
     public TargetSettings with(String key, String value) {
         Map<String, String> more = new LinkedHashMap<>(properties);
         more.put(key, value);

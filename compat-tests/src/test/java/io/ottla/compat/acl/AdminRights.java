@@ -7,6 +7,7 @@ import static org.apache.kafka.common.protocol.Errors.TOPIC_AUTHORIZATION_FAILED
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.CreateAclsRequestData;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
@@ -25,7 +27,9 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UnregisterControllerRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -44,7 +48,25 @@ final class AdminRights {
                 .toList();
     }
 
-    /** The type of a resource is 2 for a topic, 4 for a broker and 32 for a group. */
+    /** The rows for the listener of a controller. */
+    static List<Row> atControllers() {
+        return List.of(
+                needs(AclOperation.CLUSTER_ACTION, ApiKeys.INCREMENTAL_ALTER_CONFIGS, 1, alterConfigs(8, "1")),
+                needs(AclOperation.ALTER_CONFIGS, ApiKeys.INCREMENTAL_ALTER_CONFIGS, 1, alterConfigs(4, "")),
+                needs(AclOperation.DESCRIBE_CONFIGS, ApiKeys.DESCRIBE_CONFIGS, 4, describeConfigs(8, "1")),
+                needs(
+                        AclOperation.ALTER,
+                        ApiKeys.DESCRIBE_CLUSTER,
+                        1,
+                        new DescribeClusterRequestData().setEndpointType((byte) 2)),
+                needs(
+                        AclOperation.ALTER,
+                        ApiKeys.UNREGISTER_CONTROLLER,
+                        0,
+                        new UnregisterControllerRequestData().setControllerId(99)));
+    }
+
+    /** The type of a resource is 2 for a topic, 4 for a broker, 8 for its loggers and 32 for a group. */
     private static List<Row> ofTopicsAndConfigs() {
         return List.of(
                 Row.of(ApiKeys.CREATE_TOPICS, 5, createTopics())
@@ -114,7 +136,23 @@ final class AdminRights {
                         AclOperation.ALTER,
                         ApiKeys.UNREGISTER_BROKER,
                         0,
-                        new UnregisterBrokerRequestData().setBrokerId(99)));
+                        new UnregisterBrokerRequestData().setBrokerId(99)),
+                needs(
+                        AclOperation.ALTER,
+                        ApiKeys.UNREGISTER_CONTROLLER,
+                        0,
+                        new UnregisterControllerRequestData().setControllerId(99)),
+                needs(
+                        AclOperation.ALTER,
+                        ApiKeys.ADD_RAFT_VOTER,
+                        0,
+                        new AddRaftVoterRequestData().setClusterId("other")),
+                needs(
+                        AclOperation.ALTER,
+                        ApiKeys.REMOVE_RAFT_VOTER,
+                        0,
+                        new RemoveRaftVoterRequestData().setClusterId("other")),
+                needs(AclOperation.ALTER_CONFIGS, ApiKeys.INCREMENTAL_ALTER_CONFIGS, 1, alterConfigs(8, "1")));
     }
 
     private static Row needs(AclOperation operation, ApiKeys api, int version, ApiMessage request) {

@@ -19,8 +19,13 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.DescribeUserScramCredentialsResponse;
 
 /** A client that connects from its own loopback address, such as 127.0.0.2. ACLs grant rights to this address. */
-record ClientAt(Target target, String address) {
+record ClientAt(Target target, int port, String address) {
     private static final int ANSWER_WITHIN_MS = 20_000;
+
+    /** A client of the broker's listener. */
+    ClientAt(Target target, String address) {
+        this(target, target.settings().port(), address);
+    }
 
     /**
      * Sends a request, and returns the errors in the response. A closed connection counts as a network error, and no
@@ -53,8 +58,7 @@ record ClientAt(Target target, String address) {
     ByteBuffer answer(ByteBuffer frame) throws IOException {
         try (Socket socket = new Socket()) {
             socket.bind(new InetSocketAddress(InetAddress.getByName(address), 0));
-            socket.connect(new InetSocketAddress(
-                    target.settings().host(), target.settings().port()));
+            socket.connect(new InetSocketAddress(target.settings().host(), port));
             socket.setSoTimeout(ANSWER_WITHIN_MS);
             ByteBuffer whole = ByteBuffer.allocate(Integer.BYTES + frame.remaining());
             whole.putInt(frame.remaining()).put(frame);

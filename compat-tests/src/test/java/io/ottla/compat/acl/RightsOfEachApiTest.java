@@ -49,20 +49,22 @@ class RightsOfEachApiTest {
     private final List<Case> cases = new ArrayList<>();
 
     /** @param refusal the expected error; null if the client is let through */
-    private record Case(Row row, String address, Errors refusal) {}
+    private record Case(Row row, int port, String address, Errors refusal) {}
 
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     void eachRightIsNeededAndAllAreEnough(TargetKind kind) {
         TargetSettings settings = TargetSettings.in(folder)
                 .withQuickGroups()
+                .withOpenController()
                 .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .with("allow.everyone.if.no.acl.found", "true");
         try (Target target = kind.create(settings)) {
             target.start();
             allowAll("127.0.0.1");
             rules.add(Right.topic(AclOperation.DESCRIBE).rule(AclPermissionType.ALLOW, OBSERVER));
-            RightsTable.rows().forEach(this::plan);
+            RightsTable.rows().forEach(row -> plan(row, settings.port()));
+            AdminRights.atControllers().forEach(row -> plan(row, settings.controllerPort()));
             try (Admin admin = Clients.admin(target)) {
                 Clients.get(admin.createAcls(rules).all());
                 // This call waits for the group coordinator to load. A coordinator that is still loading answers with
@@ -72,7 +74,7 @@ class RightsOfEachApiTest {
 
             List<String> wrong = new ArrayList<>();
             for (Case each : cases) {
-                Set<Errors> errors = new ClientAt(target, each.address()).ask(each.row());
+                Set<Errors> errors = new ClientAt(target, each.port(), each.address()).ask(each.row());
                 boolean isRight = each.refusal() == null
                         ? errors.stream().noneMatch(REFUSALS::contains)
                         : errors.contains(each.refusal());
@@ -102,13 +104,13 @@ class RightsOfEachApiTest {
         }
     }
 
-    private void plan(Row row) {
+    private void plan(Row row, int port) {
         String allowed = nextAddress();
-        cases.add(new Case(row, allowed, null));
+        cases.add(new Case(row, port, allowed, null));
         for (Need need : row.needs()) {
             rules.add(need.anyOf().getFirst().rule(AclPermissionType.ALLOW, allowed));
             String refused = nextAddress();
-            cases.add(new Case(row, refused, need.refusal()));
+            cases.add(new Case(row, port, refused, need.refusal()));
             allowAll(refused);
             need.anyOf().forEach(right -> rules.add(right.rule(AclPermissionType.DENY, refused)));
         }

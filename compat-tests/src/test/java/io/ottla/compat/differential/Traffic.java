@@ -169,11 +169,13 @@ final class Traffic {
         Clients.get(admin.deleteTopics(List.of(DELETED)).all());
     }
 
-    private static void cluster(Admin admin) {
+    private static void cluster(Admin admin) throws Exception {
         Clients.get(admin.describeCluster().nodes());
         Clients.get(admin.describeFeatures().featureMetadata());
         Clients.get(admin.describeMetadataQuorum().quorumInfo());
         Clients.get(admin.describeLogDirs(List.of(1)).allDescriptions());
+        settled(admin.unregisterController(1).all());
+        settled(admin.unregisterController(99).all());
     }
 
     private static void replicas(Admin admin) throws Exception {

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.matrix.ServedApi;
+import io.ottla.compat.process.Target;
+import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ReferenceTool;
 import io.ottla.compat.tool.ToolResult;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the tools that show a cluster's id, quorum, data folders and API versions. */
 class ClusterToolsTest extends ToolTest {
@@ -88,9 +92,16 @@ class ClusterToolsTest extends ToolTest {
 
     /** The broker must offer the required APIs, and may offer more. Each API has the same versions as in Kafka. */
     @Test
-    void theVersionsOfEveryApiAreShown() {
-        List<String> lines = lines(API_VERSIONS);
-        assertThat(lines.getFirst()).isEqualTo(target.bootstrap() + " (id: 1 rack: null isFenced: false) -> (");
+    void theVersionsOfEveryApiAreShown(@TempDir Path folder) {
+        List<String> lines;
+        // Ottla offers the APIs that change the voters only if other controllers can reach it.
+        try (Target node = kind().create(TargetSettings.in(folder).withOpenController())) {
+            node.start();
+            lines = ReferenceTool.run(API_VERSIONS, List.of("--bootstrap-server", node.bootstrap()))
+                    .lines();
+            assertThat(lines).startsWith(node.bootstrap() + " (id: 1 rack: null isFenced: false) -> (");
+        }
+
         List<String> apis = lines.stream()
                 .filter(line -> line.startsWith("\t") && !line.contains("UNSUPPORTED"))
                 .map(line -> line.strip().replaceAll(" \\[usable.*", ""))

@@ -58,7 +58,10 @@ final class ServedApis {
             "ConsumerGroupHeartbeat(68): 0 to 1",
             "ConsumerGroupDescribe(69): 0 to 1",
             "ListConfigResources(74): 0 to 1",
-            "DescribeTopicPartitions(75): 0");
+            "DescribeTopicPartitions(75): 0",
+            "AddRaftVoter(80): 0 to 1",
+            "RemoveRaftVoter(81): 0",
+            "UnregisterController(94): 0");
 
     /** The other APIs of Kafka, which a tested broker may lack. */
     private static final List<String> OTHERS = List.of(
@@ -75,8 +78,6 @@ final class ServedApis {
             "ShareGroupDescribe(77): 1",
             "ShareFetch(78): 1 to 2",
             "ShareAcknowledge(79): 1 to 2",
-            "AddRaftVoter(80): 0 to 1",
-            "RemoveRaftVoter(81): 0",
             "InitializeShareGroupState(83): 0",
             "ReadShareGroupState(84): 0",
             "WriteShareGroupState(85): 0 to 1",
@@ -87,8 +88,7 @@ final class ServedApis {
             "DescribeShareGroupOffsets(90): 0 to 1",
             "AlterShareGroupOffsets(91): 0",
             "DeleteShareGroupOffsets(92): 0",
-            "StreamsGroupTopologyDescriptionUpdate(93): 0",
-            "UnregisterController(94): 0");
+            "StreamsGroupTopologyDescriptionUpdate(93): 0");
 
     /** All APIs that Kafka offers. */
     static final List<String> REFERENCE =
