@@ -9,7 +9,9 @@ import io.ottla.controller.decide.RegisterController;
 import io.ottla.controller.decide.UnregisterController;
 import io.ottla.controller.decide.UpdateFeatures;
 import io.ottla.controller.image.ControllerRegistration;
+import io.ottla.controller.raft.ReplicaKey;
 import io.ottla.controller.raft.Voter;
+import io.ottla.controller.raft.VoterSet;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -166,6 +168,15 @@ final class StaticVotersTest {
         cluster.runFor(10_000);
 
         assertDynamic();
+    }
+
+    /** A former voter does not join by itself. */
+    @Test
+    void aNewDiskIsNoFormerVoterBecauseOfItsStaticId() {
+        Voter byId = new Voter(new ReplicaKey(1, Uuid.ZERO), List.of(), (short) 0, (short) 0);
+        QuorumHistory history = QuorumHistory.EMPTY.withStatic(new VoterSet(List.of(byId)));
+
+        assertThat(history.wasVoter(new ReplicaKey(1, new Uuid(2, 2)), 10)).isFalse();
     }
 
     /** {@code -Dottla.seeds=1000} runs more seeds. */
