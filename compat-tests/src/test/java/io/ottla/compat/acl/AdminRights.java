@@ -146,7 +146,7 @@ final class AdminRights {
                         AclOperation.ALTER,
                         ApiKeys.ADD_RAFT_VOTER,
                         0,
-                        new AddRaftVoterRequestData().setClusterId("other")),
+                        new AddRaftVoterRequestData().setTimeoutMs(TIMEOUT_MS).setClusterId("other")),
                 needs(
                         AclOperation.ALTER,
                         ApiKeys.REMOVE_RAFT_VOTER,

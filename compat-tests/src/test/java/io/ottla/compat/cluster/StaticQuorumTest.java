@@ -19,7 +19,9 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ControllerIdNotRegisteredException;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
+import org.apache.kafka.common.errors.VoterNotFoundException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the steps of docs/operations.md for a cluster with {@code controller.quorum.voters}. */
+@Tag("long")
 @Timeout(900)
 class StaticQuorumTest {
     private static final Duration DONE_WITHIN = Duration.ofSeconds(90);
@@ -57,7 +60,6 @@ class StaticQuorumTest {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"OTTLA", "REFERENCE"})
     void votersOfOttlaAndKafkaBecomeDynamic(TargetKind leading) throws Exception {
@@ -126,9 +128,17 @@ class StaticQuorumTest {
                 .findFirst()
                 .orElseThrow()
                 .replicaDirectoryId();
-        Clients.ask(() -> admin.removeRaftVoter(id, directory).all());
+        try {
+            Clients.ask(() -> admin.removeRaftVoter(id, directory).all());
+        } catch (VoterNotFoundException e) {
+            // Removed by an attempt that got no answer.
+        }
         nodes.node(id).stop();
-        Clients.ask(() -> admin.unregisterController(id).all());
+        try {
+            Clients.ask(() -> admin.unregisterController(id).all());
+        } catch (ControllerIdNotRegisteredException e) {
+            // Unregistered by an attempt that got no answer.
+        }
 
         assertThat(quorum(admin).voters())
                 .extracting(QuorumInfo.ReplicaState::replicaId)
