@@ -12,6 +12,8 @@ import io.ottla.controller.image.ControllerRegistration;
 import io.ottla.controller.raft.ReplicaKey;
 import io.ottla.controller.raft.Voter;
 import io.ottla.controller.raft.VoterSet;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
@@ -179,21 +181,14 @@ final class StaticVotersTest {
         assertThat(history.wasVoter(new ReplicaKey(1, new Uuid(2, 2)), 10)).isFalse();
     }
 
-    /** {@code -Dottla.seeds=1000} runs more seeds. */
     @Test
-    void controllersAgreeWhateverFailsDuringTheUpgrade() throws IOException {
-        long first = Long.getLong("ottla.seed", 1);
-        for (long seed = first; seed < first + Long.getLong("ottla.seeds", 10); seed++) {
-            try {
-                found(seed);
-                upgradeAmidFaults();
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
-            }
-        }
+    @Seeded(20)
+    void controllersAgreeWhateverFailsDuringTheUpgrade(Seeds seeds) {
+        seeds.forEach(this::upgradeAmidFaults);
     }
 
-    private void upgradeAmidFaults() throws IOException {
+    private void upgradeAmidFaults(long seed) throws IOException {
+        found(seed);
         cluster.resumeFaults();
         for (int step = 1; step <= 1_000; step++) {
             cluster.step();
