@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dottla.seed} picks other moments.
  */
 class KilledBrokersTest {
-    private static final int KILLS = Integer.getInteger("cluster.kills", 2);
+    private static final int KILLS = Integer.getInteger("cluster.kills", 3);
     private static final int SECURED_KILLS = Integer.getInteger("cluster.kills", 1);
     private static final Duration LED_WITHIN = Duration.ofMinutes(2);
 
