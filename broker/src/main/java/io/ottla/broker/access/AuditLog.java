@@ -1,10 +1,13 @@
 package io.ottla.broker.access;
 
+import io.ottla.broker.logging.LogText;
 import io.ottla.controller.access.Asker;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.access.Ruling;
 import io.ottla.wire.api.ApiKey;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -19,8 +22,12 @@ import org.slf4j.LoggerFactory;
 final class AuditLog {
     static final int LINES_MAX = 100;
 
-    /** Longer names are cut. A topic's name has at most 249 characters, but a client may send any name. */
-    static final int NAME_CHARS_MAX = 300;
+    /** The most users that are remembered, so that a line about them is not repeated. */
+    private static final int USERS_MAX = 100;
+
+    /** Only controllers send these requests. */
+    private static final Set<ApiKey> OF_ELECTIONS =
+            Set.of(ApiKey.VOTE, ApiKey.BEGIN_QUORUM_EPOCH, ApiKey.END_QUORUM_EPOCH);
 
     private static final Logger LOG = LoggerFactory.getLogger("kafka.authorizer.logger");
 
@@ -28,6 +35,9 @@ final class AuditLog {
 
     /** The upper 32 bits are the present second. The lower 32 bits count the refusals in that second. */
     private final AtomicLong refusals = new AtomicLong();
+
+    private final Set<String> refusedControllers = ConcurrentHashMap.newKeySet();
+    private final Set<String> refusedBeforeLoading = ConcurrentHashMap.newKeySet();
 
     record Question(Asker asker, ApiKey api, Operation operation, ResourceKind kind, String name) {}
 
@@ -49,6 +59,30 @@ final class AuditLog {
     }
 
     private void refused(Ruling ruling, Question asked) {
+        String user = asked.asker().principal();
+        boolean isEarly = ruling == Ruling.NOT_LOADED;
+        if (OF_ELECTIONS.contains(asked.api()) && remember(refusedControllers, user)) {
+            LOG.warn(
+                    "The node at {} may not take part in elections, and waiting will not help. If it is a controller"
+                            + " of this cluster, add {} to super.users of all controllers, and restart them."
+                            + " An ACL is not enough, since ACLs are read only after an election",
+                    asked.asker().address(),
+                    LogText.printable(user));
+        }
+        if (isEarly && (refusedControllers.contains(user) || !remember(refusedBeforeLoading, user))) {
+            // Nodes repeat their requests several times a second, and the reason is always the same.
+            LOG.debug("{}", line("is refused", ruling, asked));
+        } else {
+            logWithinLimit(ruling, asked);
+        }
+    }
+
+    /** Returns true if the user was added. */
+    private static boolean remember(Set<String> users, String user) {
+        return users.size() < USERS_MAX && users.add(user);
+    }
+
+    private void logWithinLimit(Ruling ruling, Question asked) {
         if (!LOG.isInfoEnabled()) {
             return;
         }
@@ -66,28 +100,10 @@ final class AuditLog {
     }
 
     static String line(String outcome, Ruling ruling, Question asked) {
-        return printable(asked.asker().principal()) + " at " + asked.asker().address() + " " + outcome + " "
-                + asked.operation() + " on " + asked.kind() + " " + printable(asked.name()) + " for "
+        return LogText.printable(asked.asker().principal()) + " at "
+                + asked.asker().address() + " " + outcome + " "
+                + asked.operation() + " on " + asked.kind() + " " + LogText.printable(asked.name()) + " for "
                 + asked.api().apiName() + ": "
                 + ruling.reason();
-    }
-
-    /** Replaces line breaks and the like, by which a client could forge lines of the log. */
-    private static String printable(String name) {
-        StringBuilder printable = new StringBuilder();
-        name.codePoints()
-                .limit(NAME_CHARS_MAX)
-                .forEach(letter -> printable.appendCodePoint(isPrinted(letter) ? letter : '?'));
-        return name.codePointCount(0, name.length()) > NAME_CHARS_MAX
-                ? printable.append("...").toString()
-                : printable.toString();
-    }
-
-    private static boolean isPrinted(int letter) {
-        int type = Character.getType(letter);
-        return type != Character.CONTROL
-                && type != Character.FORMAT
-                && type != Character.LINE_SEPARATOR
-                && type != Character.PARAGRAPH_SEPARATOR;
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.logging.LogText;
 import io.ottla.broker.net.LogLines;
 import io.ottla.controller.access.Asker;
 import io.ottla.controller.access.Operation;
@@ -52,13 +53,13 @@ class AuditLogTest {
         assertThat(line)
                 .startsWith("User:alice at 10.0.0.7 is refused READ on GROUP a??User:admin??ggg")
                 .endsWith("ggg... for Heartbeat: an ACL denies it")
-                .hasSizeLessThan(AuditLog.NAME_CHARS_MAX + 200);
+                .hasSizeLessThan(LogText.CHARS_MAX + 200);
     }
 
     @Test
     void onlyAShortenedNameIsMarkedAsCut() {
         // This letter takes two chars.
-        String name = "\uD83D\uDE00".repeat(AuditLog.NAME_CHARS_MAX);
+        String name = "\uD83D\uDE00".repeat(LogText.CHARS_MAX);
 
         assertThat(lineAbout(name)).contains(" on GROUP " + name + " for ");
         assertThat(lineAbout(name + "a")).contains(" on GROUP " + name + "... for ");
@@ -85,6 +86,41 @@ class AuditLogTest {
             nowNs += TimeUnit.SECONDS.toNanos(1);
             refuse(1);
             assertThat(log.lines()).hasSize(AuditLog.LINES_MAX + 2).contains("5 more refusals were not logged");
+        }
+    }
+
+    @Test
+    void aControllerThatIsNoSuperUserCausesOneWarning() {
+        try (LogLines log = new LogLines("kafka.authorizer.logger")) {
+            refuseBeforeLoading(ApiKey.VOTE, ApiKey.VOTE, ApiKey.FETCH, ApiKey.BEGIN_QUORUM_EPOCH);
+
+            assertThat(log.lines())
+                    .isEqualTo(log.warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("add User:nodes to super.users");
+        }
+    }
+
+    @Test
+    void aUserThatOnlyHasToWaitIsLoggedOnceWithoutAWarning() {
+        try (LogLines log = new LogLines("kafka.authorizer.logger")) {
+            refuseBeforeLoading(ApiKey.FETCH, ApiKey.FETCH);
+            assertThat(log.lines()).hasSize(1);
+            assertThat(log.warnings()).isEmpty();
+
+            refuseBeforeLoading(ApiKey.VOTE);
+            assertThat(log.warnings()).hasSize(1);
+        }
+    }
+
+    private void refuseBeforeLoading(ApiKey... apis) {
+        Asker node = new Asker("User:nodes", "10.0.0.7");
+        for (ApiKey api : apis) {
+            audit.decided(
+                    Ruling.NOT_LOADED,
+                    new AuditLog.Question(
+                            node, api, Operation.CLUSTER_ACTION, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME));
         }
     }
 }

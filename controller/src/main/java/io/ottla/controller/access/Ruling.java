@@ -9,7 +9,7 @@ public enum Ruling {
     /** The resource has no ACL for any client or operation. {@link AccessPolicy} may still allow the access. */
     NO_ACL(false, "the resource has no ACL"),
     /** The node has started, and does not know the newest ACLs yet. */
-    NOT_LOADED(false, "this node has just started, and serves only super users until it has read the ACLs"),
+    NOT_LOADED(false, "this node serves only super.users until it has read the ACLs from an active controller"),
     ALLOWED_WITHOUT_ACL(true, "the resource has no ACL, and allow.everyone.if.no.acl.found is set");
 
     private final boolean isAllowed;

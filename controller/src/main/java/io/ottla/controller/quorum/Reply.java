@@ -23,6 +23,9 @@ public sealed interface Reply {
                         "its node.id or directory.id is not the one in this node's list of controllers. Is its"
                                 + " address right, and were all controllers formatted with the same"
                                 + " --initial-controllers?";
+                    case CLUSTER_AUTHORIZATION_FAILED ->
+                        "it gives this node's user no right to the cluster; its log names the user. Add the user to"
+                                + " super.users of the controllers. For a broker, an ACL for ClusterAction is enough";
                     default -> "it answered " + error;
                 });
     }
