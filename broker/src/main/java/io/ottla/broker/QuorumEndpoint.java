@@ -13,6 +13,7 @@ import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.Exchange;
 import io.ottla.broker.net.NetworkServer;
 import io.ottla.broker.net.RequestHandler;
+import io.ottla.broker.net.ResponseBody;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.peer.PeerSettings;
@@ -33,6 +34,7 @@ import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.raft.ReplicaKey;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.time.Duration;
@@ -256,6 +258,11 @@ final class QuorumEndpoint implements AutoCloseable {
         @Override
         public void handle(Exchange exchange) {
             handler.handle(exchange);
+        }
+
+        @Override
+        public Optional<ResponseBody> refusal(Exchange exchange, ErrorCode error) {
+            return handler.refusal(exchange, error);
         }
     }
 }

@@ -2,8 +2,11 @@ package io.ottla.broker;
 
 import io.ottla.broker.net.Exchange;
 import io.ottla.broker.net.RequestHandler;
+import io.ottla.broker.net.ResponseBody;
 import io.ottla.broker.shard.Shards;
+import io.ottla.wire.api.ErrorCode;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Passes requests to the dispatcher. Called by all I/O loops.
@@ -28,6 +31,11 @@ final class RequestBursts implements RequestHandler {
     @Override
     public void handle(Exchange exchange) {
         handler.handle(exchange);
+    }
+
+    @Override
+    public Optional<ResponseBody> refusal(Exchange exchange, ErrorCode error) {
+        return handler.refusal(exchange, error);
     }
 
     @Override

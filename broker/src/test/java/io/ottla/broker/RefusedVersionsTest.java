@@ -2,14 +2,17 @@ package io.ottla.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.ottla.broker.activecontroller.BrokerCommands;
 import io.ottla.broker.api.DecidingController;
 import io.ottla.broker.api.GroupRequests;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Calls;
+import io.ottla.broker.dispatch.ElementCost;
 import io.ottla.broker.dispatch.FullRequest;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.WideRequest;
 import io.ottla.broker.logs.SimulatedBroker;
 import io.ottla.broker.metadata.NodeAddresses;
 import io.ottla.broker.quorum.InboundRequests;
@@ -20,11 +23,16 @@ import io.ottla.broker.transaction.TransactionParts;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.raft.ReplicaKey;
+import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.header.HeaderVersions;
+import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Encoder;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.io.WireReader;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +40,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that each API can answer a refused request in every version that it offers. */
@@ -77,6 +86,37 @@ class RefusedVersionsTest {
                 .isEmpty();
     }
 
+    @Test
+    @Tag("full")
+    void noRefusedElementCostsMoreThanAssumed() {
+        List<String> tooExpensive = new ArrayList<>();
+        for (ApiHandler<?, ?> handler : Calls.handlers(ofBroker())) {
+            int version = handler.versions().highest();
+            for (String array : WideRequest.arrays(handler.key(), version)) {
+                // The first refusal also loads classes.
+                long firstBytes = excessBytes(handler, version, array);
+                long excessBytes = Math.min(firstBytes, excessBytes(handler, version, array));
+                if (excessBytes > 0) {
+                    tooExpensive.add(handler.key() + array + ": " + excessBytes + " bytes more");
+                }
+            }
+        }
+        assertThat(tooExpensive).isEmpty();
+    }
+
+    /** What reading and refusing allocate for each element of an array, less what {@link ElementCost} assumes. */
+    private static <Q extends ApiMessage> long excessBytes(ApiHandler<Q, ?> handler, int version, String array) {
+        int elements = 2_000;
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        ByteBuffer frame = ByteBuffer.wrap(WideRequest.of(handler.key(), version, array, elements));
+        WireReader in = new WireReader(frame, Long.MAX_VALUE, ElementCost.ofRefused(handler.key()));
+        RequestHeader.read(in, HeaderVersions.request(handler.key(), version));
+        long before = threads.getCurrentThreadAllocatedBytes();
+        assertThat(handler.failure(Calls.context(version), handler.read(in, version), ErrorCode.POLICY_VIOLATION))
+                .isPresent();
+        return (threads.getCurrentThreadAllocatedBytes() - before - in.cost()) / elements;
+    }
+
     /** The versions whose refusal cannot be encoded, each with the reason. */
     private static List<String> unanswerable(HandlerTable table) throws Exception {
         List<String> unanswerable = new ArrayList<>();
@@ -84,8 +124,7 @@ class RefusedVersionsTest {
             for (int version = handler.versions().lowest();
                     version <= handler.versions().highest();
                     version++) {
-                for (ApiMessage request : List.of(
-                        FullRequest.of(handler.key(), version), FullRequest.withoutElements(handler.key(), version))) {
+                for (ApiMessage request : requests(handler, version)) {
                     try {
                         refuse(handler, version, request);
                     } catch (RuntimeException e) {
@@ -95,6 +134,17 @@ class RefusedVersionsTest {
             }
         }
         return unanswerable;
+    }
+
+    private static List<ApiMessage> requests(ApiHandler<?, ?> handler, int version) throws Exception {
+        ApiKey api = handler.key();
+        List<ApiMessage> requests =
+                new ArrayList<>(List.of(FullRequest.of(api, version), FullRequest.withoutElements(api, version)));
+        if (api == ApiKey.ENVELOPE || !WideRequest.arrays(api, version).isEmpty()) {
+            // A blank request stands for one whose lists are too long to be read.
+            requests.add(handler.read(WireReader.blank(), version));
+        }
+        return requests;
     }
 
     private static <Q extends ApiMessage, R extends ApiMessage> void refuse(

@@ -101,6 +101,9 @@ final class ForwardedRequest<Q extends ApiMessage, R extends ApiMessage> impleme
         } else if (error == ErrorCode.UNSUPPORTED_VERSION) {
             attempt.answered(() -> responder.closeConnection(
                     "the active controller lacks version " + context.apiVersion() + " of " + handler.key()));
+        } else if (error == ErrorCode.POLICY_VIOLATION) {
+            // The request is too large for the controller's heap.
+            attempt.answered(() -> refuse(error));
         } else if (error == ErrorCode.NONE && envelope.responseData() != null) {
             attempt.answered(() -> pass(envelope.responseData()));
         } else {

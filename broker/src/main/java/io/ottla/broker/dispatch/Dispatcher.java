@@ -4,27 +4,38 @@ import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.Answer;
 import io.ottla.broker.net.Exchange;
 import io.ottla.broker.net.RequestHandler;
+import io.ottla.broker.net.ResponseBody;
 import io.ottla.broker.session.Principal;
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.header.HeaderVersions;
 import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.header.RequestPrefix;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.MalformedMessage;
+import io.ottla.wire.io.TooManyElements;
 import io.ottla.wire.io.WireReader;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes each request through all steps: it finds the API's handler, checks the version, decodes the request, checks the
  * client's rights and applies quotas. Called by all I/O loops, each with the requests that it has read.
  *
  * <p>As in Kafka, the connection is closed if a request cannot be read, or if its API or version is not offered. Only
- * ApiVersions is answered in any version. Clients use it to find out what is offered.
+ * ApiVersions is answered in any version. Clients use it to find out what is offered. A request that will never fit
+ * into the heap gets POLICY_VIOLATION, which clients do not retry.
  */
 public final class Dispatcher implements RequestHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+
+    /** The heap for a {@link #refusal}. It is made on the I/O loop, and for a client that has not logged in. */
+    private static final int QUICK_REFUSAL_BYTES = 256 * 1024;
+
     private final HandlerTable handlers;
     private final Authorizer authorizer;
     private final RequestQuota quota;
@@ -49,6 +60,30 @@ public final class Dispatcher implements RequestHandler {
         } catch (MalformedMessage e) {
             refuseToRead(exchange, e);
         }
+    }
+
+    @Override
+    public Optional<ResponseBody> refusal(Exchange exchange, ErrorCode error) {
+        RequestPrefix prefix = RequestPrefix.peek(exchange.bytes());
+        ApiKey key = ApiKey.find(prefix.apiKey());
+        ApiHandler<?, ?> handler = key == null ? null : handlers.find(key);
+        if (handler == null
+                || !handler.versions().contains(prefix.apiVersion())
+                || exchange.frameBytes() > QUICK_REFUSAL_BYTES) {
+            return Optional.empty();
+        }
+        RequestHeader header =
+                new RequestHeader().requestApiVersion(prefix.apiVersion()).correlationId(prefix.correlationId());
+        return refusal(exchange, handler, context(exchange, key, header), error);
+    }
+
+    private static <Q extends ApiMessage> Optional<ResponseBody> refusal(
+            Exchange exchange, ApiHandler<Q, ?> handler, RequestContext context, ErrorCode error) {
+        return RefusedRequest.read(handler, context, exchange.bytes(), QUICK_REFUSAL_BYTES)
+                .filter(refused -> refused.showsErrors(handler, context))
+                .flatMap(refused -> handler.failure(context, refused.request(), error))
+                .map(response ->
+                        new MessageResponse(handler.key(), context.apiVersion(), context.correlationId(), response));
     }
 
     private static void refuseToRead(Exchange exchange, MalformedMessage malformed) {
@@ -84,10 +119,9 @@ public final class Dispatcher implements RequestHandler {
         }
     }
 
-    private <Q extends ApiMessage, R extends ApiMessage> void handle(
-            Exchange exchange, ApiHandler<Q, R> handler, RequestHeader header, WireReader bytes) {
+    private RequestContext context(Exchange exchange, ApiKey key, RequestHeader header) {
         Principal principal = exchange.session().principal();
-        RequestContext context = new RequestContext(
+        return new RequestContext(
                 exchange.connection(),
                 principal,
                 header.requestApiVersion(),
@@ -95,23 +129,38 @@ public final class Dispatcher implements RequestHandler {
                 header.clientId() == null ? "" : header.clientId(),
                 exchange.frameBytes(),
                 exchange.receivedAtMs(),
-                authorizer.accessOf(principal, exchange.connection(), handler.key()));
+                authorizer.accessOf(principal, exchange.connection(), key));
+    }
+
+    private <Q extends ApiMessage, R extends ApiMessage> void handle(
+            Exchange exchange, ApiHandler<Q, R> handler, RequestHeader header, WireReader bytes) {
+        RequestContext context = context(exchange, handler.key(), header);
         if (exchange.frameBytes() <= handler.quickFrameBytesMax()) {
             read(exchange, handler, context, bytes, exchange.receivedAtNs());
         } else {
-            exchange.offload(() -> {
-                try {
-                    read(exchange, handler, context, bytes, System.nanoTime());
-                } catch (MalformedMessage e) {
-                    refuseToRead(exchange, e);
-                }
-            });
+            readElsewhere(exchange, () -> read(exchange, handler, context, bytes, System.nanoTime()));
         }
+    }
+
+    private static void readElsewhere(Exchange exchange, Runnable reading) {
+        exchange.offload(() -> {
+            try {
+                reading.run();
+            } catch (MalformedMessage e) {
+                refuseToRead(exchange, e);
+            }
+        });
     }
 
     private <Q extends ApiMessage, R extends ApiMessage> void read(
             Exchange exchange, ApiHandler<Q, R> handler, RequestContext context, WireReader bytes, long begunNs) {
-        Q request = handler.read(bytes, context.apiVersion());
+        Q request;
+        try {
+            request = handler.read(bytes, context.apiVersion());
+        } catch (TooManyElements e) {
+            readElsewhere(exchange, () -> refuseOversized(exchange, handler, context, e));
+            return;
+        }
         if (!bytes.sharesInput()) {
             exchange.releaseFrame();
         }
@@ -125,13 +174,45 @@ public final class Dispatcher implements RequestHandler {
         } else {
             // Waiting for memory would block the I/O loop.
             exchange.offload(() -> {
-                if (heap.await(heapBytes)) {
-                    exchange.whenAnswered(() -> heap.giveBack(heapBytes));
+                if (awaitHeap(exchange, heapBytes, reply)) {
                     handle(handler, context, request, reply, System.nanoTime());
-                } else {
-                    reply.closeConnection("other requests take the memory that its request needs");
                 }
             });
+        }
+    }
+
+    /** Takes heap until the request is answered. If none gets free in time, closes the connection and returns false. */
+    private boolean awaitHeap(Exchange exchange, long heapBytes, Reply<?, ?> reply) {
+        if (!heap.await(heapBytes)) {
+            reply.closeConnection("other requests take the memory that its request needs. All " + heap.describeLimit());
+            return false;
+        }
+        exchange.whenAnswered(() -> heap.giveBack(heapBytes));
+        return true;
+    }
+
+    private <Q extends ApiMessage, R extends ApiMessage> void refuseOversized(
+            Exchange exchange, ApiHandler<Q, R> handler, RequestContext context, TooManyElements excess) {
+        Optional<RefusedRequest<Q>> refused = RefusedRequest.read(handler, context, exchange.bytes(), heap.bytesMax());
+        LOG.warn(
+                "Refused a {} request of {}: {}. All {}",
+                handler.key().apiName(),
+                context.connection(),
+                excess.getMessage(),
+                heap.describeLimit());
+        if (refused.isEmpty()) {
+            exchange.answer(new Answer.Close("even the refusal of its request would exceed the limit"));
+            return;
+        }
+        Reply<Q, R> reply = new Reply<>(
+                exchange,
+                quota,
+                handler,
+                metrics.get(handler.key()),
+                context,
+                refused.get().request());
+        if (awaitHeap(exchange, refused.get().heapBytes(), reply)) {
+            reply.refuse(ErrorCode.POLICY_VIOLATION);
         }
     }
 

@@ -4,6 +4,7 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.WireReader;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The heap that each element of a list in a request takes. {@link RequestHeap} limits the sum for all requests. An
@@ -26,11 +27,25 @@ public final class ElementCost {
             Map.entry(ApiKey.INCREMENTAL_ALTER_CONFIGS, Map.of("resources", 6_500)),
             Map.entry(ApiKey.ALTER_REPLICA_LOG_DIRS, Map.of("partitions", 3_000))));
 
+    /** Enough for most elements that are only read, and answered with an error. */
+    private static final int REFUSED_BYTES = 500;
+
+    /** The APIs whose refusals take more than that. */
+    private static final Set<ApiKey> COSTLY_REFUSALS =
+            Set.of(ApiKey.WRITE_TXN_MARKERS, ApiKey.ELECT_LEADERS, ApiKey.ALTER_CLIENT_QUOTAS);
+
     private ElementCost() {}
 
     /** Returns a function from the name of a list to the cost of one of its elements, in bytes. */
     public static WireReader.ElementCost of(ApiKey api) {
         Map<String, Integer> others = OTHERS.getOrDefault(api, Map.of());
         return list -> others.getOrDefault(list, USUAL_BYTES);
+    }
+
+    /** Like {@link #of}, for a request that is refused as a whole. */
+    public static WireReader.ElementCost ofRefused(ApiKey api) {
+        WireReader.ElementCost handled = of(api);
+        int bytesMax = COSTLY_REFUSALS.contains(api) ? 2 * REFUSED_BYTES : REFUSED_BYTES;
+        return list -> Math.min(bytesMax, handled.of(list));
     }
 }

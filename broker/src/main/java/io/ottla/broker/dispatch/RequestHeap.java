@@ -34,6 +34,12 @@ final class RequestHeap {
         return bytesMax;
     }
 
+    /** Names the limit and the way to raise it, for the log. */
+    String describeLimit() {
+        return "requests may take " + (bytesMax >> 20)
+                + " MiB, a third of the heap; send smaller requests, or raise OTTLA_HEAP";
+    }
+
     /** True if a request that takes {@code bytes} is counted, and so needs {@link #take} or {@link #await}. */
     boolean counts(long bytes) {
         return bytes >= COUNTED_BYTES;

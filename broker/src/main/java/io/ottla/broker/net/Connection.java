@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
+import io.ottla.broker.net.frame.FrameLimit;
 import io.ottla.broker.net.frame.FrameMemory;
 import io.ottla.broker.net.frame.FrameReader;
 import io.ottla.broker.net.frame.FrameSink;
@@ -44,7 +45,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private final ResponseWriter writer;
     /** Null on a listener without logins. */
     private final Login login;
-
     /** Null on a listener with encryption. */
     private DirectSender direct;
 
@@ -78,7 +78,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         this.login = login;
         this.mustLogIn = login != null;
         if (mustLogIn) {
-            reader.limitFrames(Math.min(login.frameBytesMax(), network.maxFrameBytes()));
+            reader.limitFrames(FrameLimit.ofLogins(login.frameBytesMax(), network.maxFrameBytes()));
         }
     }
 
@@ -94,7 +94,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     void begin(Session next) {
         session = next;
         mustLogIn = false;
-        reader.limitFrames(network.maxFrameBytes());
+        reader.limitFrames(FrameLimit.ofRequests(network.maxFrameBytes()));
     }
 
     /** True until a client that has to log in has done so. */
@@ -177,7 +177,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         inFlight.announceNext();
         inFlight.add(exchange);
         handle(exchange, () -> {
-            if (login == null || login.admits(exchange)) {
+            if (login == null || login.admits(exchange, network.handler())) {
                 network.handler().handle(exchange);
             }
         });

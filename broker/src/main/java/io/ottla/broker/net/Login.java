@@ -13,8 +13,10 @@ public interface Login {
      * later.
      *
      * <p>When the client has logged in, this login begins the client's session with {@link Exchange#begin}.
+     *
+     * @param handler only for {@link RequestHandler#refusal}
      */
-    boolean admits(Exchange exchange);
+    boolean admits(Exchange exchange, RequestHandler handler);
 
     /** Called when the connection has ended before the client was logged in. */
     default void abandoned(ConnectionInfo client) {}

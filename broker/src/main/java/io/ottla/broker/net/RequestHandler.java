@@ -1,10 +1,21 @@
 package io.ottla.broker.net;
 
+import io.ottla.wire.api.ErrorCode;
+import java.util.Optional;
+
 /** Handles the requests that the network layer reads. Called on the connection's I/O loop; must not block. */
 @FunctionalInterface
 public interface RequestHandler {
     /** Handles one request. It must be answered, now or later. */
     void handle(Exchange exchange);
+
+    /**
+     * Returns the response that refuses a request with {@code error}. The request is neither handled nor answered.
+     * Empty if there is no such response, or if it would take much work.
+     */
+    default Optional<ResponseBody> refusal(Exchange exchange, ErrorCode error) {
+        return Optional.empty();
+    }
 
     /** Called before the first request of a burst: one or more requests that arrived together. */
     default void beginBurst() {}

@@ -5,6 +5,7 @@ import io.ottla.broker.net.Answer;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.Exchange;
 import io.ottla.broker.net.Login;
+import io.ottla.broker.net.RequestHandler;
 import io.ottla.broker.sasl.SaslServer.Step;
 import io.ottla.broker.session.Principal;
 import io.ottla.broker.session.Session;
@@ -56,13 +57,13 @@ final class SaslLogin implements Login {
     }
 
     @Override
-    public boolean admits(Exchange exchange) {
+    public boolean admits(Exchange exchange, RequestHandler handler) {
         try {
             if (session.isBare()) {
                 step(exchange, () -> takeBare(exchange));
                 return false;
             }
-            return admitsRequest(exchange);
+            return admitsRequest(exchange, handler);
         } catch (MalformedMessage e) {
             close(exchange, UNREADABLE);
             return false;
@@ -97,7 +98,7 @@ final class SaslLogin implements Login {
         });
     }
 
-    private boolean admitsRequest(Exchange exchange) {
+    private boolean admitsRequest(Exchange exchange, RequestHandler handler) {
         RequestPrefix prefix = RequestPrefix.peek(exchange.bytes());
         ApiKey key = ApiKey.find(prefix.apiKey());
         long nowNs = exchange.receivedAtNs();
@@ -107,14 +108,32 @@ final class SaslLogin implements Login {
             step(exchange, () -> take(exchange, prefix));
         } else if (session.isKnown(nowNs) || asksForVersions(exchange, key)) {
             return true;
+        } else if (session.isRunning()) {
+            outcomes.refused(
+                    session.mechanism(),
+                    exchange.connection(),
+                    "it sent " + name(key) + " in version " + prefix.apiVersion()
+                            + ", but the handshake must be followed by SaslAuthenticate");
+            session.end();
+            Answer last = handler.refusal(exchange, ErrorCode.ILLEGAL_SASL_STATE)
+                    .<Answer>map(response -> new Answer.Send(response, 0))
+                    .orElse(new Answer.Nothing(0));
+            exchange.answerLast(last, settings.failureDelayMs());
+        } else if (session.isUnknown()) {
+            close(
+                    exchange,
+                    "it has to log in before it sends " + name(key) + "; its security.protocol must begin with SASL_");
         } else {
             close(
                     exchange,
-                    session.isUnknown() || session.isRunning()
-                            ? "it has to log in before it sends " + (key == null ? "other requests" : key.apiName())
-                            : "its login has ended, and it did not log in again");
+                    "its login has ended after " + session.lifeMs()
+                            + " ms, by connections.max.reauth.ms or with its token, and it did not log in again");
         }
         return false;
+    }
+
+    private static String name(ApiKey key) {
+        return key == null ? "an unknown request" : key.apiName();
     }
 
     private boolean asksForVersions(Exchange exchange, ApiKey key) {

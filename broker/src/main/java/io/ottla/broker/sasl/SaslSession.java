@@ -117,6 +117,11 @@ final class SaslSession {
         return chosen.isPresent();
     }
 
+    /** Ends the login without success. The connection then allows no further one. */
+    void end() {
+        state = new State.Over();
+    }
+
     /** Takes a message of the mechanism. Called while the login {@link #isRunning}. */
     Step step(byte[] message, long nowNs) {
         State.Running running = (State.Running) state;

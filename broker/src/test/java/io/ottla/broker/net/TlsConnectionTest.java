@@ -131,7 +131,7 @@ class TlsConnectionTest {
             }
 
             @Override
-            public boolean admits(Exchange exchange) {
+            public boolean admits(Exchange exchange, RequestHandler handler) {
                 exchange.answer(
                         RawResponse.of("log in first, " + exchange.session().principal()));
                 return false;

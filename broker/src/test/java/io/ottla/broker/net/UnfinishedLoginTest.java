@@ -32,7 +32,7 @@ class UnfinishedLoginTest {
         }
 
         @Override
-        public boolean admits(Exchange exchange) {
+        public boolean admits(Exchange exchange, RequestHandler handler) {
             if (isOpen) {
                 return true;
             }

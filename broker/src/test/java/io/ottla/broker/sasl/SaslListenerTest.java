@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.dispatch.Calls;
+import io.ottla.broker.dispatch.FullRequest;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.broker.net.LogLines;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.header.HeaderVersions;
+import io.ottla.wire.header.ResponseHeader;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.ApiMessages;
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.MetadataRequest;
@@ -104,7 +109,6 @@ class SaslListenerTest {
         }
     }
 
-    /** Each request is sent twice: before a login, and after the handshake that begins a login. */
     @Test
     void everyApiExceptThoseOfLoginsClosesAnUnauthenticatedConnection() throws IOException {
         Set<ApiKey> ofLogins = EnumSet.of(ApiKey.API_VERSIONS, ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE);
@@ -112,19 +116,66 @@ class SaslListenerTest {
             for (int version = api.versions().lowest();
                     version <= api.versions().highest();
                     version++) {
-                for (boolean hasBegun : new boolean[] {false, true}) {
-                    try (FrameClient client = connect(broker)) {
-                        if (hasBegun) {
-                            client.send(handshake(1));
-                            client.read();
-                        }
-                        client.send(Arrays.copyOf(Calls.prefix(api.id(), version, 2), 100));
-                        assertThat(client.isClosedByBroker())
-                                .as(api + " version " + version)
-                                .isTrue();
+                try (FrameClient client = connect(broker)) {
+                    client.send(Arrays.copyOf(Calls.prefix(api.id(), version, 2), 100));
+                    assertThat(client.isClosedByBroker())
+                            .as(api + " version " + version)
+                            .isTrue();
+                }
+            }
+        }
+    }
+
+    /** An API that the listener lacks, and Produce without acknowledgements, have no answer. */
+    @Test
+    void anotherRequestWithinALoginGetsIllegalSaslStateAndEndsTheConnection() throws Exception {
+        Set<ApiKey> answered = EnumSet.noneOf(ApiKey.class);
+        for (ApiKey api : EnumSet.complementOf(EnumSet.of(ApiKey.SASL_AUTHENTICATE))) {
+            for (int version = api.versions().lowest();
+                    version <= api.versions().highest();
+                    version++) {
+                try (FrameClient client = connect(broker)) {
+                    client.sendBytes(together(
+                            handshake(1),
+                            Calls.request(api, version, 2, FullRequest.of(api, version)),
+                            authenticate(3, RIGHT)));
+                    client.read();
+                    WireReader rest = new WireReader(
+                            ByteBuffer.wrap(client.socket().getInputStream().readAllBytes()));
+                    if (rest.remaining() > 0) {
+                        assertThat(rest.readInt32()).isEqualTo(rest.remaining());
+                        ResponseHeader.read(rest, HeaderVersions.response(api, version));
+                        assertThat(ApiMessages.readResponse(api.id(), rest, version)
+                                        .toString())
+                                .containsIgnoringCase("errorCode=" + ErrorCode.ILLEGAL_SASL_STATE.code());
+                        answered.add(api);
                     }
                 }
             }
+        }
+        assertThat(answered)
+                .contains(
+                        ApiKey.API_VERSIONS,
+                        ApiKey.SASL_HANDSHAKE,
+                        ApiKey.METADATA,
+                        ApiKey.FETCH,
+                        ApiKey.CREATE_TOPICS);
+    }
+
+    @Test
+    void theLogNamesTheLimitThatAFrameExceeds() throws IOException {
+        try (LogLines log = new LogLines("io.ottla.broker.net.Connection");
+                FrameClient stranger = connect(broker);
+                FrameClient known = connect(broker)) {
+            logIn(known, RIGHT);
+            stranger.sendBytes(ByteBuffer.allocate(4).putInt(600_000).array());
+            known.sendBytes(ByteBuffer.allocate(4).putInt(1 << 30).array());
+
+            assertThat(stranger.isClosedByBroker() && known.isClosedByBroker()).isTrue();
+            assertThat(log.everything())
+                    .contains(
+                            "600000 bytes is larger than sasl.server.max.receive.size = 2000",
+                            "1073741824 bytes is larger than socket.request.max.bytes = 104857600");
         }
     }
 

@@ -5,7 +5,7 @@ package io.ottla.wire.io;
  *
  * <p>It has no stack trace, so that invalid input costs the broker little.
  */
-public final class MalformedMessage extends RuntimeException {
+public sealed class MalformedMessage extends RuntimeException permits TooManyElements {
     private static final long serialVersionUID = 1L;
 
     public MalformedMessage(String message) {

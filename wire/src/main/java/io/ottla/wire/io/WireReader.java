@@ -21,12 +21,17 @@ public final class WireReader {
 
     private static final int STRING_BYTES_MAX = Short.MAX_VALUE;
 
+    /** More than any message takes without its texts and lists. */
+    private static final int BLANK_BYTES = 512;
+
     private final ByteBuffer in;
     private byte[] scratch = new byte[64];
     private final ElementCost elementCost;
     private final long costMax;
     private boolean sharesInput;
     private long costLeft;
+    private long elementsRead;
+    private boolean isBlank;
 
     /**
      * Creates a reader with the default limit on elements.
@@ -48,6 +53,13 @@ public final class WireReader {
         this.elementCost = elementCost;
         this.costMax = costMax;
         this.costLeft = costMax;
+    }
+
+    /** Returns a reader for one message of any type, whose numbers are 0 and whose texts and lists are empty. */
+    public static WireReader blank() {
+        WireReader reader = new WireReader(ByteBuffer.allocate(BLANK_BYTES));
+        reader.isBlank = true;
+        return reader;
     }
 
     /**
@@ -273,8 +285,9 @@ public final class WireReader {
 
     private void charge(int elements, String field) {
         long cost = (long) elements * elementCost.of(field);
+        elementsRead += elements;
         if (cost > costLeft) {
-            throw new MalformedMessage("too many elements: " + field + " exceeds the limit for one message");
+            throw new TooManyElements(elementsRead, field);
         }
         costLeft -= cost;
     }
@@ -285,7 +298,7 @@ public final class WireReader {
         if (raw < 0) {
             throw new MalformedMessage(field + " has a length beyond 2 GiB");
         }
-        return raw - 1;
+        return isBlank ? 0 : raw - 1;
     }
 
     private static void checkNull(int length, boolean nullable, String field) {

@@ -45,7 +45,7 @@ class WireReaderTest {
         assertThat(reader.readInt8List(true, false, "first")).hasSize(2);
         assertThatThrownBy(() -> reader.readCount(true, false, "second"))
                 .isInstanceOf(MalformedMessage.class)
-                .hasMessage("too many elements: second exceeds the limit for one message");
+                .hasMessageEndingWith("exceed the limit at second");
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.header.RequestPrefix;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.MalformedMessage;
+import io.ottla.wire.io.TooManyElements;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.EnvelopeRequest;
 import io.ottla.wire.message.EnvelopeResponse;
@@ -67,6 +68,9 @@ public final class EnvelopeHandler implements ApiHandler<OpenedEnvelope, Envelop
         EnvelopeRequest envelope = EnvelopeRequest.read(body, version);
         try {
             return new OpenedEnvelope(envelope, open(envelope.requestData(), body));
+        } catch (TooManyElements e) {
+            // The dispatcher logs the limit, and refuses the whole envelope.
+            throw e;
         } catch (MalformedMessage e) {
             return new OpenedEnvelope(envelope, new Refused(ErrorCode.UNSUPPORTED_VERSION));
         }

@@ -9,6 +9,7 @@ import io.ottla.broker.partition.ClusterViews;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 
 /** Builds the response to a fetch, in one version. */
 final class FetchAnswers {
+    private static final int FIRST_VERSION_WITH_OWN_ERROR = 7;
     /** Up to this version, clients do not know the error for a failed data folder. */
     private static final int LAST_VERSION_WITHOUT_STORAGE_ERROR = 5;
 
@@ -131,5 +133,25 @@ final class FetchAnswers {
                                 .host(node.host())
                                 .port(node.port())
                                 .rack(node.rack().orElse(null))));
+    }
+
+    /** Refuses a whole request. Old versions have errors only for partitions. */
+    static FetchResponse refusal(FetchRequest request, int version, ErrorCode error) {
+        if (version >= FIRST_VERSION_WITH_OWN_ERROR) {
+            return new FetchResponse().errorCode(error.code());
+        }
+        List<FetchableTopicResponse> topics = new ArrayList<>();
+        for (FetchRequest.FetchTopic topic : request.topics()) {
+            List<PartitionData> partitions = new ArrayList<>();
+            for (FetchRequest.FetchPartition partition : topic.partitions()) {
+                partitions.add(new PartitionData()
+                        .partitionIndex(partition.partition())
+                        .errorCode(error.code())
+                        .highWatermark(-1)
+                        .records(BufferRecords.EMPTY));
+            }
+            topics.add(new FetchableTopicResponse().topic(topic.topic()).partitions(partitions));
+        }
+        return new FetchResponse().responses(topics);
     }
 }

@@ -301,7 +301,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
 
     @Override
     public Optional<FetchResponse> failure(RequestContext context, FetchRequest request, ErrorCode error) {
-        return Optional.of(new FetchResponse().errorCode(error.code()));
+        return Optional.of(FetchAnswers.refusal(request, context.apiVersion(), error));
     }
 
     @Override

@@ -50,8 +50,8 @@ public final class UpdateRaftVoterHandler implements ApiHandler<UpdateRaftVoterR
     @Override
     public Optional<UpdateRaftVoterResponse> failure(
             RequestContext context, UpdateRaftVoterRequest request, ErrorCode error) {
-        return Optional.of(UpdateRaftVoterMessages.response(
-                requests.quorum(context.connection().listenerName()), error));
+        // The client may have no right to learn of the leader.
+        return Optional.of(new UpdateRaftVoterResponse().errorCode(error.code()));
     }
 
     @Override

@@ -5,18 +5,18 @@ public final class BadFrameException extends Exception {
     private static final int TLS_HANDSHAKE_RECORD = 0x16;
     private static final int TLS_MAJOR_VERSION = 3;
 
-    public BadFrameException(int size, int maxFrameBytes) {
-        super(describe(size, maxFrameBytes), null, false, false);
+    public BadFrameException(int size, FrameLimit limit) {
+        super(describe(size, limit), null, false, false);
     }
 
-    private static String describe(int size, int maxFrameBytes) {
+    private static String describe(int size, FrameLimit limit) {
         String speech = guess(size);
         if (speech != null) {
             return "this port speaks the Kafka protocol, and the first bytes look like " + speech;
         }
         return size < 0
                 ? "a frame has the size " + size
-                : "a frame of " + size + " bytes is larger than socket.request.max.bytes = " + maxFrameBytes;
+                : "a frame of " + size + " bytes is larger than " + limit.key() + " = " + limit.bytes();
     }
 
     /** The protocol that begins with these four bytes; null if that is not known. */

@@ -46,7 +46,7 @@ public final class FrameAssembler {
 
     private final ByteBufAllocator allocator;
     private final FrameMemory memory;
-    private int maxFrameBytes;
+    private FrameLimit limit;
     private int sizeBytesRead;
     private int size;
     private ByteBuf body;
@@ -56,13 +56,13 @@ public final class FrameAssembler {
 
     public FrameAssembler(ByteBufAllocator allocator, int maxFrameBytes, FrameMemory memory) {
         this.allocator = allocator;
-        this.maxFrameBytes = maxFrameBytes;
+        this.limit = FrameLimit.ofRequests(maxFrameBytes);
         this.memory = memory;
     }
 
     /** Sets the limit on the size of the frames that begin from now on. */
-    public void limitFrames(int bytesMax) {
-        maxFrameBytes = bytesMax;
+    public void limitFrames(FrameLimit next) {
+        limit = next;
     }
 
     /**
@@ -150,8 +150,8 @@ public final class FrameAssembler {
     }
 
     private boolean begin() throws BadFrameException {
-        if (size < 0 || size > maxFrameBytes) {
-            throw new BadFrameException(size, maxFrameBytes);
+        if (size < 0 || size > limit.bytes()) {
+            throw new BadFrameException(size, limit);
         }
         if (!memory.takeBeginning(size)) {
             return false;

@@ -51,8 +51,8 @@ public final class FrameReader extends ChannelInboundHandlerAdapter implements R
     }
 
     /** Sets the limit on the size of the frames that begin from now on. */
-    public void limitFrames(int bytesMax) {
-        assembler.limitFrames(bytesMax);
+    public void limitFrames(FrameLimit limit) {
+        assembler.limitFrames(limit);
     }
 
     @Override

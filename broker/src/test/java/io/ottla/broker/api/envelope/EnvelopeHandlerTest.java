@@ -1,6 +1,7 @@
 package io.ottla.broker.api.envelope;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.api.DecidingController;
 import io.ottla.broker.api.createtopics.CreateTopicsHandler;
@@ -21,6 +22,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.header.HeaderVersions;
 import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.io.Encoder;
+import io.ottla.wire.io.TooManyElements;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.CreateTopicsRequest;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableReplicaAssignment;
@@ -128,12 +130,11 @@ class EnvelopeHandlerTest {
         assertThat(enveloped.cost()).isEqualTo(direct.cost()).isPositive();
     }
 
-    /** A Kafka broker that gets {@code UNSUPPORTED_VERSION} for an envelope closes the client's connection. */
+    /** After {@code UNSUPPORTED_VERSION}, the broker would close the connection, and the client would try again. */
     @Test
-    void aRequestAboveTheLimitIsRefused() {
+    void aRequestAboveTheLimitIsLeftToTheDispatcher() {
         WireReader body = new WireReader(Encoder.encode(envelope(newTopic()), 0), 1_000, list -> 0);
-        assertThat(handler.read(body, 0).content())
-                .isEqualTo(new OpenedEnvelope.Refused(ErrorCode.UNSUPPORTED_VERSION));
+        assertThatThrownBy(() -> handler.read(body, 0)).isInstanceOf(TooManyElements.class);
     }
 
     @Test
