@@ -1,9 +1,13 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.net.tls.HttpsSockets;
+import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.sasl.ClientLogin;
 import io.ottla.broker.sasl.OwnLogins;
 import io.ottla.broker.sasl.SaslKeys;
 import io.ottla.broker.sasl.WrongKeyException;
+import io.ottla.broker.sasl.jwt.IssuerTls;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
@@ -39,7 +43,7 @@ final class SecurityReader {
 
     private static Security logins(String listener, Map<String, String> given, Optional<Security.Tls> tls) {
         try {
-            return new Security.Sasl(tls, new SaslKeys(listener, given).settings());
+            return new Security.Sasl(tls, new SaslKeys(listener, given, SecurityReader::issuerTls).settings());
         } catch (WrongKeyException e) {
             throw SettingsException.about(e.key(), e.getMessage());
         }
@@ -72,9 +76,22 @@ final class SecurityReader {
             return Optional.empty();
         }
         try {
-            return Optional.of(new SaslKeys(listener, given).ownLogin(key));
+            return Optional.of(new SaslKeys(listener, given, SecurityReader::issuerTls).ownLogin(key));
         } catch (WrongKeyException e) {
             throw SettingsException.about(e.key(), e.getMessage());
+        }
+    }
+
+    /** Reads the options {@code ssl.*} of a login module like the keys of a listener, and tries their files. */
+    private static IssuerTls issuerTls(Map<String, String> options) throws IOException {
+        try {
+            options.keySet().forEach(TlsReader::checkKey);
+            TlsSettings settings = TlsReader.read("ISSUER", SecurityProtocol.SSL, options);
+            IssuerTls tls = () -> new HttpsSockets(settings);
+            tls.sockets();
+            return tls;
+        } catch (SettingsException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.sasl;
 
+import io.ottla.broker.logging.LogText;
 import io.ottla.broker.sasl.kerberos.KerberosFailure;
 import io.ottla.broker.sasl.kerberos.KerberosService;
 import io.ottla.broker.sasl.kerberos.NoShortNameException;
@@ -40,7 +41,7 @@ final class GssapiServer implements SaslServer {
             return new Step.Refused(
                     "Authentication failed: the rules of the broker give no user name to this principal",
                     "sasl.kerberos.principal.to.local.rules gives it no user name: "
-                            + KerberosFailure.printable(e.getMessage()));
+                            + LogText.printable(e.getMessage()));
         } catch (SaslException | RuntimeException e) {
             // The JDK's parsers throw various exceptions at damaged messages.
             return new Step.Refused(

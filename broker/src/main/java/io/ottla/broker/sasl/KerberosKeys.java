@@ -1,6 +1,5 @@
 package io.ottla.broker.sasl;
 
-import io.ottla.broker.sasl.jaas.LoginModule;
 import io.ottla.broker.sasl.kerberos.KerberosService;
 import io.ottla.broker.sasl.kerberos.ShortNames;
 import java.io.File;
@@ -19,12 +18,13 @@ final class KerberosKeys {
     private static final String SERVICE_OPTION = "serviceName";
 
     private final SaslKeys keys;
+    private final MechanismModules modules;
     private final Map<String, String> options;
 
     KerberosKeys(SaslKeys keys) {
         this.keys = keys;
-        this.options =
-                keys.module(SaslMechanism.GSSAPI).map(LoginModule::options).orElse(Map.of());
+        this.modules = keys.modules(SaslMechanism.GSSAPI);
+        this.options = modules.joined().options();
     }
 
     /** Reads the service that clients log in to. */
@@ -42,7 +42,7 @@ final class KerberosKeys {
         checkRuntime(ModuleLayer.boot(), "jdk.security.auth");
         String service = (String) keys.value(SERVICE);
         if (service == null) {
-            service = options.getOrDefault(SERVICE_OPTION, own.name());
+            service = modules.optionOfAny(SERVICE_OPTION).orElse(own.name());
         }
         return new GssapiLogin(own.tickets(service), "");
     }
@@ -53,7 +53,7 @@ final class KerberosKeys {
      */
     private KerberosService read(String problem, String mechanismKey) {
         if (options.isEmpty()) {
-            String gap = keys.gapOfFile();
+            String gap = modules.gap();
             throw new WrongKeyException(
                     "",
                     problem + (gap.isEmpty() ? ", which is the default of " + mechanismKey : gap)
@@ -67,7 +67,8 @@ final class KerberosKeys {
         String principal = option("principal", "kafka/HOST@REALM", problem);
         String file = option("keyTab", "FILE", problem);
         checkRuntime(ModuleLayer.boot(), "jdk.security.jgss");
-        File keyTab = new File(file);
+        // Java takes the name also as Kerberos' own tools write it.
+        File keyTab = new File(file.replaceFirst("(?i)^file:", ""));
         if (!keyTab.isFile() || !keyTab.canRead()) {
             throw new WrongKeyException(
                     keys.jaasKey(SaslMechanism.GSSAPI),

@@ -2,6 +2,7 @@ package io.ottla.broker.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.broker.logging.LogText;
 import io.ottla.broker.sasl.jwt.TokenResult;
 import io.ottla.broker.sasl.jwt.TokenUsers;
 import java.util.Optional;
@@ -61,8 +62,8 @@ final class OauthServer implements SaslServer {
             case TokenResult.Valid valid ->
                 isForItself || header.equals("n,a=" + ScramMessages.escaped(valid.user()) + ",")
                         ? new Step.LoggedIn(valid.user(), NO_MESSAGE, Math.max(LIFE_MS_MIN, valid.expiresMs() - nowMs))
-                        : refuse("a user can act only for itself");
-            case TokenResult.Invalid invalid -> refuse("the token is not accepted: " + invalid.why());
+                        : refuse("a user can act only for itself", "its token is for " + LogText.quoted(valid.user()));
+            case TokenResult.Invalid invalid -> refuse("the token is not accepted: " + invalid.why(), invalid.detail());
         };
     }
 
@@ -82,8 +83,8 @@ final class OauthServer implements SaslServer {
      * Sends the status {@code invalid_token} as a challenge. As RFC 7628 demands, the login fails only after the client
      * has answered the challenge.
      */
-    private Step refuse(String why) {
-        refusal = Optional.of(new Step.Refused("Authentication failed: " + why));
+    private Step refuse(String why, String detail) {
+        refusal = Optional.of(new Step.Refused("Authentication failed: " + why, why + "; " + detail));
         return new Step.Challenge(INVALID);
     }
 }

@@ -1,6 +1,5 @@
 package io.ottla.broker.sasl;
 
-import io.ottla.broker.sasl.jaas.LoginModule;
 import io.ottla.broker.sasl.owntoken.OwnTokenSettings;
 import io.ottla.broker.sasl.owntoken.OwnTokenSettings.Client;
 import io.ottla.broker.sasl.owntoken.TokenTimes;
@@ -44,16 +43,16 @@ final class OwnTokenKeys {
 
     private final SaslKeys keys;
     private final String jaasKey;
+    private final MechanismModules modules;
+
+    /** Older configurations have some of the settings in the options of the login module. */
     private final Map<String, String> options;
 
-    /**
-     * @param jaasKey the key of the login module, for messages
-     * @param module the login module. Older configurations have some of the settings in its options
-     */
-    OwnTokenKeys(SaslKeys keys, String jaasKey, Optional<LoginModule> module) {
+    OwnTokenKeys(SaslKeys keys) {
         this.keys = keys;
-        this.jaasKey = jaasKey;
-        this.options = module.map(LoginModule::options).orElse(Map.of());
+        this.jaasKey = keys.jaasKey(SaslMechanism.OAUTHBEARER);
+        this.modules = keys.modules(SaslMechanism.OAUTHBEARER);
+        this.options = modules.joined().options();
     }
 
     /** Tells if Ottla supports the logins of this callback handler. */
@@ -79,6 +78,7 @@ final class OwnTokenKeys {
         return new OwnTokenSettings(
                 keys.keyOf(ADDRESS),
                 address,
+                keys.issuerTls(address),
                 isFile ? Optional.empty() : Optional.of(client()),
                 timeoutMs("sasl.login.connect.timeout.ms"),
                 timeoutMs("sasl.login.read.timeout.ms"),
@@ -91,21 +91,16 @@ final class OwnTokenKeys {
                 throw keys.wrongValue(key, keys.value(key), "not set, since nodes get their tokens by a secret");
             }
         }
-        if (options.keySet().stream().anyMatch(option -> option.startsWith("ssl."))) {
-            throw new WrongKeyException(
-                    jaasKey,
-                    "the options ssl.* in " + jaasKey
-                            + " have no effect: add the issuer's certificate to the trust store of Java");
-        }
         String id = text(ID).or(() -> option("clientId")).orElseThrow(() -> missing("an id", ID, "clientId"));
         Optional<String> secret = Optional.ofNullable((Secret) keys.value(SECRET))
                 .map(Secret::value)
                 .filter(value -> !value.isBlank());
         return new Client(
-                secret.isPresent() ? keys.keyOf(SECRET) : jaasKey,
+                secret.isPresent() ? keys.keyOf(SECRET) : modules.place(),
                 id,
                 secret.or(() -> option("clientSecret")).orElseThrow(() -> missing("a secret", SECRET, "clientSecret")),
-                text(SCOPE).or(() -> option("scope")).orElse(""));
+                text(SCOPE).or(() -> option("scope")).orElse(""),
+                keys.isTrue(Client.ENCODE_KEY));
     }
 
     private WrongKeyException missing(String what, String key, String option) {

@@ -58,6 +58,10 @@ final class PlainServer implements SaslServer {
                 parts[2].getBytes(UTF_8), (expected == null ? parts[2] + "?" : expected).getBytes(UTF_8));
         return expected != null && isRight
                 ? new Step.LoggedIn(user, NO_MESSAGE)
-                : SaslServer.wrongCredentials(SaslMechanism.PLAIN);
+                : SaslServer.wrongCredentials(
+                        SaslMechanism.PLAIN,
+                        user,
+                        expected != null,
+                        "the listener's login module has no option user_NAME for its name");
     }
 }

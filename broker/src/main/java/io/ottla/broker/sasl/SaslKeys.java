@@ -1,17 +1,18 @@
 package io.ottla.broker.sasl;
 
 import io.ottla.broker.sasl.jaas.Credentials;
-import io.ottla.broker.sasl.jaas.JaasText;
-import io.ottla.broker.sasl.jaas.JaasText.InvalidJaasException;
-import io.ottla.broker.sasl.jaas.LoginModule;
+import io.ottla.broker.sasl.jwt.IssuerTls;
 import io.ottla.broker.sasl.owntoken.TokenSource;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
 import io.ottla.controller.configdef.DelegationTokenKeys;
 import io.ottla.controller.configdef.InvalidConfigException;
+import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,43 +28,40 @@ import java.util.stream.Stream;
 public final class SaslKeys {
     private static final String MECHANISMS = "sasl.enabled.mechanisms";
     private static final String JAAS = "sasl.jaas.config";
-    private static final String MAX_SESSION = "connections.max.reauth.ms";
-    private static final String HIDDEN = "[hidden]";
-
-    /** In Kafka, these keys name classes to load. */
-    private static final List<String> CLASSES =
-            List.of("sasl.server.callback.handler.class", "sasl.login.callback.handler.class", "sasl.login.class");
+    static final String MAX_SESSION = "connections.max.reauth.ms";
 
     /** In Kafka, this key names the class that checks tokens. The listener's prefix is left out here. */
     private static final String TOKEN_CHECK = "oauthbearer.sasl.server.callback.handler.class";
 
-    /** In Kafka, this key names the class that gets a node's own tokens. The key may have a prefix. */
-    private static final String TOKEN_LOGIN = "sasl.login.callback.handler.class";
-
     private final String prefix;
     private final Map<String, String> given;
-    private final LoginFile file;
+    private final String listener;
+    private final IssuerTls.Reader tls;
 
     /**
      * @param listener the name of the listener
      * @param given the keys that were set explicitly
      */
-    public SaslKeys(String listener, Map<String, String> given) {
-        String name = listener.toLowerCase(Locale.ROOT);
-        this.prefix = "listener.name." + name + ".";
+    public SaslKeys(String listener, Map<String, String> given, IssuerTls.Reader tls) {
+        this.listener = listener.toLowerCase(Locale.ROOT);
+        this.prefix = "listener.name." + this.listener + ".";
         this.given = given;
-        this.file = LoginFile.ofThisProcess(name);
+        this.tls = tls;
+        LoginRefusals.check(prefix, given);
     }
 
     /** Reads the logins of clients. */
     public SaslSettings settings() {
-        checkClasses();
         List<SaslMechanism> mechanisms = mechanisms();
+        // SCRAM needs no options, but its modules must be known too.
+        mechanisms.forEach(this::modules);
         return new SaslSettings(
                 mechanisms,
                 mechanisms.contains(SaslMechanism.PLAIN) ? plainUsers() : Map.of(),
                 mechanisms.contains(SaslMechanism.OAUTHBEARER)
-                        ? Optional.of(new TokenKeys(this).read(given.getOrDefault(prefix + TOKEN_CHECK, "")))
+                        ? Optional.of(new TokenKeys(this)
+                                .read(given.getOrDefault(prefix + TOKEN_CHECK, "")
+                                        .strip()))
                         : Optional.empty(),
                 mechanisms.contains(SaslMechanism.GSSAPI)
                         ? Optional.of(new KerberosKeys(this).service())
@@ -94,19 +92,19 @@ public final class SaslKeys {
      */
     public ClientLogin ownLogin(String key) {
         String name = (String) value(key);
-        SaslMechanism mechanism =
-                SaslMechanism.named(name).orElseThrow(() -> wrong(key, name, names(Stream.of(SaslMechanism.values()))));
+        SaslMechanism mechanism = SaslMechanism.named(name)
+                .orElseThrow(() -> WrongKeyException.of(key, name, names(Stream.of(SaslMechanism.values()))));
         if (mechanism == SaslMechanism.GSSAPI) {
             return new KerberosKeys(this).ownLogin(key);
         }
         if (mechanism == SaslMechanism.OAUTHBEARER) {
-            return new TokenLogin(TokenSource.of(new OwnTokenKeys(this, jaasKey(mechanism), module(mechanism)).read()));
+            return new TokenLogin(TokenSource.of(new OwnTokenKeys(this).read()));
         }
-        Credentials own = module(mechanism)
-                .flatMap(LoginModule::own)
+        MechanismModules modules = modules(mechanism);
+        Credentials own = modules.own()
                 .orElseThrow(() -> new WrongKeyException(
                         "",
-                        "this node has no name and password for its connections to others" + file.gap() + ": set "
+                        "this node has no name and password for its connections to others" + modules.gap() + ": set "
                                 + jaasKey(mechanism) + " to " + mechanism.moduleClass()
                                 + " required username=\"...\" password=\"...\";"));
         return new PasswordLogin(mechanism, own);
@@ -118,10 +116,11 @@ public final class SaslKeys {
         List<?> names = (List<?>) value(MECHANISMS);
         for (Object name : names) {
             mechanisms.add(SaslMechanism.named(name.toString())
-                    .orElseThrow(() -> wrong(key, name, "a list of " + names(Stream.of(SaslMechanism.values())))));
+                    .orElseThrow(() ->
+                            WrongKeyException.of(key, name, "a list of " + names(Stream.of(SaslMechanism.values())))));
         }
         if (mechanisms.isEmpty()) {
-            throw wrong(key, "", "at least one of " + names(Stream.of(SaslMechanism.values())));
+            throw WrongKeyException.of(key, "", "at least one of " + names(Stream.of(SaslMechanism.values())));
         }
         return mechanisms;
     }
@@ -131,45 +130,48 @@ public final class SaslKeys {
     }
 
     private Map<String, String> plainUsers() {
-        Map<String, String> users =
-                module(SaslMechanism.PLAIN).map(LoginModule::users).orElse(Map.of());
+        MechanismModules modules = modules(SaslMechanism.PLAIN);
+        Map<String, String> users = modules.joined().users();
         if (users.isEmpty()) {
             throw new WrongKeyException(
                     "",
-                    "nobody could log in by PLAIN" + file.gap() + ": set " + jaasKey(SaslMechanism.PLAIN) + " to "
+                    "nobody could log in by PLAIN" + modules.gap() + ": set " + jaasKey(SaslMechanism.PLAIN) + " to "
                             + SaslMechanism.PLAIN.moduleClass() + " required user_NAME=\"PASSWORD\";");
         }
         return users;
-    }
-
-    /**
-     * Returns a clause for messages about a missing login module. It names the section that the login file lacks. The
-     * clause is empty if the file has the section, or if there is no login file.
-     */
-    String gapOfFile() {
-        return file.gap();
     }
 
     String jaasKey(SaslMechanism mechanism) {
         return prefix + mechanism.keyName() + "." + JAAS;
     }
 
-    /** Returns the login module of the settings, or else that of the login file. */
-    Optional<LoginModule> module(SaslMechanism mechanism) {
+    /** Returns the login module of the settings. Only without one is the login file read. */
+    MechanismModules modules(SaslMechanism mechanism) {
         String key = jaasKey(mechanism);
-        String text = given.get(key);
-        if (text == null) {
-            return file.module(mechanism.moduleClass());
-        }
+        return given.getOrDefault(key, "").isBlank()
+                ? MechanismModules.ofFile(mechanism, LoginFile.ofThisProcess(listener))
+                : MechanismModules.ofKey(mechanism, key, given.get(key));
+    }
+
+    /** The TLS for an address of the issuer of tokens. As in Kafka, it comes from the options of the login module. */
+    IssuerTls issuerTls(URI address) {
+        MechanismModules modules = modules(SaslMechanism.OAUTHBEARER);
+        Map<String, String> options = new LinkedHashMap<>(modules.joined().options());
+        options.keySet().removeIf(option -> !option.startsWith("ssl."));
         try {
-            LoginModule module = JaasText.module(text);
-            if (!module.className().equals(mechanism.moduleClass())) {
-                throw wrong(key, HIDDEN, "a text that begins with " + mechanism.moduleClass());
-            }
-            return Optional.of(module);
-        } catch (InvalidJaasException e) {
-            throw wrong(key, HIDDEN, "a login module with its options; " + e.getMessage());
+            return options.isEmpty() || !address.getScheme().equals("https") ? IssuerTls.OF_JAVA : tls.read(options);
+        } catch (IOException e) {
+            throw modules.wrongOption("ssl.*", e.getMessage());
         }
+    }
+
+    /** Reads a switch that Kafka does not define for brokers. It is off by default. */
+    boolean isTrue(String name) {
+        String text = given.getOrDefault(keyOf(name), "false").strip();
+        if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
+            throw wrongValue(name, text, "true or false");
+        }
+        return Boolean.parseBoolean(text);
     }
 
     /** The typed value of a key. The listener's own key prevails. */
@@ -204,28 +206,8 @@ public final class SaslKeys {
         }
     }
 
-    /**
-     * Refuses keys that name a class for logins, since Ottla cannot load it. If Ottla ignored such a key, the checks of
-     * the named class would be missing, and the wrong users could log in. Some of Kafka's own classes are allowed,
-     * because Ottla does their work itself.
-     */
-    private void checkClasses() {
-        given.forEach((key, value) -> {
-            boolean isOfOther = key.startsWith("listener.name.") && !key.startsWith(prefix);
-            boolean isKnown = (key.equals(prefix + TOKEN_CHECK) && TokenKeys.isKnown(value))
-                    || (key.endsWith(TOKEN_LOGIN) && OwnTokenKeys.isKnown(value));
-            if (!isOfOther && !isKnown && !value.isBlank() && CLASSES.stream().anyMatch(key::endsWith)) {
-                throw wrong(key, value, "nothing, since callback handlers cannot be loaded");
-            }
-        });
-    }
-
     /** The error for a wrong value. It names the key as it was set, with its prefix. */
     WrongKeyException wrongValue(String name, Object value, String allowed) {
-        return wrong(keyOf(name), value, allowed);
-    }
-
-    private static WrongKeyException wrong(String key, Object value, String allowed) {
-        return new WrongKeyException(key, "wrong value for " + key + ": \"" + value + "\" (allowed: " + allowed + ")");
+        return WrongKeyException.of(keyOf(name), value, allowed);
     }
 }

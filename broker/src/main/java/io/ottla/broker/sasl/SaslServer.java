@@ -1,5 +1,7 @@
 package io.ottla.broker.sasl;
 
+import io.ottla.broker.logging.LogText;
+
 /** The server's side of one login with one mechanism. For use by one thread at a time. */
 interface SaslServer {
 
@@ -50,9 +52,17 @@ interface SaslServer {
         }
     }
 
-    /** The one answer to all wrong names and passwords. */
-    static Step.Refused wrongCredentials(SaslMechanism mechanism) {
+    /**
+     * The one answer to all wrong names and passwords. Only the log tells them apart. It leaves out an unknown name,
+     * which may be a password in the wrong field.
+     *
+     * @param whyUnknown the reason for the log if the name is unknown
+     */
+    static Step.Refused wrongCredentials(SaslMechanism mechanism, String user, boolean isKnown, String whyUnknown) {
+        // Made for unknown users too, so that both refusals take the same time.
+        String wrongPassword = "the password of " + LogText.quoted(user) + " is wrong";
         return new Step.Refused(
-                "Authentication failed: the user name or the password is wrong for " + mechanism.saslName());
+                "Authentication failed: the user name or the password is wrong for " + mechanism.saslName(),
+                mechanism.saslName() + ": " + (isKnown ? wrongPassword : whyUnknown));
     }
 }

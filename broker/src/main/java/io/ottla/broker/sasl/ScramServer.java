@@ -112,7 +112,13 @@ final class ScramServer implements SaslServer {
         byte[] clientKey = xor(last.proof(), scram.hmac(storedKey, signed));
         boolean isRight = MessageDigest.isEqual(scram.hash(clientKey), storedKey);
         if (!isRight || sent.credential().isEmpty()) {
-            return SaslServer.wrongCredentials(mechanism);
+            return SaslServer.wrongCredentials(
+                    mechanism,
+                    sent.client().user(),
+                    sent.credential().isPresent(),
+                    sent.client().asksForToken()
+                            ? "its delegation token is unknown or has expired"
+                            : "its user has no password for this mechanism; add one by ottla configs, or by ottla format --add-scram");
         }
         byte[] serverKey = sent.credential().get().serverKey().toArray();
         byte[] answer = ("v=" + ScramMessages.encode(scram.hmac(serverKey, signed))).getBytes(UTF_8);

@@ -1,6 +1,7 @@
 package io.ottla.broker.sasl;
 
 import io.ottla.broker.sasl.jwt.AddressText;
+import io.ottla.broker.sasl.jwt.IssuerTls;
 import io.ottla.broker.sasl.jwt.JwtRules;
 import io.ottla.broker.sasl.jwt.TokenSettings;
 import java.net.URI;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reads the settings for the OAUTHBEARER tokens that a listener accepts. By default, a token needs a signature, an
@@ -39,10 +41,23 @@ final class TokenKeys {
     /** Kafka's list of the addresses that may be asked for keys and tokens. */
     private static final String ALLOWED = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 
+    /** The beginnings of login options by which other software checks tokens, or which belong in the settings. */
+    private static final List<String> OTHER_CHECKS = List.of(
+            "unsecuredValidatorRequiredScope",
+            "oauth.",
+            "publicKeyPath",
+            "sasl.oauthbearer.expected.",
+            "sasl.oauthbearer.sub.");
+
+    private static final String USER_OPTION = "unsecuredValidatorPrincipalClaimName";
+    private static final String SKEW_OPTION = "unsecuredValidatorAllowableClockSkewMs";
+
     private final SaslKeys keys;
+    private final MechanismModules modules;
 
     TokenKeys(SaslKeys keys) {
         this.keys = keys;
+        this.modules = keys.modules(SaslMechanism.OAUTHBEARER);
     }
 
     /** Tells if a callback handler stands for checks that Ottla has. */
@@ -53,6 +68,7 @@ final class TokenKeys {
     /** @param handler the class that checks tokens in Kafka; empty if none is set */
     TokenSettings read(String handler) {
         boolean isSigned = !handler.equals(UNSIGNED);
+        checkOptions();
         Object validator = keys.value(VALIDATOR);
         if (!VALIDATORS.contains(validator)) {
             throw keys.wrongValue(VALIDATOR, validator, "not set, since validators cannot be loaded");
@@ -67,13 +83,44 @@ final class TokenKeys {
         }
         return new TokenSettings(
                 address,
+                address.map(keys::issuerTls).orElse(IssuerTls.OF_JAVA),
                 new JwtRules(
                         issuer,
                         audiences,
-                        text("sub.claim.name").orElse("sub"),
-                        Math.toIntExact(positive("clock.skew.seconds", 0))),
+                        unsignedOption(USER_OPTION, handler)
+                                .or(() -> text("sub.claim.name"))
+                                .orElse("sub"),
+                        skewSeconds(handler)),
                 positive("jwks.endpoint.refresh.ms", 1),
                 positive("jwks.endpoint.retry.backoff.max.ms", 1));
+    }
+
+    private void checkOptions() {
+        modules.joined().options().forEach((option, value) -> {
+            if (!value.isBlank() && OTHER_CHECKS.stream().anyMatch(option::startsWith)) {
+                throw modules.wrongOption(
+                        option,
+                        "only the settings " + PREFIX + "* say which tokens are accepted; use them, and remove it");
+            }
+        });
+    }
+
+    /** An option of Kafka's default handler. As in Kafka, it does not count if the settings name another handler. */
+    private Optional<String> unsignedOption(String name, String handler) {
+        return modules.optionOfAny(name)
+                .map(String::strip)
+                .filter(value -> !value.isEmpty() && !SIGNED.contains(handler));
+    }
+
+    private int skewSeconds(String handler) {
+        Optional<String> skewMs = unsignedOption(SKEW_OPTION, handler);
+        if (skewMs.isEmpty()) {
+            return Math.toIntExact(positive("clock.skew.seconds", 0));
+        }
+        if (!skewMs.get().matches("\\d{1,10}")) {
+            throw modules.wrongOption(SKEW_OPTION, "it must be a number of milliseconds");
+        }
+        return Math.toIntExact(TimeUnit.MILLISECONDS.toSeconds(Long.parseLong(skewMs.get())));
     }
 
     private String keySet() {

@@ -11,6 +11,14 @@ public final class WrongKeyException extends RuntimeException {
         this.key = key;
     }
 
+    static WrongKeyException of(String key, Object value, String allowed) {
+        return new WrongKeyException(key, "wrong value for " + key + ": \"" + value + "\" (allowed: " + allowed + ")");
+    }
+
+    static WrongKeyException ofSecret(String key, String allowed) {
+        return of(key, "[hidden]", allowed);
+    }
+
     /** The key that has a wrong value; empty for any other fault, such as a missing key. */
     public String key() {
         return key;

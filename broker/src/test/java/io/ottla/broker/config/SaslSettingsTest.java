@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.broker.sasl.OwnLogins;
 import io.ottla.broker.sasl.SaslMechanism;
 import io.ottla.broker.sasl.SaslSettings;
+import io.ottla.broker.sasl.jwt.IssuerTls;
 import io.ottla.broker.sasl.jwt.JwtRules;
 import io.ottla.broker.sasl.jwt.TokenSettings;
 import java.net.URI;
@@ -166,6 +167,7 @@ class SaslSettingsTest {
         assertThat(logins(keys).tokens())
                 .contains(new TokenSettings(
                         Optional.of(URI.create("https://issuer.test/keys")),
+                        IssuerTls.OF_JAVA,
                         new JwtRules(Optional.of("https://issuer.test"), List.of(), "sub", 30),
                         3_600_000,
                         10_000));

@@ -52,7 +52,8 @@ class LoginFileTest {
         Path file = Files.writeString(folder.resolve("client.conf"), "KafkaClient { a.B required; };");
 
         assertThat(LoginFile.read(file.toString(), "x").gap())
-                .isEqualTo(", because the login file " + file + " has no section KafkaServer");
+                .isEqualTo(", because the login file " + file
+                        + " has no section KafkaServer or x.KafkaServer with a login module");
     }
 
     @Test
@@ -70,6 +71,6 @@ class LoginFileTest {
         String mark = encoding.equals(StandardCharsets.ISO_8859_1) ? "" : "\uFEFF";
         String text = mark + "KafkaServer {\r\n " + PLAIN + " required\r\n  user_alice=\"" + password + "\";\r\n};\r\n";
         Files.write(file, text.getBytes(encoding));
-        return LoginFile.read(file.toString(), "x").module(PLAIN).orElseThrow().users();
+        return LoginFile.read(file.toString(), "x").modules().getFirst().users();
     }
 }

@@ -3,8 +3,7 @@ package io.ottla.broker.sasl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.broker.sasl.jaas.JaasText;
-import io.ottla.broker.sasl.jaas.LoginModule;
+import io.ottla.broker.sasl.jwt.IssuerTls;
 import io.ottla.broker.sasl.owntoken.OwnTokenSettings;
 import io.ottla.broker.sasl.owntoken.OwnTokenSettings.Client;
 import io.ottla.broker.sasl.owntoken.TokenTimes;
@@ -29,15 +28,7 @@ class OwnTokenKeysTest {
     private final Map<String, String> keys = new HashMap<>(Map.of(ADDRESS, "https://issuer.test/token"));
 
     private OwnTokenSettings read() {
-        SaslKeys all = new SaslKeys("INSIDE", keys);
-        Optional<LoginModule> module = Optional.ofNullable(keys.get(JAAS)).map(text -> {
-            try {
-                return JaasText.module(text);
-            } catch (JaasText.InvalidJaasException e) {
-                throw new IllegalStateException(e);
-            }
-        });
-        return new OwnTokenKeys(all, JAAS, module).read();
+        return new OwnTokenKeys(new SaslKeys("INSIDE", keys, options -> IssuerTls.OF_JAVA)).read();
     }
 
     private void refused(String message) {
@@ -57,7 +48,8 @@ class OwnTokenKeysTest {
                 .isEqualTo(new OwnTokenSettings(
                         ADDRESS,
                         URI.create("https://issuer.test/token"),
-                        Optional.of(new Client(JAAS, "node", "hunter2", "a b")),
+                        IssuerTls.OF_JAVA,
+                        Optional.of(new Client(JAAS, "node", "hunter2", "a b", false)),
                         4_000,
                         4_000,
                         new TokenTimes(0.8, 0.05, 60_000, 300_000, 100, 10_000)));
@@ -74,7 +66,7 @@ class OwnTokenKeysTest {
         keys.put("sasl.login.read.timeout.ms", "7");
 
         assertThat(read().client())
-                .contains(new Client("listener.name.inside.oauthbearer." + SECRET, "node", "hunter2", "new"));
+                .contains(new Client("listener.name.inside.oauthbearer." + SECRET, "node", "hunter2", "new", false));
         assertThat(read().readMs()).isEqualTo(7);
     }
 

@@ -24,6 +24,8 @@ class PlainServerTest {
     void wrongPasswordsAndUnknownUsersFailAlike() {
         assertThat(step("\0alice\0wrong"))
                 .isInstanceOf(Step.Refused.class)
+                .usingRecursiveComparison()
+                .ignoringFields("forLog")
                 .isEqualTo(step("\0bob\0secret"))
                 .isEqualTo(step("\0bob\0secret?"));
     }

@@ -53,7 +53,9 @@ class ScramServerTest {
         Step wrong = dialogue(new ScramServer(mechanism, users, "1"), client(mechanism, USER, "other", Map.of()));
         Step unknown = dialogue(new ScramServer(mechanism, users, "2"), client(mechanism, "nobody", "other", Map.of()));
 
-        assertThat(wrong).isInstanceOf(Step.Refused.class).isEqualTo(unknown);
+        assertThat(((Step.Refused) wrong).forClient()).isEqualTo(((Step.Refused) unknown).forClient());
+        assertThat(((Step.Refused) wrong).forLog()).contains(USER);
+        assertThat(((Step.Refused) unknown).forLog()).contains("--add-scram").doesNotContain("nobody");
     }
 
     /** The time of an answer must not show if a user exists. Nearly all of it goes into HMACs. */

@@ -31,17 +31,26 @@ public final class FileText {
 
     /** @throws IOException when the file is too large or cannot be read */
     public static String read(Path file) throws IOException {
+        return plain(readVerbatim(file));
+    }
+
+    /** Like {@link #read}, but keeps invisible characters and special blanks. */
+    public static String readVerbatim(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw new IOException("it is too large for a settings file");
             }
-            return decode(bytes);
+            return new String(bytes, encoding(bytes));
         }
     }
 
     public static String decode(byte[] bytes) {
-        String text = new String(bytes, encoding(bytes));
+        return plain(new String(bytes, encoding(bytes)));
+    }
+
+    /** Removes invisible characters, and turns special blanks and line ends into plain ones. */
+    public static String plain(String text) {
         int end = text.length();
         while (end > 0 && text.charAt(end - 1) == END_OF_FILE) {
             end--;

@@ -43,8 +43,12 @@ public final class JaasText {
         return module;
     }
 
-    /** Reads a login file. Returns the login modules of each section, with the section's name as the key. */
-    public static Map<String, List<LoginModule>> file(String text) throws InvalidJaasException {
+    /**
+     * Reads a login file. Returns the login modules of each section, with the section's name as the key.
+     *
+     * @param used the sections that the caller may use. The values of other sections are not checked
+     */
+    public static Map<String, List<LoginModule>> file(String text, String... used) throws InvalidJaasException {
         JaasText jaas = new JaasText(text);
         Map<String, List<LoginModule>> sections = new LinkedHashMap<>();
         while (jaas.tokens.hasNext()) {
@@ -52,6 +56,7 @@ public final class JaasText {
             if (sections.containsKey(name)) {
                 throw jaas.tokens.wrong("another name, because there is already a section " + name);
             }
+            jaas.tokens.setInUse(List.of(used).contains(name));
             jaas.tokens.mark('{');
             List<LoginModule> modules = new ArrayList<>();
             while (!jaas.tokens.skip('}')) {
@@ -73,7 +78,7 @@ public final class JaasText {
         while (!tokens.skip(';')) {
             String key = tokens.text("an option, or a semicolon at the end of the login module");
             tokens.mark('=');
-            options.put(key, tokens.text("a value for an option, in double quotes"));
+            options.put(key, tokens.value("a value for an option, in double quotes"));
         }
         return new LoginModule(className, options);
     }

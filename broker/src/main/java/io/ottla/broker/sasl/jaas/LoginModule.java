@@ -2,6 +2,7 @@ package io.ottla.broker.sasl.jaas;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +17,13 @@ public record LoginModule(String className, Map<String, String> options) {
 
     public LoginModule {
         options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
+    }
+
+    /** Joins modules under one name. As in Kafka, the first module that has an option decides its value. */
+    public static LoginModule joined(String className, List<LoginModule> modules) {
+        Map<String, String> options = new LinkedHashMap<>();
+        modules.forEach(module -> module.options.forEach(options::putIfAbsent));
+        return new LoginModule(className, options);
     }
 
     /** The passwords of the users that PLAIN lets in, by user name. */

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.lang.ref.WeakReference;
 import java.net.URI;
 import java.net.URLConnection;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ final class JwtKeySource {
             task -> Thread.ofVirtual().name("ottla-token-keys").start(task);
 
     private final URI address;
+    private final IssuerTls tls;
     private final long pauseNs;
     private final int limitMs;
 
@@ -32,12 +34,16 @@ final class JwtKeySource {
 
     private volatile JwtKeys keys = JwtKeys.NONE;
 
+    /** The keys of the last answer that are not used. They are not logged again. */
+    private volatile Set<String> leftOut = Set.of();
+
     /** The end of the last attempt. */
     private volatile long triedNs;
 
     /** @param limitMs the time limit for a fetch */
-    JwtKeySource(URI address, long pauseMs, int limitMs) {
+    JwtKeySource(URI address, IssuerTls tls, long pauseMs, int limitMs) {
         this.address = address;
+        this.tls = tls;
         this.limitMs = limitMs;
         this.pauseNs = TimeUnit.MILLISECONDS.toNanos(pauseMs);
         this.triedNs = System.nanoTime() - pauseNs;
@@ -48,8 +54,8 @@ final class JwtKeySource {
      *
      * @param pauseMs the shortest time between two fetches, however many unknown keys the tokens name
      */
-    static JwtKeySource open(URI address, long refreshMs, long pauseMs) {
-        JwtKeySource source = new JwtKeySource(address, pauseMs, LIMIT_MS);
+    static JwtKeySource open(URI address, IssuerTls tls, long refreshMs, long pauseMs) {
+        JwtKeySource source = new JwtKeySource(address, tls, pauseMs, LIMIT_MS);
         BACKGROUND.execute(() -> source.newerThan(JwtKeys.NONE));
         refreshLater(new WeakReference<>(source), refreshMs);
         return source;
@@ -92,6 +98,7 @@ final class JwtKeySource {
     private void fetch() {
         try {
             JwtKeys fetched = JwtKeys.read(read());
+            logLeftOut(fetched);
             if (fetched.isEmpty()) {
                 LOG.warn(
                         "The key set at {} has no key for signatures; the keys from before stay in use",
@@ -104,16 +111,27 @@ final class JwtKeySource {
             LOG.warn(
                     "The keys for tokens cannot be read from {}: {}",
                     AddressText.withoutLogin(address),
-                    AddressText.withoutLogin(e));
+                    IssuerTls.distrust(e).orElse(AddressText.withoutLogin(e)));
         } catch (InvalidJsonException e) {
             LOG.warn(
-                    "The answer of {} is no key set; the keys from before stay in use",
+                    "The answer of {} is no key set; the keys from before stay in use. Set sasl.oauthbearer.jwks.endpoint.url to the jwks_uri of the issuer",
                     AddressText.withoutLogin(address));
         }
     }
 
+    private void logLeftOut(JwtKeys fetched) {
+        fetched.leftOut().stream()
+                .distinct()
+                .filter(key -> !leftOut.contains(key))
+                .forEach(key -> LOG.info(
+                        "Of the key set at {}, this node leaves out the key {}",
+                        AddressText.withoutSecrets(address),
+                        key));
+        leftOut = Set.copyOf(fetched.leftOut());
+    }
+
     private byte[] read() throws IOException {
-        URLConnection connection = address.toURL().openConnection();
+        URLConnection connection = tls.open(address);
         connection.setConnectTimeout(limitMs);
         connection.setReadTimeout(limitMs);
         connection.setUseCaches(false);

@@ -1,5 +1,7 @@
 package io.ottla.broker.sasl.jwt;
 
+import io.ottla.broker.logging.LogText;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * @param skewSeconds how much the clocks of the issuer and of this node may differ
  */
 public record JwtRules(Optional<String> issuer, List<String> audiences, String userClaim, int skewSeconds) {
-    private static final TokenResult.Invalid EXPIRED = new TokenResult.Invalid("it has expired");
+    private static final String KEY = "sasl.oauthbearer.";
 
     public JwtRules {
         audiences = List.copyOf(audiences);
@@ -22,31 +24,56 @@ public record JwtRules(Optional<String> issuer, List<String> audiences, String u
 
     TokenResult check(Map<String, Object> claims, long nowMs) {
         if (issuer.isPresent() && !issuer.get().equals(claims.get("iss"))) {
-            return new TokenResult.Invalid("it is from another issuer");
+            return new TokenResult.Invalid(
+                    "it is from another issuer",
+                    found(claims, "iss") + ", but " + KEY + "expected.issuer is " + LogText.quoted(issuer.get()));
         }
         if (!audiences.isEmpty() && !isForThisCluster(claims.get("aud"))) {
-            return new TokenResult.Invalid("it is for another audience");
+            return new TokenResult.Invalid(
+                    "it is for another audience",
+                    found(claims, "aud") + ", but " + KEY + "expected.audience has "
+                            + LogText.quoted(String.join(",", audiences)));
         }
         if (!(claims.get("exp") instanceof Double end) || !(claims.get("iat") instanceof Double begin)) {
-            return new TokenResult.Invalid("it does not say when it was issued and when it ends");
+            return new TokenResult.Invalid(
+                    "it does not say when it was issued and when it ends",
+                    found(claims, "iat") + " and " + found(claims, "exp") + ", but both must be numbers");
         }
         long skewMs = TimeUnit.SECONDS.toMillis(skewSeconds);
         long expiresMs = millis(end);
         if (expiresMs + skewMs <= nowMs) {
-            return EXPIRED;
+            return new TokenResult.Invalid("it has expired", "it ended at " + beside(expiresMs, nowMs));
         }
         Object notBefore = claims.getOrDefault("nbf", begin);
-        if (!(notBefore instanceof Double valid) || millis(Math.max(valid, begin)) - skewMs > nowMs) {
-            return new TokenResult.Invalid("it is not valid yet");
+        if (!(notBefore instanceof Double valid)) {
+            return new TokenResult.Invalid(
+                    "it does not say when it begins", found(claims, "nbf") + ", but must be a number");
+        }
+        long beginsMs = millis(Math.max(valid, begin));
+        if (beginsMs - skewMs > nowMs) {
+            return new TokenResult.Invalid("it is not valid yet", "it begins at " + beside(beginsMs, nowMs));
         }
         return claims.get(userClaim) instanceof String user && !user.isBlank()
                 ? new TokenResult.Valid(user, expiresMs)
-                : new TokenResult.Invalid("it names no user");
+                : new TokenResult.Invalid(
+                        "it names no user",
+                        found(claims, userClaim) + "; " + KEY + "sub.claim.name must name a text among "
+                                + LogText.quoted(claims.keySet()));
+    }
+
+    private static String found(Map<String, Object> claims, String name) {
+        return "its claim " + name + " is " + LogText.quoted(claims.get(name));
+    }
+
+    /** Shows a token's time beside that of this node. */
+    private String beside(long tokenMs, long nowMs) {
+        return Instant.ofEpochMilli(tokenMs) + ", this node's clock says " + Instant.ofEpochMilli(nowMs) + ", and "
+                + KEY + "clock.skew.seconds is " + skewSeconds;
     }
 
     private boolean isForThisCluster(Object audience) {
         return audience instanceof List<?> several
-                ? several.stream().anyMatch(audiences::contains)
+                ? audiences.stream().anyMatch(several::contains)
                 : audience instanceof String one && audiences.contains(one);
     }
 

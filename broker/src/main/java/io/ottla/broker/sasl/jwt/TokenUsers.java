@@ -3,6 +3,7 @@ package io.ottla.broker.sasl.jwt;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.broker.logging.LogText;
 import io.ottla.broker.sasl.jwt.Json.InvalidJsonException;
 import java.security.PublicKey;
 import java.util.List;
@@ -17,7 +18,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class TokenUsers {
     private static final Logger LOG = LoggerFactory.getLogger(TokenUsers.class);
-    private static final TokenResult.Invalid NO_TOKEN = new TokenResult.Invalid("it is no JSON Web Token");
+    private static final TokenResult.Invalid NO_TOKEN = new TokenResult.Invalid(
+            "it is no JSON Web Token",
+            "the issuer must give tokens with three parts in base64url, not opaque or encrypted ones");
+    private static final String KEY_SET = "sasl.oauthbearer.jwks.endpoint.url";
 
     private final JwtRules rules;
     /** Empty if tokens without a signature are accepted. */
@@ -26,8 +30,8 @@ public final class TokenUsers {
     /** Begins to fetch the issuer's keys, if the settings have their address. */
     public TokenUsers(TokenSettings settings) {
         this.rules = settings.rules();
-        this.source =
-                settings.keys().map(address -> JwtKeySource.open(address, settings.refreshMs(), settings.pauseMs()));
+        this.source = settings.keys()
+                .map(address -> JwtKeySource.open(address, settings.tls(), settings.refreshMs(), settings.pauseMs()));
         if (source.isEmpty()) {
             LOG.warn("Tokens without a signature are accepted: anybody can log in by any name");
         } else if (rules.issuer().isEmpty() || rules.audiences().isEmpty()) {
@@ -60,7 +64,12 @@ public final class TokenUsers {
         Optional<JwtAlgorithm> algorithm = JwtAlgorithm.named(header.get("alg"));
         // "crit" lists extensions that a reader of the token must understand. Ottla knows none.
         if (algorithm.isEmpty() || header.containsKey("crit")) {
-            return Optional.of(new TokenResult.Invalid("its signature is of a kind that is not accepted"));
+            return Optional.of(new TokenResult.Invalid(
+                    "its signature is of a kind that is not accepted",
+                    algorithm.isPresent()
+                            ? "it needs the extensions " + LogText.quoted(header.get("crit"))
+                            : "its algorithm is " + LogText.quoted(header.get("alg")) + ", but must be one of "
+                                    + List.of(JwtAlgorithm.values())));
         }
         byte[] signature = Base64Text.decodeUrl(parts[2]);
         JwtKeys known = source.keys();
@@ -69,17 +78,28 @@ public final class TokenUsers {
             keys = source.newerThan(known).find(header.get("kid"));
         }
         if (keys.isEmpty()) {
-            return Optional.of(new TokenResult.Invalid("the key of its signature is unknown"));
+            return Optional.of(new TokenResult.Invalid(
+                    "the key of its signature is unknown", describe(header.get("kid"), source.keys())));
         }
         byte[] signed = (parts[0] + "." + parts[1]).getBytes(US_ASCII);
         return keys.stream().anyMatch(key -> algorithm.get().verifies(key, signed, signature))
                 ? Optional.empty()
-                : Optional.of(new TokenResult.Invalid("its signature is wrong"));
+                : Optional.of(
+                        new TokenResult.Invalid("its signature is wrong", describe(header.get("kid"), source.keys())));
+    }
+
+    private static String describe(Object keyId, JwtKeys known) {
+        return known.isEmpty()
+                ? "this node has no keys from " + KEY_SET + "; an earlier warning says why"
+                : "its key id is " + LogText.quoted(keyId) + ", and " + KEY_SET + " has the keys "
+                        + LogText.quoted(known.ids());
     }
 
     private static Optional<TokenResult.Invalid> wrongForm(Map<String, Object> header, String[] parts) {
         return "none".equals(header.get("alg")) && parts[2].isEmpty()
                 ? Optional.empty()
-                : Optional.of(new TokenResult.Invalid("it has a signature, which this listener cannot check"));
+                : Optional.of(new TokenResult.Invalid(
+                        "it has a signature, which this listener cannot check",
+                        "its sasl.server.callback.handler.class is the one for unsigned tokens"));
     }
 }

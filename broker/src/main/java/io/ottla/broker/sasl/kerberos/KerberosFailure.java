@@ -1,5 +1,6 @@
 package io.ottla.broker.sasl.kerberos;
 
+import io.ottla.broker.logging.LogText;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import javax.security.auth.login.LoginException;
@@ -28,7 +29,8 @@ public final class KerberosFailure extends Exception {
             String detail = known.getMinorString();
             message = detail == null || detail.isEmpty() ? known.getMajorString() : detail;
         }
-        return (isAway(cause) ? "the Kerberos server does not answer: " : "") + printable(String.valueOf(message));
+        return (isAway(cause) ? "the Kerberos server does not answer: " : "")
+                + LogText.printable(String.valueOf(message));
     }
 
     private static boolean isAway(Throwable failure) {
@@ -36,10 +38,5 @@ public final class KerberosFailure extends Exception {
                 && (failure instanceof SocketException
                         || failure instanceof SocketTimeoutException
                         || isAway(failure.getCause()));
-    }
-
-    /** Replaces control characters. Otherwise, a name that a client has chosen could add lines to the log. */
-    public static String printable(String text) {
-        return text.replaceAll("\\p{Cntrl}", "?");
     }
 }

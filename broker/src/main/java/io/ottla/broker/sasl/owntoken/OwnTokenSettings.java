@@ -1,5 +1,6 @@
 package io.ottla.broker.sasl.owntoken;
 
+import io.ottla.broker.sasl.jwt.IssuerTls;
 import java.net.URI;
 import java.util.Optional;
 
@@ -14,15 +15,19 @@ import java.util.Optional;
  *     connecting to the end of the answer, may take {@code connectMs + readMs}
  */
 public record OwnTokenSettings(
-        String key, URI address, Optional<Client> client, int connectMs, int readMs, TokenTimes times) {
+        String key, URI address, IssuerTls tls, Optional<Client> client, int connectMs, int readMs, TokenTimes times) {
 
     /**
      * An account at the issuer.
      *
      * @param key the setting that has the secret
      * @param scope the rights to ask for; empty for the issuer's default
+     * @param isEncoded whether id and secret are form-encoded. RFC 6749 demands it, but some issuers do not decode
      */
-    public record Client(String key, String id, String secret, String scope) {
+    public record Client(String key, String id, String secret, String scope, boolean isEncoded) {
+        /** The setting for {@link #isEncoded}. Kafka's brokers read it, but only its clients define it. */
+        public static final String ENCODE_KEY = "sasl.oauthbearer.header.urlencode";
+
         /** Leaves out the secret. */
         @Override
         public String toString() {

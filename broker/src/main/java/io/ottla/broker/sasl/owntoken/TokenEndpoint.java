@@ -3,6 +3,7 @@ package io.ottla.broker.sasl.owntoken;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.sasl.jwt.AddressText;
+import io.ottla.broker.sasl.jwt.IssuerTls;
 import io.ottla.broker.sasl.jwt.Json;
 import io.ottla.broker.sasl.jwt.Json.InvalidJsonException;
 import io.ottla.broker.sasl.jwt.TimeLimit;
@@ -14,7 +15,6 @@ import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
-import java.security.cert.CertPathBuilderException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
@@ -49,11 +49,11 @@ final class TokenEndpoint implements TokenSource.Issuer {
     @Override
     public OwnToken ask() throws NoTokenException {
         try {
-            HttpURLConnection connection =
-                    (HttpURLConnection) settings.address().toURL().openConnection();
+            HttpURLConnection connection = (HttpURLConnection) settings.tls().open(settings.address());
             return ask(connection);
         } catch (IOException | RuntimeException e) {
-            throw new NoTokenException(name + " cannot be reached: " + describe(e));
+            throw new NoTokenException(
+                    name + " cannot be reached: " + IssuerTls.distrust(e).orElse(describe(e)));
         }
     }
 
@@ -80,9 +80,6 @@ final class TokenEndpoint implements TokenSource.Issuer {
         if (failure instanceof SocketTimeoutException) {
             return NO_ANSWER;
         }
-        if (failure.getCause() != null && failure.getCause().getCause() instanceof CertPathBuilderException) {
-            return "its certificate is from an authority that Java does not trust";
-        }
         return failure instanceof IOException && failure.getMessage() != null
                 ? failure.getMessage()
                 : failure.getClass().getSimpleName();
@@ -98,7 +95,7 @@ final class TokenEndpoint implements TokenSource.Issuer {
         connection.setRequestMethod("POST");
         connection.setRequestProperty("Accept", "application/json");
         connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
-        String login = client.id() + ":" + client.secret();
+        String login = login(client.isEncoded());
         connection.setRequestProperty(
                 "Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
         String scope = client.scope().isEmpty() ? "" : "&scope=" + URLEncoder.encode(client.scope(), UTF_8);
@@ -107,6 +104,12 @@ final class TokenEndpoint implements TokenSource.Issuer {
         InputStream body =
                 status < HttpURLConnection.HTTP_BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream();
         return new Answer(status, body == null ? new byte[0] : read(body, limit));
+    }
+
+    private String login(boolean isEncoded) {
+        return isEncoded
+                ? URLEncoder.encode(client.id(), UTF_8) + ":" + URLEncoder.encode(client.secret(), UTF_8)
+                : client.id() + ":" + client.secret();
     }
 
     /** Reads the body, but stops soon after {@code BYTES_MAX} bytes. The caller refuses a longer body. */
@@ -138,8 +141,11 @@ final class TokenEndpoint implements TokenSource.Issuer {
 
     private NoTokenException refused(int status, Object code) {
         if (status == HttpURLConnection.HTTP_UNAUTHORIZED || (code != null && WRONG_CLIENT.contains(code))) {
-            return new NoTokenException(
-                    name + " refused the id or the secret of this node (" + client.key() + "), with status " + status);
+            String advice = login(true).equals(login(false))
+                    ? ""
+                    : "; if both are right, set " + Client.ENCODE_KEY + "=" + !client.isEncoded();
+            return new NoTokenException(name + " refused the id or the secret of this node (" + client.key()
+                    + "), with status " + status + advice);
         }
         boolean isKnown = code != null && OTHER_CODES.contains(code);
         return new NoTokenException(name + " answered with status " + status + (isKnown ? ", " + code : ""));

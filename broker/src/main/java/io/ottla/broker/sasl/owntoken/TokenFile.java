@@ -1,7 +1,6 @@
 package io.ottla.broker.sasl.owntoken;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.ottla.broker.config.file.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -27,7 +26,7 @@ final class TokenFile implements TokenSource.Issuer {
             if (bytes.length > BYTES_MAX) {
                 throw new NoTokenException(name + " has more than " + BYTES_MAX + " bytes");
             }
-            return OwnToken.read(new String(bytes, UTF_8).strip(), name);
+            return OwnToken.read(FileText.decode(bytes).strip(), name);
         } catch (IOException e) {
             throw new NoTokenException(name + " cannot be read: " + e.getClass().getSimpleName());
         }

@@ -89,4 +89,10 @@ class JaasTextTest {
         assertThatThrownBy(() -> JaasText.file("KafkaServer {\n a.B required;\n}"))
                 .hasMessage("at line 3, character 2, there should be \";\"");
     }
+
+    @Test
+    void anErrorNamesAnEarlierQuoteThatIsNotClosed() {
+        assertThatThrownBy(() -> JaasText.file("KafkaServer {\n a.B required c=\"d;\n};"))
+                .hasMessageEndingWith("the quote at line 2, character 17 is not closed in its line");
+    }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import io.ottla.broker.sasl.jwt.TokenResult.Invalid;
 import io.ottla.broker.sasl.jwt.TokenResult.Valid;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BadKeyServerTest {
     private static final long HOUR = 3_600_000;
     private static final long NOW = 1_800_000_000_000L;
-    private static final Invalid UNKNOWN_KEY = new Invalid("the key of its signature is unknown");
+    private static final String UNKNOWN_KEY = "the key of its signature is unknown";
 
     private static TestIssuer issuer;
 
@@ -55,7 +54,7 @@ class BadKeyServerTest {
     private static TokenUsers users(HttpServer server, long pauseMs) {
         JwtRules rules = new JwtRules(Optional.of(TestIssuer.NAME), List.of(TestIssuer.AUDIENCE), "sub", 30);
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/keys");
-        return new TokenUsers(new TokenSettings(Optional.of(address), rules, HOUR, pauseMs));
+        return new TokenUsers(new TokenSettings(Optional.of(address), IssuerTls.OF_JAVA, rules, HOUR, pauseMs));
     }
 
     @Test
@@ -70,7 +69,7 @@ class BadKeyServerTest {
         try {
             TokenUsers users = users(server, HOUR);
             for (int i = 0; i < 100; i++) {
-                assertThat(users.check(stranger, NOW)).isEqualTo(UNKNOWN_KEY);
+                assertThat(users.check(stranger, NOW)).hasFieldOrPropertyWithValue("why", UNKNOWN_KEY);
             }
             assertThat(users.check(issuer.token("known", "alice", NOW, HOUR), NOW))
                     .isInstanceOf(Valid.class);
@@ -106,7 +105,7 @@ class BadKeyServerTest {
             assertThat(waiting).isNotDone();
 
             end.countDown();
-            assertThat(waiting.join()).isEqualTo(UNKNOWN_KEY);
+            assertThat(waiting.join()).hasFieldOrPropertyWithValue("why", UNKNOWN_KEY);
         } finally {
             end.countDown();
             server.stop(0);
@@ -119,7 +118,9 @@ class BadKeyServerTest {
         try (EndlessServer endless = new EndlessServer(start)) {
             URI address = URI.create(endless.address("/keys"));
 
-            assertThat(new JwtKeySource(address, 0, 300).newerThan(JwtKeys.NONE).isEmpty())
+            assertThat(new JwtKeySource(address, IssuerTls.OF_JAVA, 0, 300)
+                            .newerThan(JwtKeys.NONE)
+                            .isEmpty())
                     .isTrue();
         }
     }

@@ -35,7 +35,7 @@ class JwtKeySourceTest {
         issuer.start();
         String place = "127.0.0.1:" + issuer.getAddress().getPort() + "/keys";
         try (LogLines lines = new LogLines(JwtKeySource.class.getName())) {
-            JwtKeySource.open(URI.create("http://user:hunter2@" + place), HOUR, 1);
+            JwtKeySource.open(URI.create("http://user:hunter2@" + place), IssuerTls.OF_JAVA, HOUR, 1);
             while (lines.warnings().isEmpty()) {
                 Thread.onSpinWait();
             }
@@ -64,7 +64,7 @@ class JwtKeySourceTest {
         issuer.start();
         try {
             URI address = URI.create("http://127.0.0.1:" + issuer.getAddress().getPort() + "/keys");
-            JwtKeySource source = JwtKeySource.open(address, HOUR, 1);
+            JwtKeySource source = JwtKeySource.open(address, IssuerTls.OF_JAVA, HOUR, 1);
             while (source.newerThan(source.keys()).isEmpty()) {
                 Thread.onSpinWait();
             }

@@ -32,7 +32,7 @@ public final class TestIssuer {
         return this;
     }
 
-    TestIssuer withCurveKey(String id, String curve) throws GeneralSecurityException {
+    public TestIssuer withCurveKey(String id, String curve) throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec(curve));
         keys.put(id, generator.generateKeyPair());
@@ -76,12 +76,12 @@ public final class TestIssuer {
         return sign("RS256", keyId, claims(user, nowMs, lifeMs));
     }
 
-    static String claims(String user, long nowMs, long lifeMs) {
+    public static String claims(String user, long nowMs, long lifeMs) {
         return "{\"iss\":\"" + NAME + "\",\"aud\":[\"other\",\"" + AUDIENCE + "\"],\"sub\":\"" + user + "\",\"iat\":"
                 + nowMs / 1000 + ",\"exp\":" + (nowMs + lifeMs) / 1000.0 + "}";
     }
 
-    String sign(String algorithm, String keyId, String claims) throws GeneralSecurityException {
+    public String sign(String algorithm, String keyId, String claims) throws GeneralSecurityException {
         return sign(algorithm, keyId, ",\"kid\":\"" + keyId + "\"", claims);
     }
 

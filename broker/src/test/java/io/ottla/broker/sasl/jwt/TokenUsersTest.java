@@ -44,7 +44,7 @@ class TokenUsersTest {
 
     private static TokenUsers users(Path keys) {
         JwtRules rules = new JwtRules(Optional.of(TestIssuer.NAME), List.of(TestIssuer.AUDIENCE), "sub", 30);
-        return new TokenUsers(new TokenSettings(Optional.of(keys.toUri()), rules, HOUR, 1));
+        return new TokenUsers(new TokenSettings(Optional.of(keys.toUri()), IssuerTls.OF_JAVA, rules, HOUR, 1));
     }
 
     @ParameterizedTest
@@ -66,7 +66,7 @@ class TokenUsersTest {
 
         String other = issuer.sign(algorithm, key, TestIssuer.claims("mallory", NOW, HOUR));
         String mixed = other.substring(0, other.lastIndexOf('.')) + token.substring(token.lastIndexOf('.'));
-        assertThat(users.check(mixed, NOW)).isEqualTo(new Invalid("its signature is wrong"));
+        assertThat(users.check(mixed, NOW)).hasFieldOrPropertyWithValue("why", "its signature is wrong");
     }
 
     @Test
@@ -79,7 +79,7 @@ class TokenUsersTest {
 
         for (String token : List.of(none, hmac + "." + TestIssuer.encode(mac.doFinal(hmac.getBytes(UTF_8))))) {
             assertThat(users.check(token, NOW))
-                    .isEqualTo(new Invalid("its signature is of a kind that is not accepted"));
+                    .hasFieldOrPropertyWithValue("why", "its signature is of a kind that is not accepted");
         }
         // "e30" is "{}" in Base64.
         for (String token : List.of("", "..", "a.b.c", "e30.e30.e30", "e30.e30", "%.%.%")) {
@@ -116,9 +116,9 @@ class TokenUsersTest {
         String token = issuer.token("rsa", "alice", NOW, HOUR);
 
         assertThat(users.check(token, NOW - 30_000)).isInstanceOf(Valid.class);
-        assertThat(users.check(token, NOW - 30_001)).isEqualTo(new Invalid("it is not valid yet"));
+        assertThat(users.check(token, NOW - 30_001)).hasFieldOrPropertyWithValue("why", "it is not valid yet");
         assertThat(users.check(token, NOW + HOUR + 29_999)).isInstanceOf(Valid.class);
-        assertThat(users.check(token, NOW + HOUR + 30_000)).isEqualTo(new Invalid("it has expired"));
+        assertThat(users.check(token, NOW + HOUR + 30_000)).hasFieldOrPropertyWithValue("why", "it has expired");
     }
 
     @Test
@@ -126,7 +126,7 @@ class TokenUsersTest {
         assertThat(users.check(issuer.token("rsa", "alice", NOW, HOUR), NOW)).isInstanceOf(Valid.class);
         issuer.withRsaKey("next");
         String token = issuer.token("next", "alice", NOW, HOUR);
-        assertThat(users.check(token, NOW)).isEqualTo(new Invalid("the key of its signature is unknown"));
+        assertThat(users.check(token, NOW)).hasFieldOrPropertyWithValue("why", "the key of its signature is unknown");
 
         Files.writeString(folder.resolve("keys.json"), issuer.keySet());
         while (users.check(token, NOW) instanceof Invalid) {
@@ -160,18 +160,18 @@ class TokenUsersTest {
                     .isInstanceOf(Valid.class);
         }
         assertThat(users.check(issuer.signWithoutId("RS256", "rsa", claims), NOW))
-                .isEqualTo(new Invalid("its signature is wrong"));
+                .hasFieldOrPropertyWithValue("why", "its signature is wrong");
     }
 
     @Test
     void aListenerForUnsignedTokensAcceptsNoOthers() throws Exception {
         JwtRules rules = new JwtRules(Optional.empty(), List.of(), "sub", 30);
-        TokenUsers trusting = new TokenUsers(new TokenSettings(Optional.empty(), rules, HOUR, 1));
+        TokenUsers trusting = new TokenUsers(new TokenSettings(Optional.empty(), IssuerTls.OF_JAVA, rules, HOUR, 1));
         String none = TestIssuer.encode("{\"alg\":\"none\"}".getBytes(UTF_8)) + "."
                 + TestIssuer.encode(TestIssuer.claims("alice", NOW, HOUR).getBytes(UTF_8)) + ".";
 
         assertThat(trusting.check(none, NOW)).isEqualTo(new Valid("alice", NOW + HOUR));
-        assertThat(trusting.check(none, NOW + 2 * HOUR)).isEqualTo(new Invalid("it has expired"));
+        assertThat(trusting.check(none, NOW + 2 * HOUR)).hasFieldOrPropertyWithValue("why", "it has expired");
         assertThat(trusting.check(issuer.token("rsa", "alice", NOW, HOUR), NOW)).isInstanceOf(Invalid.class);
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.ottla.broker.net.tls.TestStores;
+import io.ottla.broker.sasl.jwt.IssuerTls;
 import io.ottla.broker.sasl.owntoken.OwnTokenSettings.Client;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,7 +89,8 @@ class HttpsEndpointTest {
         OwnTokenSettings settings = new OwnTokenSettings(
                 KEY,
                 URI.create(address),
-                Optional.of(new Client("the.secret", TokenServer.ID, TokenServer.SECRET, "")),
+                IssuerTls.OF_JAVA,
+                Optional.of(new Client("the.secret", TokenServer.ID, TokenServer.SECRET, "", false)),
                 timeoutMs,
                 timeoutMs,
                 TokenTimesTest.DEFAULTS);
@@ -108,8 +110,7 @@ class HttpsEndpointTest {
         String address = start(stores.keys("issuer"), stores.keys("other"));
 
         assertThatThrownBy(() -> ask(address, 60_000))
-                .hasMessage(address + " (" + KEY
-                        + ") cannot be reached: its certificate is from an authority that Java does not trust");
+                .hasMessageContainingAll(address, KEY, "does not trust", "ssl.truststore.location");
     }
 
     @Test

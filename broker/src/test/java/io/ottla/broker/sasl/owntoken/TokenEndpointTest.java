@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.sasl.jwt.EndlessServer;
+import io.ottla.broker.sasl.jwt.IssuerTls;
 import io.ottla.broker.sasl.owntoken.OwnTokenSettings.Client;
 import io.ottla.testkit.FreePorts;
 import java.net.URI;
@@ -48,7 +49,8 @@ class TokenEndpointTest {
         return new OwnTokenSettings(
                 KEY,
                 URI.create(address),
-                Optional.of(new Client("the.secret", TokenServer.ID, secret, TokenServer.SCOPE)),
+                IssuerTls.OF_JAVA,
+                Optional.of(new Client("the.secret", TokenServer.ID, secret, TokenServer.SCOPE, false)),
                 timeoutMs,
                 timeoutMs,
                 TokenTimesTest.DEFAULTS);
@@ -129,8 +131,8 @@ class TokenEndpointTest {
     @Test
     void aTokenFileIsReadAgainEachTime() throws Exception {
         Path path = folder.resolve("token.jwt");
-        TokenFile file =
-                new TokenFile(new OwnTokenSettings(KEY, path.toUri(), Optional.empty(), 1, 1, TokenTimesTest.DEFAULTS));
+        TokenFile file = new TokenFile(new OwnTokenSettings(
+                KEY, path.toUri(), IssuerTls.OF_JAVA, Optional.empty(), 1, 1, TokenTimesTest.DEFAULTS));
         assertThatThrownBy(file::ask)
                 .hasMessage("the file " + path + " (" + KEY + ") cannot be read: NoSuchFileException");
 
