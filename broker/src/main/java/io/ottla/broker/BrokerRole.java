@@ -453,7 +453,7 @@ final class BrokerRole {
                 .over(tls.flatMap(endpoints -> endpoints.of(listener)))
                 .withLogin(settings.network().ownLogins().atControllers());
         Peers peers = new Peers(server.loop(), toControllers, node.random());
-        return new RunningVoters(controller::quorum, node.id(), listener, peers);
+        return new RunningVoters(controller::quorum, controller.image().clusterId(), node.id(), listener, peers);
     }
 
     private static boolean isDone(CompletableFuture<Void> gone, int waitMs)

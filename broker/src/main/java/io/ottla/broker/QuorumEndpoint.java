@@ -3,6 +3,7 @@ package io.ottla.broker;
 import io.ottla.broker.access.Authorizers;
 import io.ottla.broker.activecontroller.ControllerLink;
 import io.ottla.broker.activecontroller.ControllerRegistrar;
+import io.ottla.broker.config.PortWatchSettings;
 import io.ottla.broker.config.QuorumSettings;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.dispatch.ApiHandler;
@@ -27,6 +28,7 @@ import io.ottla.controller.Controller;
 import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.QuorumNetwork;
+import io.ottla.controller.configdef.HostAndPort;
 import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ControllerRegistration;
@@ -43,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
@@ -75,11 +78,14 @@ final class QuorumEndpoint implements AutoCloseable {
     /** Connections for {@link #link} alone, so that its requests do not wait behind a fetch of the metadata log. */
     private final Peers linkPeers;
 
+    /** Empty if the settings turn the watches off. */
+    private final Optional<PortWatches> ports;
+
     private final LateHandler requests;
     private InboundRequests inbound;
     private QuorumConnections connections;
     private ControllerLink link;
-    /** Null until {@link #register}, and always if this node is no controller. */
+    /** Null until {@link #register}, and always if this node is no controller or watches no ports. */
     private BrokerWatch brokers;
 
     /** Set by {@link #serve}, and read on other threads. */
@@ -110,6 +116,9 @@ final class QuorumEndpoint implements AutoCloseable {
                 .withLogin(settings.network().ownLogins().atControllers());
         this.peers = new Peers(server.loop(), peerSettings, random);
         this.linkPeers = new Peers(server.loop(), peerSettings, random);
+        this.ports = PortWatchSettings.of(settings).isEnabled()
+                ? Optional.of(new PortWatches(server.loop()))
+                : Optional.empty();
     }
 
     /**
@@ -157,8 +166,21 @@ final class QuorumEndpoint implements AutoCloseable {
                 peers,
                 inbound,
                 quorum.listenerName(),
-                quorum.joining().timeouts().requestMs());
+                quorum.joining().timeouts().requestMs(),
+                addressesIn(quorum),
+                ports);
         return connections;
+    }
+
+    /** The controllers' addresses in the settings. Voters that were static may still be listed in their old way. */
+    private static List<HostAndPort> addressesIn(QuorumSettings quorum) {
+        if (!quorum.joining().bootstrapServers().isEmpty()) {
+            return quorum.joining().bootstrapServers();
+        }
+        return quorum.voters().stream()
+                .map(voter -> new HostAndPort(
+                        voter.endpoint().host(), voter.endpoint().port()))
+                .toList();
     }
 
     private QuorumInfo quorumNow() {
@@ -211,8 +233,16 @@ final class QuorumEndpoint implements AutoCloseable {
         ControllerRegistration registration = new ControllerRegistration(
                 own.nodeId(), incarnationId, false, listeners, TreePMap.from(FeaturePolicy.CURRENT.supported()));
         controller.addListener(new ControllerRegistrar(link, registration));
-        brokers = new BrokerWatch(new PortWatches(server.loop()), own.nodeId(), controller);
-        controller.addListener(brokers);
+        if (ports.isPresent()) {
+            brokers = new BrokerWatch(
+                    ports.get(),
+                    own.nodeId(),
+                    controller,
+                    PortWatchSettings.of(settings).brokerListener(),
+                    own.brokerSessionTimeoutMs(),
+                    () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+            controller.addListener(brokers);
+        }
         controller.addListener((before, after, delta) -> users = after.security());
     }
 
@@ -239,6 +269,7 @@ final class QuorumEndpoint implements AutoCloseable {
         }
         if (inbound != null) {
             inbound.disconnect();
+            connections.disconnect();
         }
         linkPeers.close();
         peers.close();

@@ -40,7 +40,7 @@ final class CommandRequest<R> implements ControllerRequest {
 
     @Override
     public void send(ActiveNode to, int timeoutMs, Attempt attempt) {
-        Decided decided = new Decided(attempt);
+        Decided decided = new Decided(to, attempt);
         if (to.address().isEmpty()) {
             submission.accept(decided);
         } else {
@@ -70,9 +70,11 @@ final class CommandRequest<R> implements ControllerRequest {
      * command is sent again unless its time is up.
      */
     private final class Decided implements CommandReply<R> {
+        private final ActiveNode asked;
         private final Attempt attempt;
 
-        Decided(Attempt attempt) {
+        Decided(ActiveNode asked, Attempt attempt) {
+            this.asked = asked;
             this.attempt = attempt;
         }
 
@@ -83,6 +85,7 @@ final class CommandRequest<R> implements ControllerRequest {
 
         @Override
         public void refused(ApiError error) {
+            asked.address().ifPresent(peers::lookAgain);
             if (error.code() == ErrorCode.NOT_CONTROLLER) {
                 attempt.failed();
             } else {

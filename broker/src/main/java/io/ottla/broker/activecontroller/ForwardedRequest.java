@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.PermittedCall;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.peer.Outcome;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.Peers;
 import io.ottla.broker.peer.Refusal;
@@ -46,7 +47,10 @@ final class ForwardedRequest<Q extends ApiMessage, R extends ApiMessage> impleme
         if (to.address().isEmpty()) {
             PermittedCall.handle(handler, context, ownRequest(), new OwnAnswer<>(handler, responder, attempt));
         } else {
-            peers.call(to.address().get(), envelope(timeoutMs), outcome -> ended(outcome, attempt));
+            peers.call(
+                    to.address().get(),
+                    envelope(timeoutMs),
+                    outcome -> ended(to.address().get(), outcome, attempt));
         }
     }
 
@@ -79,9 +83,9 @@ final class ForwardedRequest<Q extends ApiMessage, R extends ApiMessage> impleme
                 ApiKey.ENVELOPE, ApiKey.ENVELOPE.versions(), any -> envelope, EnvelopeResponse::read, timeoutMs);
     }
 
-    private void ended(Outcome<EnvelopeResponse> outcome, Attempt attempt) {
+    private void ended(PeerAddress asked, Outcome<EnvelopeResponse> outcome, Attempt attempt) {
         if (outcome instanceof Outcome.Answered<EnvelopeResponse> answered) {
-            answered(answered.response(), attempt);
+            answered(asked, answered.response(), attempt);
         } else if (outcome instanceof Outcome.Refused<EnvelopeResponse> refused
                 && refused.refusal().cause() == Refusal.Cause.UNSUPPORTED_VERSION) {
             attempt.answered(() -> refuse(ErrorCode.UNKNOWN_SERVER_ERROR));
@@ -94,9 +98,10 @@ final class ForwardedRequest<Q extends ApiMessage, R extends ApiMessage> impleme
      * Reads the envelope's answer. If the controller lacks the request's version, the client's connection is closed, as
      * in Kafka: the client then asks for the versions again.
      */
-    private void answered(EnvelopeResponse envelope, Attempt attempt) {
+    private void answered(PeerAddress asked, EnvelopeResponse envelope, Attempt attempt) {
         ErrorCode error = ErrorCode.forCode(envelope.errorCode());
         if (error == ErrorCode.NOT_CONTROLLER) {
+            peers.lookAgain(asked);
             attempt.failed();
         } else if (error == ErrorCode.UNSUPPORTED_VERSION) {
             attempt.answered(() -> responder.closeConnection(

@@ -20,6 +20,9 @@ final class OttlaKeys {
     /** The address that serves the console; none unless it is set. */
     static final String CONSOLE_LISTENER = "ottla.console.listener";
 
+    /** Whether a port that has closed counts as the end of its node. */
+    static final String PORT_WATCH_ENABLE = "ottla.port.watch.enable";
+
     /** The offset at which a damaged metadata log ends. An operator sets it to accept the loss of later records. */
     static final String METADATA_ACCEPTED_END = MetadataCheck.ACCEPTED_END_KEY;
 
@@ -30,7 +33,7 @@ final class OttlaKeys {
             DISK_RESERVE_BYTES,
             METRICS_LISTENER,
             METRICS_SERIES_MAX,
-            CONSOLE_LISTENER,
+            CONSOLE_LISTENER, PORT_WATCH_ENABLE,
             METADATA_ACCEPTED_END,
             COMPRESSION_CHECK);
 

@@ -183,6 +183,7 @@ final class SettingsReader {
             network = network.withOwnLogins(SecurityReader.ownLogins(
                     configs.given(), listeners, controller.quorum(), network.interBrokerListenerName()));
         }
+        PortWatchSettings.check(configs.given());
         BrokerSettings broker = broker();
         OttlaKeys.compressionCheck(configs.given());
         int metricsSeriesMax = metricsSeriesMax();

@@ -94,6 +94,11 @@ final class LeaderConnections implements Leaders {
     }
 
     @Override
+    public void lookAgain(int leader) {
+        addresses.apply(leader).ifPresent(peers::lookAgain);
+    }
+
+    @Override
     public void freeRecords(int leader) {
         addresses.apply(leader).ifPresent(peers::freeAnswers);
     }

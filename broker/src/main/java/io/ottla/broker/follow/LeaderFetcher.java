@@ -325,6 +325,7 @@ final class LeaderFetcher {
         if (one.failed() == FAILURES_TO_TELL) {
             LOG.warn("Cannot copy {} from broker {}, and tries again: {}", one.partition(), leader, why);
         }
+        leaders.lookAgain(leader);
         session.exclude(one.partition().id());
         turn.timers().at(turn.nowMs() + one.pauseMs(settings.backoffMs()), nowMs -> {
             if (isCurrent(one)) {

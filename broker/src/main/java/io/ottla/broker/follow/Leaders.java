@@ -46,4 +46,7 @@ interface Leaders {
      * @param then gets {@link Outcome.Answered} with the offset, or another outcome if the request failed
      */
     void offset(int leader, TopicPartition partition, int leaderEpoch, End end, Receiver<Long> then);
+
+    /** Reports a refusal by the leader. Another broker may have taken over its address. */
+    void lookAgain(int leader);
 }

@@ -23,6 +23,7 @@ public final class RunningVoters implements AutoCloseable {
     private static final int PATIENCE_MS = 10_000;
 
     private final Supplier<QuorumInfo> quorum;
+    private final String clusterId;
     private final int nodeId;
     private final String listener;
     private final Peers peers;
@@ -35,8 +36,9 @@ public final class RunningVoters implements AutoCloseable {
      * @param listener the controllers' listener by which this node reaches the others
      * @param peers connections for this object alone. Failed calls of other objects could make a voter seem stopped
      */
-    public RunningVoters(Supplier<QuorumInfo> quorum, int nodeId, String listener, Peers peers) {
+    public RunningVoters(Supplier<QuorumInfo> quorum, String clusterId, int nodeId, String listener, Peers peers) {
         this.quorum = quorum;
+        this.clusterId = clusterId;
         this.nodeId = nodeId;
         this.listener = listener;
         this.peers = peers;
@@ -69,7 +71,9 @@ public final class RunningVoters implements AutoCloseable {
                 .filter(endpoint -> endpoint.listener().equals(listener))
                 .findFirst()
                 .ifPresent(endpoint -> peers.call(
-                        new PeerAddress(endpoint.host(), endpoint.port()), call, outcome -> note(voter.id(), outcome)));
+                        new PeerAddress(clusterId, voter.id(), endpoint.host(), endpoint.port()),
+                        call,
+                        outcome -> note(voter.id(), outcome)));
     }
 
     private void note(int voter, Outcome<ApiVersionsResponse> outcome) {
@@ -83,10 +87,12 @@ public final class RunningVoters implements AutoCloseable {
 
     /**
      * True if the refusal suggests that the node has stopped. The host may then be unknown: the name of a container
-     * disappears with the container.
+     * disappears with the container. Its address may go to another node.
      */
     private static boolean isOfStopped(Refusal.Cause cause) {
-        return cause == Refusal.Cause.UNREACHABLE || cause == Refusal.Cause.UNKNOWN_HOST;
+        return cause == Refusal.Cause.UNREACHABLE
+                || cause == Refusal.Cause.UNKNOWN_HOST
+                || cause == Refusal.Cause.WRONG_NODE;
     }
 
     @Override

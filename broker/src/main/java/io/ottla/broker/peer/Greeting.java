@@ -17,7 +17,7 @@ import java.util.Map;
 
 /**
  * The first request on a connection to another node. It is an ApiVersions request. It asks which versions of each API
- * the node knows.
+ * the node knows. From version 5 on, it names the expected cluster and node, and any other node refuses it (KIP-1242).
  *
  * <p>The node may be too old for the version of this request. Then it answers in version 0 (KIP-511). This answer may
  * list only the node's versions of ApiVersions.
@@ -30,14 +30,17 @@ record Greeting(int correlation, int version) {
         return new Greeting(correlation, ApiKey.API_VERSIONS.versions().highest());
     }
 
-    ByteBuffer frame(String clientId) {
+    ByteBuffer frame(String clientId, PeerAddress expected) {
         RequestHeader header = new RequestHeader()
                 .requestApiKey(ApiKey.API_VERSIONS.id())
                 .requestApiVersion((short) version)
                 .correlationId(correlation)
                 .clientId(clientId);
-        ApiVersionsRequest body =
-                new ApiVersionsRequest().clientSoftwareName(SOFTWARE).clientSoftwareVersion(SOFTWARE_VERSION);
+        ApiVersionsRequest body = new ApiVersionsRequest()
+                .clientSoftwareName(SOFTWARE)
+                .clientSoftwareVersion(SOFTWARE_VERSION)
+                .clusterId(expected.clusterId())
+                .nodeId(expected.nodeId());
         int headerVersion = HeaderVersions.request(ApiKey.API_VERSIONS, version);
         return Encoder.frame(header, headerVersion, body, version, ByteBuffer::allocate)
                 .bytes();

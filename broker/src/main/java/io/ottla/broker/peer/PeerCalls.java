@@ -18,6 +18,15 @@ public interface PeerCalls extends AutoCloseable {
      */
     void freeAnswers(PeerAddress node);
 
+    /**
+     * Reports an answer that may have come from another node, such as "not the leader". If the host name has another
+     * address by now, the connection is replaced, and no call fails for it. Called from any thread.
+     *
+     * <p>This is for nodes that do not check the ids in the {@link Greeting}: Kafka's controllers, its listeners with
+     * logins, and its older releases. Nor does a greeting to a bootstrap server have ids.
+     */
+    void lookAgain(PeerAddress node);
+
     /** Ends all calls soon. A call that still waits for its answer gets an outcome, such as {@link Outcome.Closed}. */
     @Override
     void close();

@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
  *   Connecting, Greeted, LoggingIn ─failed─► Paused ─call after the pause─► Connecting
  *   Open ─lost with calls─► Paused
  *   Open ─lost without calls─► Idle
- *   Open ─login ends soon─► Connecting, or Idle without calls
+ *   Open ─login ends soon, or host has moved─► Connecting, or Idle without calls
  *   any ─close─► Closed
  * </pre>
  *
@@ -54,6 +54,7 @@ final class PeerConnection {
     private static final String NO_LOGIN = "it did not answer the login of this node in time";
     private static final String NO_ANSWER = "no answer in time";
 
+    private final PeerAddress node;
     private final PeerSettings settings;
     private final RandomGenerator random;
     private final ReconnectPause pause;
@@ -76,7 +77,7 @@ final class PeerConnection {
 
         record LoggingIn(Greeting.Versions versions, PeerLogin login, long untilMs) implements State {}
 
-        /** @param renewMs when to replace the connection, before its login ends */
+        /** @param renewMs when to replace the connection, for example before its login ends */
         record Open(Greeting.Versions versions, long renewMs) implements State {}
 
         record Paused(Refusal.Cause cause, String detail, long untilMs) implements State {}
@@ -84,7 +85,8 @@ final class PeerConnection {
         record Closed() implements State {}
     }
 
-    PeerConnection(PeerSettings settings, RandomGenerator random) {
+    PeerConnection(PeerAddress node, PeerSettings settings, RandomGenerator random) {
+        this.node = node;
         this.settings = settings;
         this.random = random;
         this.pause = new ReconnectPause(settings.times(), random);
@@ -158,6 +160,16 @@ final class PeerConnection {
     /** Lets new answers overwrite the earlier answers. Nothing may read the earlier answers from now on. */
     void freeAnswers() {
         responses.free();
+    }
+
+    /** Replaces the connection as soon as the calls that were sent are answered. */
+    PeerWork renew(long nowMs) {
+        if (state instanceof State.Open open) {
+            State.Open ending = new State.Open(open.versions(), nowMs);
+            state = ending;
+            sendOrRenew(ending, nowMs);
+        }
+        return workUntilNext();
     }
 
     /** Processes the end of the connection. */
@@ -307,6 +319,10 @@ final class PeerConnection {
                 && next.version() < greeted.greeting().version()) {
             lastCorrelation = next.correlation();
             greet(next, greeted.untilMs());
+        } else if (versions.error() == ErrorCode.REBOOTSTRAP_REQUIRED) {
+            String detail = "it is not node " + node.nodeId() + " of cluster " + node.clusterId()
+                    + ". If this lasts, check the address, and node.id and cluster.id in its meta.properties";
+            giveUp(Refusal.Cause.WRONG_NODE, detail, nowMs);
         } else {
             giveUp(Refusal.Cause.UNSUPPORTED_VERSION, "it answered " + versions.error() + " to ApiVersions", nowMs);
         }
@@ -346,7 +362,7 @@ final class PeerConnection {
     }
 
     /**
-     * Sends all calls. If the login is about to end, the calls wait for another connection instead. The old connection
+     * Sends all calls. If the connection is to be replaced, the calls wait for the next one instead. The old connection
      * ends when all earlier calls are answered.
      */
     private void sendOrRenew(State.Open open, long nowMs) {
@@ -359,7 +375,7 @@ final class PeerConnection {
     }
 
     private void greet(Greeting greeting, long untilMs) {
-        work.frames.add(greeting.frame(settings.clientId()));
+        work.frames.add(greeting.frame(settings.clientId(), node));
         state = new State.Greeted(greeting, untilMs);
     }
 
@@ -395,6 +411,7 @@ final class PeerConnection {
 
     /** Ends the connection or the attempt to make one, and refuses the calls that wait for it. */
     private void giveUp(Refusal.Cause cause, String detail, long nowMs) {
+        work.avoidsAddress = state instanceof State.Greeted;
         long pauseMs = pause.nextMs();
         refuseAll(cause, detail, pauseMs);
         over(new State.Paused(cause, detail, nowMs + pauseMs));

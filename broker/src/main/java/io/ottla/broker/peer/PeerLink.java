@@ -1,6 +1,7 @@
 package io.ottla.broker.peer;
 
 import io.netty.channel.EventLoop;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -16,12 +17,19 @@ import org.slf4j.LoggerFactory;
 final class PeerLink implements PeerSocket.Events {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
 
+    /** The shortest time between two look-ups for {@link #lookAgain}. */
+    private static final long LOOK_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final PeerAddress node;
     private final PeerConnection connection;
     private final EventLoop loop;
     private final PeerSocket.HostNames names;
     private final PeerSettings settings;
     private PeerSocket socket;
+    private long nextLookNs = System.nanoTime();
+
+    /** The last address that accepted a connection, but not its greeting; null if there is none. */
+    private InetAddress avoided;
 
     /**
      * The time at which the timer fires. If the deadline has moved to a later time, the timer fires too early. The
@@ -48,6 +56,14 @@ final class PeerLink implements PeerSocket.Events {
 
     void freeAnswers() {
         connection.freeAnswers();
+    }
+
+    void lookAgain() {
+        long nowNs = System.nanoTime();
+        if (socket != null && nowNs - nextLookNs >= 0) {
+            nextLookNs = nowNs + LOOK_PAUSE_NS;
+            socket.ifMoved(node, names, () -> step(connection::renew));
+        }
     }
 
     void close() {
@@ -81,12 +97,15 @@ final class PeerLink implements PeerSocket.Events {
         if (!work.frames.isEmpty()) {
             socket.send(work.frames);
         }
+        if (work.avoidsAddress) {
+            avoided = socket.address();
+        }
         if (work.isOver && socket != null) {
             socket.close();
         }
         if (work.connects) {
             socket = new PeerSocket(loop, this, settings.tls(), settings.login());
-            socket.connect(node, names, settings.times().connectMs());
+            socket.connect(node, names.beginningAfter(avoided), settings.times().connectMs());
         }
         if (work.deadlineMs < timerMs) {
             startTimer(work.deadlineMs, nowMs);

@@ -20,6 +20,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
@@ -35,6 +37,7 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
     private final Optional<TlsEndpoint> tls;
     private final Optional<ClientLogin> login;
     private Channel channel;
+    private InetAddress address;
     private boolean isClosed;
     private boolean isRefused = true;
     private String whyLost = "it closed the connection";
@@ -55,6 +58,15 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
     @FunctionalInterface
     interface HostNames {
         InetAddress[] addressesOf(String host) throws UnknownHostException;
+
+        /** The same addresses, rotated so that {@code last} comes last if the host has it. It may be null. */
+        default HostNames beginningAfter(InetAddress last) {
+            return host -> {
+                List<InetAddress> all = Arrays.asList(addressesOf(host).clone());
+                Collections.rotate(all, -1 - all.indexOf(last));
+                return all.toArray(new InetAddress[0]);
+            };
+        }
     }
 
     /**
@@ -75,7 +87,7 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
             try {
                 InetAddress[] found = names.addressesOf(node.host());
                 List<InetSocketAddress> addresses = List.of(found).stream()
-                        .map(address -> new InetSocketAddress(address, node.port()))
+                        .map(one -> new InetSocketAddress(one, node.port()))
                         .toList();
                 if (login.isPresent()) {
                     login.get().prepare();
@@ -88,6 +100,27 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
                 onLoop(() -> cannotConnect(Refusal.Cause.UNREACHABLE, "there is no port " + node.port()));
             } catch (LoginException e) {
                 onLoop(() -> cannotConnect(Refusal.Cause.NO_LOGIN, e.getMessage()));
+            }
+        });
+    }
+
+    /** The address of the connection, or of the last attempt. Null before the first attempt. */
+    InetAddress address() {
+        return address;
+    }
+
+    /** Looks up the name again. Calls {@code moved} if this socket is connected to an address that the name has lost. */
+    void ifMoved(PeerAddress node, HostNames names, Runnable moved) {
+        Thread.ofVirtual().name("ottla-host-lookup").start(() -> {
+            try {
+                List<InetAddress> found = List.of(names.addressesOf(node.host()));
+                onLoop(() -> {
+                    if (!isClosed && channel != null && channel.isActive() && !found.contains(address)) {
+                        moved.run();
+                    }
+                });
+            } catch (UnknownHostException e) {
+                // Without another address, the present one is still the best.
             }
         });
     }
@@ -117,6 +150,7 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
                 .handler(handlers)
                 .connect(addresses.get(0));
         channel = attempt.channel();
+        address = addresses.get(0).getAddress();
         attempt.addListener(done -> {
             if (isClosed || done.isSuccess()) {
                 return;

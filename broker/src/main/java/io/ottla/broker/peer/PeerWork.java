@@ -18,6 +18,9 @@ final class PeerWork {
     /** True if a new connection must be opened. */
     boolean connects;
 
+    /** True if the next connection should try the other addresses of the host first. */
+    boolean avoidsAddress;
+
     /** Outcomes to tell to the callers. */
     final List<PendingCall.Finished<?>> finished = new ArrayList<>();
 

@@ -4,7 +4,6 @@ import io.netty.channel.EventLoop;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -27,8 +26,6 @@ public final class Peers implements PeerCalls {
     /** Used on the event loop only. */
     private final Map<PeerAddress, PeerLink> links = new HashMap<>();
 
-    private Optional<PortWatch> watch = Optional.empty();
-    private PeerAddress watched;
     private boolean isClosed;
 
     /** @param loop does all the work. It must run NIO channels, and is not ended by {@link #close} */
@@ -63,23 +60,12 @@ public final class Peers implements PeerCalls {
         }
     }
 
-    /**
-     * Notices when the process of {@code node} ends. Only one node is watched at a time, so this ends the watch of
-     * another node. A call for the node that is already watched does nothing. Called from any thread.
-     *
-     * @param onEnded called on the event loop, each time that a process of the node has ended
-     */
-    public void watch(PeerAddress node, Runnable onEnded) {
+    @Override
+    public void lookAgain(PeerAddress node) {
         try {
-            loop.execute(() -> {
-                if (!isClosed && !node.equals(watched)) {
-                    watch.ifPresent(PortWatch::close);
-                    watched = node;
-                    watch = Optional.of(new PortWatch(loop, node, onEnded));
-                }
-            });
+            loop.execute(() -> linkTo(node).lookAgain());
         } catch (RejectedExecutionException ended) {
-            // Without connections, nothing is left to watch for.
+            // No connection is left to replace.
         }
     }
 
@@ -90,7 +76,6 @@ public final class Peers implements PeerCalls {
             loop.execute(() -> {
                 isClosed = true;
                 links.values().forEach(PeerLink::close);
-                watch.ifPresent(PortWatch::close);
             });
         } catch (RejectedExecutionException ended) {
             // The end of the loop has closed the connections.
@@ -100,7 +85,7 @@ public final class Peers implements PeerCalls {
     private PeerLink linkTo(PeerAddress node) {
         return links.computeIfAbsent(node, address -> {
             PeerSettings own = settings.withLogin(settings.login().map(login -> login.at(address.host())));
-            PeerLink link = new PeerLink(address, new PeerConnection(own, random), loop, names, own);
+            PeerLink link = new PeerLink(address, new PeerConnection(address, own, random), loop, names, own);
             if (isClosed) {
                 link.close();
             }

@@ -1,11 +1,11 @@
 package io.ottla.broker.peer;
 
 import io.netty.channel.EventLoop;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Notices at once when the process of another node has ended. The watch keeps a silent connection to that process. When
@@ -15,11 +15,15 @@ import java.util.concurrent.TimeUnit;
  * next one.
  *
  * <p>A refusal counts only after a successful connection. Before that, it may mean that this node can never reach the
- * address. Timeouts and unknown host names do not count. Used on the event loop only.
+ * address. Timeouts and unknown host names do not count.
+ *
+ * <p>A silent connection cannot tell who has accepted it. So the watch looks up the name regularly, and starts anew when
+ * the name has moved. Used on the event loop only.
  */
 public final class PortWatch implements AutoCloseable {
     private static final int CONNECT_MS = 5_000;
     private static final int RETRY_MS = 500;
+    private static final int LOOK_UP_MS = 5_000;
 
     /**
      * A connection that lasts less than this is short. After two short ones in a row, the watch waits before it
@@ -30,24 +34,48 @@ public final class PortWatch implements AutoCloseable {
     private final EventLoop loop;
     private final PeerAddress node;
     private final PeerSocket.HostNames names;
-    private final Runnable onGone;
+    private final Consumer<State> onChange;
+    private final Future<?> lookUps;
     private PeerSocket socket;
     private long connectedNs;
-    private boolean wasReached;
+    private State state = State.UNREACHED;
     private boolean wasShort;
     private boolean isClosed;
 
-    /** @param onGone called on the event loop, once for each end of the process */
-    public PortWatch(EventLoop loop, PeerAddress node, Runnable onGone) {
-        this(loop, node, InetAddress::getAllByName, onGone);
+    /** What the watch knows of the port. */
+    public enum State {
+        UNREACHED,
+        OPEN,
+        /** The port was open, and now refuses connections. */
+        CLOSED
     }
 
-    PortWatch(EventLoop loop, PeerAddress node, PeerSocket.HostNames names, Runnable onGone) {
+    PortWatch(EventLoop loop, PeerAddress node, PeerSocket.HostNames names, Consumer<State> onChange) {
         this.loop = loop;
         this.node = node;
         this.names = names;
-        this.onGone = onGone;
+        this.onChange = onChange;
+        this.lookUps = loop.scheduleWithFixedDelay(this::followName, LOOK_UP_MS, LOOK_UP_MS, TimeUnit.MILLISECONDS);
         connect();
+    }
+
+    public State state() {
+        return state;
+    }
+
+    private void become(State next) {
+        if (state != next) {
+            state = next;
+            onChange.accept(next);
+        }
+    }
+
+    private void followName() {
+        socket.ifMoved(node, names, () -> {
+            socket.close();
+            become(State.UNREACHED);
+            connect();
+        });
     }
 
     private void connect() {
@@ -64,21 +92,21 @@ public final class PortWatch implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        lookUps.cancel(false);
         socket.close();
     }
 
     private final class Events implements PeerSocket.Events {
         @Override
         public void connected() {
-            wasReached = true;
+            become(State.OPEN);
             connectedNs = System.nanoTime();
         }
 
         @Override
         public void connectFailed(Refusal.Cause cause, String detail) {
-            if (wasReached && socket.isRefused()) {
-                wasReached = false;
-                onGone.run();
+            if (state == State.OPEN && socket.isRefused()) {
+                become(State.CLOSED);
             }
             connectLater();
         }

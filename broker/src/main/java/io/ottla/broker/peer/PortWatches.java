@@ -1,7 +1,11 @@
 package io.ottla.broker.peer;
 
 import io.netty.channel.EventLoop;
-import java.util.concurrent.ScheduledExecutorService;
+import java.net.InetAddress;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Watches other nodes. Each {@link PortWatch} notices when the process of one node ends. All watches share one event
@@ -14,12 +18,24 @@ public final class PortWatches {
         this.loop = loop;
     }
 
-    public ScheduledExecutorService loop() {
-        return loop;
+    /** Runs a task on the event loop, unless that has ended. Called from any thread. */
+    public void onLoop(Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException ended) {
+            // The node stops.
+        }
     }
 
-    /** @param onGone called on the event loop, each time that the node's process has ended */
-    public PortWatch open(PeerAddress node, Runnable onGone) {
-        return new PortWatch(loop, node, onGone);
+    /** Like {@link #onLoop}, after a delay. */
+    public void after(long delayMs, Runnable task) {
+        onLoop(() -> {
+            Future<?> unused = loop.schedule(task, delayMs, TimeUnit.MILLISECONDS);
+        });
+    }
+
+    /** @param onChange called on the event loop, with each new state of the port */
+    public PortWatch open(PeerAddress node, Consumer<PortWatch.State> onChange) {
+        return new PortWatch(loop, node, InetAddress::getAllByName, onChange);
     }
 }

@@ -24,6 +24,8 @@ public record Refusal(Cause cause, String detail, long retryMs) {
         NO_LOGIN,
         /** The other side speaks another protocol. */
         NOT_A_BROKER,
+        /** Another node has the address, perhaps one of another cluster. */
+        WRONG_NODE,
         /** The node does not have the API, or has no version in common with this node. */
         UNSUPPORTED_VERSION,
         /** Too many requests, or too many bytes of requests, already wait for the other node. */

@@ -20,7 +20,7 @@ public final class FoundLeader {
 
     /** Forgets an address from which no useful answer came. */
     void forget(PeerAddress address) {
-        latest.updateAndGet(found -> found.filter(leader -> !leader.address().equals(address)));
+        latest.updateAndGet(found -> found.filter(leader -> !leader.address().isAt(address)));
     }
 
     Optional<PeerAddress> addressOf(int id) {

@@ -2,15 +2,17 @@ package io.ottla.broker.quorum;
 
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PortWatches;
 import io.ottla.controller.QuorumMember;
 import io.ottla.controller.QuorumNetwork;
 import io.ottla.controller.VoterChange;
+import io.ottla.controller.configdef.HostAndPort;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.quorum.Reply;
 import io.ottla.controller.raft.Envelope;
-import io.ottla.controller.raft.RaftInput;
 import io.ottla.controller.raft.RaftMessage;
 import io.ottla.controller.raft.ReplicaKey;
 import io.ottla.controller.raft.Voter;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,8 +35,10 @@ public final class QuorumConnections implements QuorumNetwork {
     private final InboundRequests inbound;
     private final String listener;
     private final int requestMs;
+    private final MovedVoters moved;
+    private final Optional<LeaderWatch> leaderWatch;
 
-    /** The last problem with each node, so that it is logged once. Used on the event loop only. */
+    /** The last problem at each address, so that it is logged once. Used on the event loop only. */
     private final Map<PeerAddress, String> problems = new HashMap<>();
 
     /**
@@ -44,24 +49,32 @@ public final class QuorumConnections implements QuorumNetwork {
 
     private volatile QuorumMember member;
 
-    /** The last node that was asked for records. */
-    private volatile Fetched fetched;
-
-    /** @param node the id of the node, or {@link Envelope#ANY_NODE} */
-    private record Fetched(int node, PeerAddress address) {}
-
     /**
      * Creates the connections of one node, and opens none yet.
      *
      * @param inbound keeps the requests of other nodes until this node answers
      * @param listener the controllers' listener by which this node reaches the others
      * @param requestMs how long a request waits for its answer ({@code controller.quorum.request.timeout.ms})
+     * @param ports watches the port of the leader; empty if only a timeout tells of its end
      */
-    public QuorumConnections(Peers peers, InboundRequests inbound, String listener, int requestMs) {
+    public QuorumConnections(
+            Peers peers,
+            InboundRequests inbound,
+            String listener,
+            int requestMs,
+            List<HostAndPort> bootstrapServers,
+            Optional<PortWatches> ports) {
         this.peers = peers;
         this.inbound = inbound;
         this.listener = listener;
         this.requestMs = requestMs;
+        this.moved = new MovedVoters(peers, bootstrapServers);
+        this.leaderWatch = ports.map(LeaderWatch::new);
+    }
+
+    /** Ends the watch of the leader. Called when the controller has stopped. */
+    public void disconnect() {
+        leaderWatch.ifPresent(LeaderWatch::close);
     }
 
     @Override
@@ -80,7 +93,8 @@ public final class QuorumConnections implements QuorumNetwork {
 
     @Override
     public void askKRaftVersions(Voter voter) {
-        Optional<PeerAddress> address = address(voter.endpoints());
+        Optional<PeerAddress> address =
+                address(voter.endpoints()).map(place -> ofNode(voter.key().id(), place));
         if (address.isEmpty()) {
             // The request to add this voter may contain only the address of another controller listener.
             isUnreachable(voter, "it has no address for the listener " + listener);
@@ -129,9 +143,9 @@ public final class QuorumConnections implements QuorumNetwork {
     }
 
     /**
-     * Returns the address of a controller. If another node has reported this controller as the leader, the address
-     * comes from that report. Otherwise it comes from the voters that this node knows. Static voters are in the
-     * settings, and other voters in the log. The log may have an older address.
+     * Returns the address of a controller. An address at which it was found, or reported as the leader, comes first.
+     * Otherwise it comes from the voters that this node knows. Static voters are in the settings, and other voters in
+     * the log. The log may have an older address.
      */
     public Optional<PeerAddress> addressOf(int controller) {
         return addressOf(
@@ -144,7 +158,17 @@ public final class QuorumConnections implements QuorumNetwork {
     }
 
     private Optional<PeerAddress> addressOf(int node, List<Voter.Endpoint> endpoints) {
-        return inbound.foundLeader().addressOf(node).or(() -> address(endpoints));
+        if (node == Envelope.ANY_NODE) {
+            return address(endpoints);
+        }
+        return moved.addressOf(node)
+                .or(() -> inbound.foundLeader().addressOf(node))
+                .or(() -> address(endpoints))
+                .map(place -> ofNode(node, place));
+    }
+
+    private PeerAddress ofNode(int node, PeerAddress place) {
+        return place.ofNode(inbound.quorum(listener).clusterId(), node);
     }
 
     /**
@@ -163,40 +187,69 @@ public final class QuorumConnections implements QuorumNetwork {
             member.failed(message.peer(), message.correlation());
             return;
         }
-        if (request instanceof RaftMessage.Fetch) {
-            fetched = new Fetched(message.peer(), address.get());
-            peers.watch(address.get(), () -> hasEnded(address.get()));
+        PeerAddress node = address.get();
+        if (request instanceof RaftMessage.Fetch && message.peer() != Envelope.ANY_NODE) {
+            leaderWatch.ifPresent(watch -> watch.follow(node, member));
         }
-        peers.call(
-                address.get(),
-                QuorumCalls.of(quorum(), message.peer(), request, inbound.foundLeader(), requestMs),
-                outcome -> ended(message, address.get(), outcome));
-    }
-
-    private void hasEnded(PeerAddress address) {
-        Fetched last = fetched;
-        // After a fetch from ANY_NODE, it is not known which controller has ended.
-        if (last.node() >= 0 && last.address().equals(address)) {
-            LOG.info("Controller {} has ended: nothing listens at {} any more", last.node(), address);
-            member.take(new RaftInput.Ended(last.node()));
-        }
-    }
-
-    private void ended(Envelope request, PeerAddress address, Outcome<Reply> outcome) {
-        int peer = request.peer();
-        if (outcome instanceof Outcome.Answered<Reply> answered
-                && answered.response() instanceof Reply.Answered reply) {
-            if (problems.remove(address) != null) {
-                LOG.info("The controller at {} answers again", address);
+        PeerCall<Reply> call = QuorumCalls.of(quorum(), message.peer(), request, inbound.foundLeader(), requestMs);
+        peers.call(node, call, outcome -> {
+            if (outcome instanceof Outcome.Answered<Reply> answered
+                    && answered.response() instanceof Reply.Answered reply) {
+                answered(message, node, reply.answer());
+            } else {
+                failed(message, node, outcome);
+                if (request instanceof RaftMessage.Vote vote && vote.isPreVote() && isInLog(message.peer())) {
+                    moved.search(node, call, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                }
             }
-            member.received(new Envelope(peer, request.correlation(), reply.answer()));
-            return;
+        });
+    }
+
+    /** Tells if a voter and its address come from the metadata log. Voters from the settings have no folder id. */
+    private boolean isInLog(int voter) {
+        return quorum().voters()
+                .voter(voter)
+                .filter(known -> !known.key().directoryId().isZero())
+                .isPresent();
+    }
+
+    private void answered(Envelope request, PeerAddress address, RaftMessage.Answer answer) {
+        if (problems.keySet()
+                .removeIf(known -> known.isAt(address) && (known.isOfAnyNode() || known.equals(address)))) {
+            LOG.info("The controller at {} answers again", address);
         }
+        moved.reached(request.peer());
+        member.received(new Envelope(request.peer(), request.correlation(), answer));
+        if (answer instanceof RaftMessage.FetchRefused
+                && answer.epoch() == request.message().epoch()) {
+            // The leader of this epoch would not have refused.
+            lookAgain(address);
+        }
+    }
+
+    private void failed(Envelope request, PeerAddress address, Outcome<Reply> outcome) {
         inbound.foundLeader().forget(address);
+        lookAgain(address);
         problem(outcome)
-                .filter(problem -> !problem.equals(problems.put(address, problem)))
+                .filter(problem -> isNews(address, problem))
                 .ifPresent(problem -> LOG.warn("The controller at {} gave no useful answer: {}", address, problem));
-        member.failed(peer, request.correlation());
+        member.failed(request.peer(), request.correlation());
+    }
+
+    /** Notes a problem. A node may also be a bootstrap server, and have had the same problem in that role. */
+    private boolean isNews(PeerAddress address, String problem) {
+        boolean isKnown = problems.entrySet().stream()
+                .anyMatch(known ->
+                        known.getValue().equals(problem) && known.getKey().isAt(address));
+        if (!isKnown) {
+            problems.put(address, problem);
+        }
+        return !isKnown;
+    }
+
+    private void lookAgain(PeerAddress address) {
+        moved.forget(address);
+        peers.lookAgain(address);
     }
 
     /** The problem with the other node. Empty if this node has ended the call by closing its connections. */

@@ -268,6 +268,13 @@ class CopyFromLeaderTest {
     }
 
     @Test
+    void aRefusalMakesTheFollowerLookForTheLeaderAgain() {
+        answer(new PartitionData().errorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code()));
+
+        assertThat(leader.doubted).isEqualTo(1);
+    }
+
+    @Test
     void theLeadersLogMayBeginWithinABatch() {
         leader.earliest = 41;
         leader.latest = 43;

@@ -61,6 +61,11 @@ class EmptyAnswersOfLeadersTest {
         }
 
         @Override
+        public void lookAgain(PeerAddress node) {
+            // No address changes here.
+        }
+
+        @Override
         public void close() {
             // There is nothing to close.
         }

@@ -91,6 +91,11 @@ class FetchesOfFollowersTest {
         }
 
         @Override
+        public void lookAgain(PeerAddress node) {
+            // No address changes here.
+        }
+
+        @Override
         public void close() {
             // There is nothing to close.
         }

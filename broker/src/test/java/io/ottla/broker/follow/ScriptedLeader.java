@@ -30,6 +30,9 @@ final class ScriptedLeader implements Leaders {
     /** The number of calls of {@link #endWait}. */
     int hurried;
 
+    /** The number of calls of {@link #lookAgain}. */
+    int doubted;
+
     /** The id of the fetch session that the leader offers; 0 for none. */
     int sessionId;
 
@@ -127,5 +130,10 @@ final class ScriptedLeader implements Leaders {
         batch.stampBaseOffset(offset);
         batch.stampLeaderEpoch(epoch);
         return new PartitionData().records(new BufferRecords(bytes.flip()));
+    }
+
+    @Override
+    public void lookAgain(int leader) {
+        doubted++;
     }
 }

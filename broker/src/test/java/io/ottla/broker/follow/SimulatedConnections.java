@@ -64,6 +64,11 @@ final class SimulatedConnections implements PeerCalls {
     }
 
     @Override
+    public void lookAgain(PeerAddress node) {
+        // No address changes here.
+    }
+
+    @Override
     public void close() {
         // The network drops what is sent to a broker that has ended.
     }

@@ -32,7 +32,11 @@ class RunningVotersTest {
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private volatile QuorumInfo quorum;
     private final RunningVoters voters = new RunningVoters(
-            () -> quorum, 1, LISTENER, new Peers(loops.next(), PeerSettings.defaults("test"), new Random(1)));
+            () -> quorum,
+            "cluster",
+            1,
+            LISTENER,
+            new Peers(loops.next(), PeerSettings.defaults("test"), new Random(1)));
 
     @AfterEach
     void end() throws Exception {

@@ -37,7 +37,7 @@ final class FakeSocket {
     int closes;
 
     FakeSocket(PeerSettings settings) {
-        this.connection = new PeerConnection(settings, new Random(1));
+        this.connection = new PeerConnection(new PeerAddress("cluster", 2, "two", 9092), settings, new Random(1));
     }
 
     FakeSocket(PeerSettings.Limits limits) {

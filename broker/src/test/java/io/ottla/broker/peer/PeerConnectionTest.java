@@ -162,4 +162,21 @@ class PeerConnectionTest {
         socket.answerHeartbeat(2);
         assertThat(socket.outcomes).containsExactly(FakeSocket.answered(1, 4), FakeSocket.answered(2, 2));
     }
+
+    @Test
+    void aConnectionIsRenewedWithoutLosingACall() {
+        FakeSocket moving = new FakeSocket();
+        moving.call("before");
+        moving.open(1, 4);
+
+        moving.step(moving.connection::renew);
+        moving.call("after");
+        assertThat(moving.closes).isZero();
+        moving.answerHeartbeat(1);
+        moving.open(1, 4);
+        moving.answerHeartbeat(2);
+
+        assertThat(moving.connects).isEqualTo(2);
+        assertThat(moving.outcomes).containsExactly(FakeSocket.answered(1, 4), FakeSocket.answered(2, 4));
+    }
 }

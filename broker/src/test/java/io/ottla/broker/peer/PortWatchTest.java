@@ -32,12 +32,15 @@ class PortWatchTest {
     private final Loop loop = new Loop();
     private final AtomicInteger ends = new AtomicInteger();
     private final AtomicInteger failuresToCome = new AtomicInteger();
+    private volatile InetAddress address = InetAddress.getLoopbackAddress();
     private ServerSocket port;
     private PortWatch watch;
 
-    /** An event loop that notes the delays of its tasks. */
+    /** An event loop that notes the delays of its tasks. It keeps the periodic task, which only a test runs. */
     private static final class Loop extends SingleThreadIoEventLoop {
         private final Queue<Long> delaysMs = new ConcurrentLinkedQueue<>();
+
+        private volatile Runnable periodic;
 
         Loop() {
             super(null, new DefaultThreadFactory("watch"), NioIoHandler.newFactory());
@@ -48,21 +51,33 @@ class PortWatchTest {
             delaysMs.add(unit.toMillis(delay));
             return super.schedule(task, delay, unit);
         }
+
+        @Override
+        public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long first, long delay, TimeUnit unit) {
+            periodic = task;
+            return super.scheduleWithFixedDelay(task, 1, 1, TimeUnit.DAYS);
+        }
     }
 
     @BeforeEach
     void open() throws Exception {
         port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         PeerAddress node = new PeerAddress("127.0.0.1", port.getLocalPort());
-        watch = loop.submit(() -> new PortWatch(loop, node, this::addressesOf, ends::incrementAndGet))
+        watch = loop.submit(() -> new PortWatch(loop, node, this::addressesOf, this::changed))
                 .get();
+    }
+
+    private void changed(PortWatch.State state) {
+        if (state == PortWatch.State.CLOSED) {
+            ends.incrementAndGet();
+        }
     }
 
     private InetAddress[] addressesOf(String host) throws UnknownHostException {
         if (failuresToCome.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
             throw new UnknownHostException(host);
         }
-        return new InetAddress[] {InetAddress.getLoopbackAddress()};
+        return new InetAddress[] {address};
     }
 
     @AfterEach
@@ -111,5 +126,24 @@ class PortWatchTest {
             port.accept().close();
         }
         port.accept().close();
+    }
+
+    @Test
+    void theWatchLeavesAnAddressThatTheNameHasLost() throws Exception {
+        InetAddress next = InetAddress.getByName("127.0.0.2");
+        try (Socket stranger = port.accept();
+                ServerSocket moved = new ServerSocket(port.getLocalPort(), 10, next)) {
+            while (loop.submit(watch::state).get() != PortWatch.State.OPEN) {
+                Thread.onSpinWait();
+            }
+            address = next;
+
+            loop.execute(loop.periodic);
+
+            moved.setSoTimeout(20_000);
+            moved.accept().close();
+            assertThat(stranger.getInputStream().read()).isEqualTo(-1);
+            assertThat(ends).hasValue(0);
+        }
     }
 }

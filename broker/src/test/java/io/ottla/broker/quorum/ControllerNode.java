@@ -21,6 +21,7 @@ import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PortWatches;
 import io.ottla.controller.Controller;
 import io.ottla.controller.ControllerEnvironment;
 import io.ottla.controller.ControllerSettings;
@@ -98,7 +99,8 @@ public final class ControllerNode implements AutoCloseable {
         this.linkPeers = new Peers(loop, PeerSettings.defaults("link-" + id), new Random(id));
         InboundRequests inbound =
                 new InboundRequests(loop, listener -> KnownQuorum.of(CLUSTER, self, listener, controller.quorum()));
-        this.connections = new QuorumConnections(peers, inbound, QuorumNode.LISTENER, REQUEST_MS);
+        this.connections = new QuorumConnections(
+                peers, inbound, QuorumNode.LISTENER, REQUEST_MS, List.of(), Optional.of(new PortWatches(loop)));
         this.link = new ControllerLink(loop, linkPeers, controller, id, connections::addressOf, PATIENCE_MS);
         this.server = new DispatchServer(QuorumNode.withVersions(forNodes(inbound), CLUSTER, id));
         this.clients =

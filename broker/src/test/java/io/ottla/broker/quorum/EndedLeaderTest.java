@@ -8,6 +8,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PortWatches;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.QuorumMember;
 import io.ottla.controller.VoterChange;
@@ -44,8 +45,8 @@ class EndedLeaderTest {
     private static final QuorumInfo NOTHING =
             new QuorumInfo(OptionalInt.empty(), 0, OptionalLong.empty(), List.of(), List.of());
 
-    /** Stands for the node id of a bootstrap server, which is unknown. Equals {@link Envelope#ANY_NODE}. */
-    private static final int BOOTSTRAP_SERVER = -2;
+    /** Stands for the node id of a bootstrap server, which is unknown. */
+    private static final int BOOTSTRAP_SERVER = Envelope.ANY_NODE;
 
     private static final int LEADER = 2;
 
@@ -68,7 +69,9 @@ class EndedLeaderTest {
                     peers,
                     new InboundRequests(loop, listener -> KnownQuorum.of("cluster", SELF, listener, NOTHING)),
                     QuorumNode.LISTENER,
-                    60_000);
+                    60_000,
+                    List.of(),
+                    Optional.of(new PortWatches(loop)));
             connections.connect(core);
             List<Voter.Endpoint> endpoints =
                     List.of(new Voter.Endpoint(QuorumNode.LISTENER, "127.0.0.1", server.getLocalPort()));
@@ -77,9 +80,11 @@ class EndedLeaderTest {
             connections.send(fetch(LEADER), endpoints);
             Socket first = server.accept();
             Socket second = server.accept();
+            Socket third = server.accept();
             server.close();
             first.close();
             second.close();
+            third.close();
 
             assertThat(core.ended.take()).isEqualTo(LEADER);
         } finally {

@@ -157,4 +157,15 @@ class QuorumConnectionsTest {
             assertThat(log.warnings()).isEmpty();
         }
     }
+
+    /** A fetch does not name its receiver, so only the connection can tell. */
+    @Test
+    void aFetchFailsIfAnotherNodeHasTheLeadersAddress() throws Exception {
+        RaftMessage.Fetch fetch = new RaftMessage.Fetch(5, SENDER, LOG_END, 40, FetchLimits.DEFAULTS);
+
+        sender.connections.send(new Envelope(3, 83, fetch), receiver.endpoints());
+
+        assertThat(sender.failed.poll(20, TimeUnit.SECONDS)).isEqualTo(83);
+        assertThat(receiver.received).isEmpty();
+    }
 }

@@ -31,6 +31,9 @@ public sealed interface SessionChange {
      */
     record ShuttingDown(int brokerId) implements SessionChange {}
 
+    /** The broker's process may have ended. Its next heartbeat would show that it has not. */
+    record Doubted(int brokerId) implements SessionChange {}
+
     /** The broker is fenced. */
     record Fenced(int brokerId) implements SessionChange {}
 

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  */
 public interface SessionView {
 
-    /** Tells if this incarnation of the broker sent a heartbeat within the session timeout. */
+    /** Tells if this incarnation of the broker sent a heartbeat within the session timeout, and is not in doubt. */
     boolean isValid(int brokerId, long brokerEpoch, long nowMs);
 
     /**

@@ -36,6 +36,7 @@ public final class BrokerSessions implements SessionView {
         private long heardMs = NEVER;
         private long metadataOffset = NOTHING_READ;
         private boolean fenced = true;
+        private boolean isDoubted;
         /**
          * Present if the session began under an earlier controller, until a heartbeat has reached this metadata offset.
          * An older heartbeat may be from before the failure of a folder.
@@ -98,6 +99,7 @@ public final class BrokerSessions implements SessionView {
             session.heardMs = nowMs;
             session.metadataOffset = heard.metadataOffset();
             session.fenced = heard.fenced();
+            session.isDoubted = false;
             if (session.inheritedAt.isPresent() && heard.metadataOffset() >= session.inheritedAt.getAsLong()) {
                 session.inheritedAt = OptionalLong.empty();
             }
@@ -119,6 +121,11 @@ public final class BrokerSessions implements SessionView {
                 session.shutdownOffset = OptionalLong.empty();
                 session.heardMs = NEVER;
             }
+        } else if (change instanceof SessionChange.Doubted doubted) {
+            Session session = sessions.get(doubted.brokerId());
+            if (session != null) {
+                session.isDoubted = true;
+            }
         } else if (change instanceof SessionChange.Removed removed) {
             sessions.remove(removed.brokerId());
             registeredAt.remove(removed.brokerId());
@@ -128,7 +135,7 @@ public final class BrokerSessions implements SessionView {
     @Override
     public boolean isValid(int brokerId, long brokerEpoch, long nowMs) {
         Session session = sessions.get(brokerId);
-        return session != null && session.brokerEpoch == brokerEpoch && isInTime(session, nowMs);
+        return session != null && session.brokerEpoch == brokerEpoch && !session.isDoubted && isInTime(session, nowMs);
     }
 
     private boolean isInTime(Session session, long nowMs) {

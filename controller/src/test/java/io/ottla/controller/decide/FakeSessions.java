@@ -45,6 +45,7 @@ public final class FakeSessions implements SessionView {
                 shutdownOffsets.remove(fenced.brokerId());
                 metadataOffsets.remove(fenced.brokerId());
             }
+            case SessionChange.Doubted doubted -> expire(doubted.brokerId());
             case SessionChange.Removed removed -> registeredAt.remove(removed.brokerId());
         }
     }

@@ -43,9 +43,12 @@ public record OtherBrokers(
 
     /** Returns where a broker listens for other brokers. Empty if it is not registered. */
     public Optional<PeerAddress> addressOf(int brokerId) {
-        BrokerRegistration broker = images.get().nodes().broker(brokerId);
+        ClusterImage image = images.get();
+        BrokerRegistration broker = image.nodes().broker(brokerId);
         ListenerEndpoint endpoint = broker == null ? null : broker.listeners().get(listener);
-        return endpoint == null ? Optional.empty() : Optional.of(new PeerAddress(endpoint.host(), endpoint.port()));
+        return endpoint == null
+                ? Optional.empty()
+                : Optional.of(new PeerAddress(image.clusterId(), brokerId, endpoint.host(), endpoint.port()));
     }
 
     /** Sends a request. Any thread may call {@code then} with the outcome, even before this method returns. */

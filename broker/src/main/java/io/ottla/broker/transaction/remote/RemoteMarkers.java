@@ -52,8 +52,8 @@ public final class RemoteMarkers implements MarkerWriter {
         if (!here.isEmpty()) {
             own.write(marker, here, answer);
         }
-        elsewhere.forEach((leader, ofLeader) ->
-                brokers.callForMarkers(leader, call(marker, ofLeader), outcome -> tell(ofLeader, outcome, answer)));
+        elsewhere.forEach((leader, ofLeader) -> brokers.callForMarkers(
+                leader, call(marker, ofLeader), outcome -> tell(leader, ofLeader, outcome, answer)));
     }
 
     private PeerCall<WriteTxnMarkersResponse> call(Marker marker, List<TopicPartition> targets) {
@@ -84,7 +84,8 @@ public final class RemoteMarkers implements MarkerWriter {
         return new WriteTxnMarkersRequest().markers(List.of(written));
     }
 
-    private static void tell(List<TopicPartition> targets, Outcome<WriteTxnMarkersResponse> outcome, Answer answer) {
+    private void tell(
+            PeerAddress leader, List<TopicPartition> targets, Outcome<WriteTxnMarkersResponse> outcome, Answer answer) {
         Map<TopicPartition, ErrorCode> errors = new HashMap<>();
         if (outcome instanceof Outcome.Answered<WriteTxnMarkersResponse> answered) {
             answered.response()
@@ -94,6 +95,10 @@ public final class RemoteMarkers implements MarkerWriter {
                                     .forEach(partition -> errors.put(
                                             new TopicPartition(topic.name(), partition.partitionIndex()),
                                             ErrorCode.forCode(partition.errorCode())))));
+        }
+        if (errors.containsValue(ErrorCode.NOT_LEADER_OR_FOLLOWER)
+                || errors.containsValue(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)) {
+            brokers.markerPeers().lookAgain(leader);
         }
         targets.forEach(target -> answer.written(target, errors.getOrDefault(target, TRY_AGAIN)));
     }

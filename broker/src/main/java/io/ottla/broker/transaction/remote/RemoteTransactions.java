@@ -87,7 +87,13 @@ public final class RemoteTransactions implements OngoingTransactions {
                 version -> new AddPartitionsToTxnRequest().transactions(List.of(transaction)),
                 AddPartitionsToTxnResponse::read,
                 brokers.timeoutMs());
-        brokers.call(coordinator.get(), call, outcome -> answer.accept(codes(outcome, partitions)));
+        brokers.call(coordinator.get(), call, outcome -> {
+            Map<TopicPartition, ErrorCode> codes = codes(outcome, partitions);
+            if (codes.containsValue(ErrorCode.NOT_COORDINATOR)) {
+                brokers.peers().lookAgain(coordinator.get());
+            }
+            answer.accept(codes);
+        });
     }
 
     private static AddPartitionsToTxnTransaction request(

@@ -68,10 +68,14 @@ class RemoteMarkersTest {
     }
 
     private int serve(List<ApiHandler<?, ?>> handlers) throws IOException {
+        return serve(2, handlers);
+    }
+
+    private int serve(int nodeId, List<ApiHandler<?, ?>> handlers) throws IOException {
         List<ApiHandler<?, ?>> all = new ArrayList<>(handlers);
         all.add(new ApiVersionsHandler(
                 handlers,
-                new ApiVersionsHandler.Node("cluster", 2),
+                new ApiVersionsHandler.Node(TestCluster.CLUSTER_ID, nodeId),
                 () -> new Features(new TreeMap<>(), new TreeMap<>(), -1)));
         servers.add(new DispatchServer(all));
         return servers.getLast().port();
@@ -132,5 +136,16 @@ class RemoteMarkersTest {
         TopicPartition there = new TopicPartition("there", 0);
         assertThat(write(Broker.answering(ErrorCode.NONE), serve(List.of()), there))
                 .isEqualTo(Map.of(there, ErrorCode.NOT_LEADER_OR_FOLLOWER));
+    }
+
+    @Test
+    void anotherBrokerAtTheLeadersAddressGetsNoMarker() throws Exception {
+        Broker stranger = Broker.answering(ErrorCode.NONE);
+        int port = serve(3, List.of(new WriteTxnMarkersHandler(stranger)));
+        TopicPartition there = new TopicPartition("there", 0);
+
+        assertThat(write(Broker.answering(ErrorCode.NONE), port, there))
+                .isEqualTo(Map.of(there, ErrorCode.NOT_LEADER_OR_FOLLOWER));
+        assertThat(stranger.written()).isEmpty();
     }
 }
