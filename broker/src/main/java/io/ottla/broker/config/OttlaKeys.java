@@ -33,7 +33,8 @@ final class OttlaKeys {
             DISK_RESERVE_BYTES,
             METRICS_LISTENER,
             METRICS_SERIES_MAX,
-            CONSOLE_LISTENER, PORT_WATCH_ENABLE,
+            CONSOLE_LISTENER,
+            PORT_WATCH_ENABLE,
             METADATA_ACCEPTED_END,
             COMPRESSION_CHECK);
 

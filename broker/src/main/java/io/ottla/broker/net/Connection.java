@@ -51,11 +51,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private final RequestsInFlight inFlight = new RequestsInFlight();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
 
-    private final long acceptedNs = System.nanoTime();
     private Session session = Session.ANONYMOUS;
     private boolean mustLogIn;
     private long requestBytes;
-    private long lastActiveNs = System.nanoTime();
+    private long idleChecks;
+    private long loginChecks;
     /** The throttle times that are not over. The connection reads nothing while there is one. */
     private int throttles;
 
@@ -220,7 +220,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        lastActiveNs = System.nanoTime();
+        idleChecks = 0;
         endBurst();
     }
 
@@ -379,12 +379,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     }
 
     private void sentDirectly() {
-        lastActiveNs = System.nanoTime();
+        idleChecks = 0;
         sendAnswers();
     }
 
     private void responsesSent() {
-        lastActiveNs = System.nanoTime();
+        idleChecks = 0;
         resumeReading();
         endIfAnswered();
     }
@@ -411,16 +411,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         endIfAnswered();
     }
 
-    void closeIfIdleFor(long maxIdleNs) {
-        if (System.nanoTime() - lastActiveNs > maxIdleNs && inFlight.isEmpty()) {
+    void closeIfIdleFor(long checksMax) {
+        if (++idleChecks > checksMax && inFlight.isEmpty()) {
             LOG.debug("Closed the idle connection of {}", info);
             closeNow();
         }
     }
 
-    /** Closes the connection if its client has not logged in within {@code patienceNs}. */
-    void closeIfNotLoggedInFor(long patienceNs) {
-        if (mustLogIn && System.nanoTime() - acceptedNs > patienceNs) {
+    /** Closes the connection if its client has not logged in within {@code checksMax} calls. */
+    void closeIfNotLoggedInFor(long checksMax) {
+        if (mustLogIn && ++loginChecks > checksMax) {
             // Not worth a warning: other nodes keep silent connections in order to notice the end of this process.
             LOG.debug("Closed the connection of {}: it has not logged in in time", info);
             closeNow();

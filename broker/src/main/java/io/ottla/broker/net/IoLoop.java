@@ -24,6 +24,9 @@ final class IoLoop {
     /** The interval at which connections that wait for memory check again. */
     private static final long ROOM_POLL_MS = 1;
 
+    /** The number of checks during the time that a client has for its login. */
+    private static final int LOGIN_CHECKS = 4;
+
     /**
      * The number of responses that other threads may send while the loop sleeps. For more of them, waking the loop pays
      * off: it sends them while the other threads go on with their work.
@@ -129,15 +132,18 @@ final class IoLoop {
         });
     }
 
-    /** Starts closing connections that are silent for longer than {@code maxIdleMs}. */
+    /**
+     * Starts closing connections that are silent for longer than {@code maxIdleMs}. Silence is counted in checks, not by
+     * the clock. So a pause of this loop, however long, counts as one check.
+     */
     void closeIdle(long maxIdleMs) {
         long periodMs = Math.clamp(maxIdleMs / 4, 10, TimeUnit.SECONDS.toMillis(30));
-        long maxIdleNs = TimeUnit.MILLISECONDS.toNanos(maxIdleMs);
         LoopTimers.every(
                 eventLoop,
                 periodMs,
                 TimeUnit.MILLISECONDS,
-                () -> connections().forEach(connection -> connection.closeIfIdleFor(maxIdleNs)));
+                () -> connections()
+                        .forEach(connection -> connection.closeIfIdleFor(Math.ceilDiv(maxIdleMs, periodMs))));
     }
 
     /** From now on, closes connections that make no progress for {@code patienceMs} while memory is short. */
@@ -151,12 +157,11 @@ final class IoLoop {
 
     /** From now on, closes each connection whose client has not logged in within {@code patienceMs}. */
     void closeStrangers(long patienceMs) {
-        long patienceNs = TimeUnit.MILLISECONDS.toNanos(patienceMs);
         LoopTimers.every(
                 eventLoop,
-                patienceMs / 4,
+                patienceMs / LOGIN_CHECKS,
                 TimeUnit.MILLISECONDS,
-                () -> connections().forEach(connection -> connection.closeIfNotLoggedInFor(patienceNs)));
+                () -> connections().forEach(connection -> connection.closeIfNotLoggedInFor(LOGIN_CHECKS)));
     }
 
     /** Frees the loop's memory when the server closes. */

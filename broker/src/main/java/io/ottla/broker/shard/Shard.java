@@ -99,12 +99,17 @@ public final class Shard {
      */
     public int turn(long nowMs, long steadyMs) {
         turn.nowMs = nowMs;
-        turn.steadyMs = steadyMs;
+        turn.steadyMs = steadyMs - turn.pausedMs;
         timers.compareClocks(nowMs, steadyMs);
         int delivered = inbox.drain(this::deliver, BURST_MESSAGES_MAX);
         int fired = timers.advance(steadyMs);
         turn.endBurst();
         return delivered + fired;
+    }
+
+    /** Notes that the shard could not run for {@code pauseMs} of the time since its last turn. Called by the owner only. */
+    public void wasPaused(long pauseMs) {
+        turn.pausedMs += pauseMs;
     }
 
     /** True if messages are waiting. */
@@ -158,6 +163,7 @@ public final class Shard {
         private final Queue<EndOfBurst> participants = new ArrayDeque<>();
         private long nowMs;
         private long steadyMs;
+        private long pausedMs;
 
         private Turn(Timers timers) {
             this.timers = timers;
@@ -171,6 +177,11 @@ public final class Shard {
         @Override
         public long steadyMs() {
             return steadyMs;
+        }
+
+        @Override
+        public long pausedMs() {
+            return pausedMs;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.ottla.broker.shard;
 
+import io.ottla.controller.Pauses;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,7 +27,6 @@ import java.util.function.LongSupplier;
  * the thread finds the message, or the sender wakes the thread.
  */
 final class ShardThread {
-    private static final long SLEEP_MAX_MS = TimeUnit.SECONDS.toMillis(10);
 
     /**
      * After this many turns in a row, a visitor goes back to its own work and leaves the rest to the shard's thread.
@@ -36,6 +36,7 @@ final class ShardThread {
     private final Shard shard;
     private final LongSupplier clockMs;
     private final long madeAtNs = System.nanoTime();
+    private final Pauses pauses = new Pauses(0);
     private final ThreadLocal<SendBurst> bursts;
     private final Thread thread;
     private final Thread.UncaughtExceptionHandler onFatal;
@@ -108,14 +109,14 @@ final class ShardThread {
             if (!held.compareAndSet(false, true)) {
                 // The holder wakes this thread if there is a timer to wait for.
                 sleeping(Long.MAX_VALUE);
-                sleep(SLEEP_MAX_MS, held.get());
+                sleep(Pauses.SLEEP_MAX_MS, held.get());
             } else if (takeTurn() > 0) {
                 letGo();
             } else {
                 long nextTimerMs = shard.nextTimerMs();
                 sleeping(nextTimerMs);
                 letGo();
-                sleep(Math.min(nextTimerMs - steadyMs(), SLEEP_MAX_MS), !shard.hasMessages());
+                sleep(Math.min(nextTimerMs - steadyMs(), Pauses.SLEEP_MAX_MS), !shard.hasMessages());
             }
         }
         while (!broken && !held.compareAndSet(false, true)) {
@@ -127,7 +128,10 @@ final class ShardThread {
 
     private int takeTurn() {
         try {
-            return shard.turn(clockMs.getAsLong(), steadyMs());
+            long nowMs = clockMs.getAsLong();
+            long steadyMs = steadyMs();
+            shard.wasPaused(pauses.pausedMs(steadyMs, Pauses.SLEEP_MAX_MS));
+            return shard.turn(nowMs, steadyMs);
         } catch (Throwable escaped) {
             broken = true;
             // Only the shard's own thread may empty the inbox now.

@@ -11,9 +11,13 @@ public interface ShardTurn {
 
     /**
      * The time in milliseconds by a clock that never jumps, even if the time of day is corrected. Use it to measure how
-     * long something takes. Do not compare the times of different shards.
+     * long something takes. It stands still while the shard is {@linkplain #pausedMs paused}, so that a follower does
+     * not seem to lag while its fetch lies unread. Do not compare the times of different shards.
      */
     long steadyMs();
+
+    /** The total time in which the shard could not run, as while its process was stopped. {@link #timers} count it. */
+    long pausedMs();
 
     Timers timers();
 

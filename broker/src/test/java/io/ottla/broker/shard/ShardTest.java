@@ -178,4 +178,17 @@ class ShardTest {
 
         assertThat(events).hasSize(messages).containsOnly("stopped");
     }
+
+    /** Leaders measure the lag of their followers by this clock. */
+    @Test
+    void theSteadyClockLeavesOutPauses() {
+        Shard paused = new Shard(0, 16);
+        List<Long> timesMs = new ArrayList<>();
+        paused.send(turn -> timesMs.add(turn.steadyMs()));
+
+        paused.wasPaused(40_000);
+        paused.turn(41_000);
+
+        assertThat(timesMs).containsExactly(1_000L);
+    }
 }

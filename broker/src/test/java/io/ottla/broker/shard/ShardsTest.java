@@ -7,6 +7,7 @@ import io.ottla.broker.metrics.Sample;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -156,11 +157,15 @@ class ShardsTest {
 
     @Test
     void aTimerThatAVisitorSetsWakesTheShard() throws InterruptedException {
-        CountDownLatch fired = new CountDownLatch(1);
+        Semaphore fired = new Semaphore(0);
         try (Shards shards = start(1)) {
-            deliverAsVisitor(shards, turn -> turn.timers().at(turn.nowMs() + 20, nowMs -> fired.countDown()));
-            // Without the timer, the shard's thread would wake up only after ten seconds.
-            assertThat(fired.await(5, TimeUnit.SECONDS)).isTrue();
+            // Left to itself, the shard's thread wakes up twice a second, and would need 50 s.
+            long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+            for (int round = 0; round < 100; round++) {
+                deliverAsVisitor(shards, turn -> turn.timers().at(turn.nowMs() + 2, nowMs -> fired.release()));
+                assertThat(fired.tryAcquire(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS))
+                        .isTrue();
+            }
         }
     }
 

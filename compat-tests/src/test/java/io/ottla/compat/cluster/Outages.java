@@ -73,7 +73,7 @@ final class Outages {
         return node::start;
     }
 
-    private static void signal(String name, Target node) throws IOException, InterruptedException {
+    static void signal(String name, Target node) throws IOException, InterruptedException {
         new ProcessBuilder("kill", "-" + name, Long.toString(node.pid()))
                 .start()
                 .waitFor();

@@ -5,6 +5,7 @@ import io.ottla.controller.Controller;
 import io.ottla.controller.ControllerEnvironment;
 import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.ImageListener;
+import io.ottla.controller.Pauses;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.QuorumMember;
 import io.ottla.controller.VoterChange;
@@ -24,7 +25,6 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,7 +77,7 @@ final class ControllerLoop implements Controller, QuorumMember {
     private final SnapshotWriter snapshots;
     private final SnapshotSchedule schedule;
     private final ImagePublisher published;
-    private final ClockChanges clockChanges;
+    private final LoopClock clock;
     private Optional<Leadership> active = Optional.empty();
 
     /** Reads committed records from the log. Empty while this node publishes its own decisions. */
@@ -105,7 +105,7 @@ final class ControllerLoop implements Controller, QuorumMember {
         this.schedule = parts.schedule();
         this.published = new ImagePublisher(inbox, parts.committed().builder().visible());
         this.quorumView = quorum.view();
-        this.clockChanges = new ClockChanges(environment.clockMs().getAsLong(), steadyMs());
+        this.clock = new LoopClock(environment.clockMs(), System::nanoTime, this::clockWasSet);
         this.thread = new Thread(this::run, "ottla-controller-" + settings.nodeId());
         inbox.ownedBy(thread);
     }
@@ -215,17 +215,18 @@ final class ControllerLoop implements Controller, QuorumMember {
 
     private void run() {
         try {
-            long nowMs = readClock();
+            long nowMs = clock.read();
             while (!isOver(nowMs)) {
                 int taken = turn(nowMs);
                 // A turn may take long, as on a slow disk.
-                nowMs = readClock();
+                nowMs = clock.read();
                 if (taken == 0) {
-                    inbox.sleep(nextDeadlineMs(), nowMs);
-                    nowMs = readClock();
+                    long sleepMs = Math.clamp(nextDeadlineMs() - nowMs, 0, Pauses.SLEEP_MAX_MS);
+                    inbox.sleep(sleepMs);
+                    nowMs = clock.readAfterSleep(sleepMs);
                 }
             }
-            stop(readClock());
+            stop(clock.read());
             LOG.info("Controller {} has stopped at offset {}", settings.nodeId(), published.appliedOffset());
         } catch (IOException | RuntimeException | Error e) {
             fail(e);
@@ -234,23 +235,9 @@ final class ControllerLoop implements Controller, QuorumMember {
         }
     }
 
-    /** Reads the time of day. If the clock was set since the last call, adapts the running timeouts. */
-    private long readClock() {
-        long nowMs = environment.clockMs().getAsLong();
-        long setByMs = clockChanges.setByMs(nowMs, steadyMs());
-        if (setByMs != 0) {
-            clockWasSet(setByMs);
-        }
-        return nowMs;
-    }
-
-    private static long steadyMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-    }
-
     /**
      * Moves the running timeouts of brokers and of the quorum by {@code byMs}, the change of the time of day. Otherwise
-     * they would end early or late.
+     * they would end early or late. A pause of this thread counts as such a change.
      */
     void clockWasSet(long byMs) {
         quorum.clock().otherWasSet(byMs);

@@ -27,8 +27,6 @@ final class Inbox {
     /** The highest number of messages of other nodes that may wait; more are dropped, as a bad network would do. */
     private static final int MESSAGES_MAX = 4 * 1024;
 
-    private static final long SLEEP_MAX_MS = 10_000;
-
     private final MessagePassingQueue<PendingCommand<?>> commands =
             new MpscChunkedAtomicArrayQueue<>(INITIAL_CAPACITY, COMMANDS_MAX);
     private final MessagePassingQueue<RaftInput> messages =
@@ -135,11 +133,10 @@ final class Inbox {
         return !commands.isEmpty();
     }
 
-    /** Sleeps until {@code deadlineMs} or a call that wakes the thread, and never longer than {@link #SLEEP_MAX_MS}. */
-    void sleep(long deadlineMs, long nowMs) {
+    /** Sleeps for {@code sleepMs}, or until a call wakes the thread. */
+    void sleep(long sleepMs) {
         sleeping.set(true);
         if (commands.isEmpty() && !woken.get()) {
-            long sleepMs = Math.min(deadlineMs - nowMs, SLEEP_MAX_MS);
             LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(sleepMs));
         }
         sleeping.set(false);

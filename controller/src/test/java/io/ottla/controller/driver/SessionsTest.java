@@ -2,10 +2,13 @@ package io.ottla.controller.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.Pauses;
 import io.ottla.controller.decide.BrokerHeartbeat;
+import io.ottla.controller.decide.DoubtBroker;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests the expiry of broker sessions. */
@@ -138,5 +141,47 @@ final class SessionsTest {
         BrokerHeartbeat.Reply second = harness.call(harness.heartbeat(Harness.NODE, epoch, true));
         assertThat(second.shouldShutDown()).isTrue();
         assertThat(harness.image().nodes().broker(Harness.NODE).fenced()).isTrue();
+    }
+
+    @Test
+    void aPauseOfTheControllerDoesNotCountAgainstASession() throws IOException {
+        harness.open();
+        startOther();
+        LoopClock clock = new LoopClock(
+                () -> harness.nowMs, () -> TimeUnit.MILLISECONDS.toNanos(harness.nowMs), harness.loop()::clockWasSet);
+
+        harness.nowMs += Harness.SESSION_TIMEOUT_MS * 10;
+        harness.loop().turn(clock.readAfterSleep(Pauses.SLEEP_MAX_MS));
+        assertThat(harness.image().nodes().broker(2).fenced()).isFalse();
+
+        for (long sleptMs = 0; sleptMs < Harness.SESSION_TIMEOUT_MS; sleptMs += Pauses.SLEEP_MAX_MS) {
+            harness.nowMs += Pauses.SLEEP_MAX_MS;
+            harness.loop().turn(clock.readAfterSleep(Pauses.SLEEP_MAX_MS));
+        }
+        assertThat(harness.image().nodes().broker(2).fenced()).isTrue();
+    }
+
+    @Test
+    void aDoubtedBrokerStaysUnfencedButItsNextProcessRegistersAtOnce() throws IOException {
+        harness.open();
+        long epoch = startOther();
+
+        harness.call(new DoubtBroker(2, epoch));
+
+        assertThat(harness.image().nodes().broker(2).fenced()).isFalse();
+        assertThat(harness.call(harness.registration(2, OTHER_DIRECTORY))).isGreaterThan(epoch);
+    }
+
+    @Test
+    void aHeartbeatEndsTheDoubt() throws IOException {
+        harness.open();
+        long epoch = startOther();
+        harness.call(new DoubtBroker(2, epoch));
+
+        harness.call(harness.heartbeat(2, epoch, false));
+
+        var answer = harness.submit(harness.registration(2, OTHER_DIRECTORY));
+        harness.turn();
+        assertThat(answer.error.code()).isEqualTo(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
     }
 }

@@ -79,7 +79,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
                 environment.metrics(),
                 turn,
                 error -> environment.onBroken().broken(this, AppendErrors.ofEndedCoordinator(error)));
-        this.timers = new KeyedTimers(turn.timers(), this::due);
+        this.timers = new KeyedTimers(turn.timers(), turn::pausedMs, this::due);
     }
 
     Partition partition() {

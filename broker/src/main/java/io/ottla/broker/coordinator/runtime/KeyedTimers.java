@@ -1,8 +1,10 @@
 package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.shard.Timers;
+import io.ottla.storage.Moment;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -10,15 +12,22 @@ import java.util.function.ObjLongConsumer;
  *
  * <p>Each heartbeat of a member postpones a timer. Postponing only notes the new deadline. The shard's timer still
  * fires at its old time, and is then set again. This avoids a new timer object for each heartbeat.
+ *
+ * <p>A pause of the shard postpones all timers by its length, since the members' requests lie unread meanwhile.
  */
 final class KeyedTimers {
     private final Timers timers;
+    private final LongSupplier pausedMs;
     private final ObjLongConsumer<TimerCommand.Key> due;
     private final Map<TimerCommand.Key, Alarm> set = new HashMap<>();
 
-    /** @param due called when a timer fires, with its key and the current time */
-    KeyedTimers(Timers timers, ObjLongConsumer<TimerCommand.Key> due) {
+    /**
+     * @param pausedMs the total length of the shard's pauses
+     * @param due called when a timer fires, with its key and the current time
+     */
+    KeyedTimers(Timers timers, LongSupplier pausedMs, ObjLongConsumer<TimerCommand.Key> due) {
         this.timers = timers;
+        this.pausedMs = pausedMs;
         this.due = due;
     }
 
@@ -60,12 +69,16 @@ final class KeyedTimers {
          */
         private long putOffMs;
 
+        /** The total length of the shard's pauses when the deadline was set. */
+        private long pausedBeforeMs;
+
         private Alarm(TimerCommand.Key key, long deadlineMs) {
             this.key = key;
-            this.timer = timers.at(deadlineMs, this);
+            setTimer(deadlineMs);
         }
 
         private void moveTo(long newDeadlineMs) {
+            pausedBeforeMs = pausedMs.getAsLong();
             putOffMs = newDeadlineMs - timer.deadlineMs();
             if (putOffMs < 0) {
                 timer.cancel();
@@ -76,11 +89,12 @@ final class KeyedTimers {
         private void setTimer(long deadlineMs) {
             timer = timers.at(deadlineMs, this);
             putOffMs = 0;
+            pausedBeforeMs = pausedMs.getAsLong();
         }
 
         @Override
         public void fire(long nowMs) {
-            long deadlineMs = timer.deadlineMs() + putOffMs;
+            long deadlineMs = Moment.later(timer.deadlineMs() + putOffMs, pausedMs.getAsLong() - pausedBeforeMs);
             if (nowMs < deadlineMs) {
                 setTimer(deadlineMs);
             } else {

@@ -23,7 +23,8 @@ class KeyedTimersTest {
     /** The timers that have fired, each with the time: {@code a100} is timer {@code a} at 100 ms. */
     private final List<String> fired = new ArrayList<>();
 
-    private final KeyedTimers timers = new KeyedTimers(shard, (key, nowMs) -> fired.add(((Name) key).name() + nowMs));
+    private final KeyedTimers timers =
+            new KeyedTimers(shard, () -> 0, (key, nowMs) -> fired.add(((Name) key).name() + nowMs));
 
     @Test
     void aTimerFiresOnceWhenItIsDue() {
@@ -108,7 +109,8 @@ class KeyedTimersTest {
             fired.clear();
             Shard real = new Shard(0, 16);
             real.send(turn -> {
-                KeyedTimers ofShard = new KeyedTimers(turn.timers(), (key, nowMs) -> fired.add("" + nowMs));
+                KeyedTimers ofShard =
+                        new KeyedTimers(turn.timers(), turn::pausedMs, (key, nowMs) -> fired.add("" + nowMs));
                 ofShard.obey(new TimerCommand.Set(A, turn.nowMs() + 100));
                 ofShard.obey(new TimerCommand.Set(A, turn.nowMs() + 150));
             });
@@ -119,6 +121,27 @@ class KeyedTimersTest {
             real.turn(10_150 + setByMs, 150);
             assertThat(fired).containsExactly("" + (10_150 + setByMs));
         }
+    }
+
+    @Test
+    void aPauseOfTheShardPostponesOnlyTheTimersFromBeforeIt() {
+        Shard real = new Shard(0, 16);
+        List<KeyedTimers> ofShard = new ArrayList<>();
+        real.send(turn -> {
+            ofShard.add(new KeyedTimers(
+                    turn.timers(), turn::pausedMs, (key, nowMs) -> fired.add(((Name) key).name() + nowMs)));
+            ofShard.getFirst().obey(new TimerCommand.Set(A, 6_000));
+            ofShard.getFirst().obey(new TimerCommand.Set(B, 6_000));
+        });
+        real.turn(0);
+
+        real.wasPaused(8_000);
+        real.send(turn -> ofShard.getFirst().obey(new TimerCommand.Set(B, 15_000)));
+        for (long nowMs : new long[] {9_000, 13_999, 14_000, 14_999, 15_000}) {
+            real.turn(nowMs);
+        }
+
+        assertThat(fired).containsExactly("a14000", "b15000");
     }
 
     private void set(Name key, long deadlineMs) {

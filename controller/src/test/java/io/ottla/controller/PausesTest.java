@@ -1,0 +1,24 @@
+package io.ottla.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests how much of the time between two turns of a loop counts as a pause. */
+class PausesTest {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a sleep that ends early, 500, 20, 0",
+        "a sleep that ends a little late, 500, 600, 0",
+        "a sleep that ends late, 500, 900, 300",
+        "a slow turn, 0, 900, 800",
+        "a stopped process, 500, 60000, 59900"
+    })
+    void aLoopThatComesBackLateWasPaused(String name, long sleepMs, long absenceMs, long pausedMs) {
+        Pauses pauses = new Pauses(7_000);
+
+        assertThat(pauses.pausedMs(7_000 + absenceMs, sleepMs)).isEqualTo(pausedMs);
+        assertThat(pauses.pausedMs(7_001 + absenceMs, 0)).as("in the next turn").isZero();
+    }
+}
