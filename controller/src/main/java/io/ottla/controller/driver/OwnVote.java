@@ -57,7 +57,7 @@ final class OwnVote {
     private long deadlineMs = Long.MAX_VALUE;
     private String lastProblem = "";
 
-    /** @param periodMs the time between two requests, and before the first one to a new leader */
+    /** @param periodMs the time between two requests, and before the first one to a new leader of dynamic voters */
     OwnVote(Quorum quorum, boolean joinsAsVoter, int periodMs, Disk disk, MetadataFolder folder) {
         this.quorum = quorum;
         this.joinsAsVoter = joinsAsVoter;

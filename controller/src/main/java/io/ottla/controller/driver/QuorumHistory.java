@@ -91,7 +91,7 @@ record QuorumHistory(NavigableMap<Long, State> states) {
         return new QuorumHistory(more);
     }
 
-    /** A copy in which {@code voters} count until the log names voters. A quorum that was founded as dynamic ignores them. */
+    /** A copy in which {@code voters} count until the log names voters. Ignored if it has always named them. */
     QuorumHistory withStatic(VoterSet voters) {
         return states.get(BEFORE_LOG).kraftVersion() > 0 ? this : with(BEFORE_LOG, new State((short) 0, voters));
     }

@@ -44,7 +44,7 @@ final class VoterReports {
         return new VoterFacts((short) 0, List.copyOf(staticVoters.ids()), unready);
     }
 
-    /** Tells if the voter's disk was replaced after its report. With the old folder in the log, it would lose its vote. */
+    /** Tells if the disk was replaced after the report. With its old folder in the log, the node would have no vote. */
     private static boolean hasNewFolder(Voter report, List<Follower> followers) {
         for (Follower follower : followers.reversed()) {
             if (follower.key().id() == report.key().id()) {

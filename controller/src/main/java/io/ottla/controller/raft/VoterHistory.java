@@ -39,7 +39,7 @@ public record VoterHistory(NavigableMap<Long, VoterSet> sets) {
 
     /**
      * The voters before the last addition or removal. A voter that was removed is still among them, and can lead until
-     * its removal is committed. Skips records that have changed only the voters' addresses, or added their folders.
+     * its removal is committed. Skips records that have changed only addresses, or added the voters' folders.
      */
     VoterSet previous() {
         return sets.descendingMap().values().stream()

@@ -18,6 +18,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.TreePMap;
 
-/** Tests how three static voters become dynamic, when {@code kraft.version} rises from 0 to 1. */
+/** Tests how static voters get new disks, and become dynamic when {@code kraft.version} rises from 0 to 1. */
 @Tag("full")
 final class StaticVotersTest {
     private static final List<UpdateFeatures.Update> LEVEL_1 =
@@ -170,6 +171,20 @@ final class StaticVotersTest {
         cluster.runFor(10_000);
 
         assertDynamic();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void eitherOfTwoStaticVotersMayLoseItsDisk(int id) throws IOException {
+        ControllerSimulation pair = new ControllerSimulation(1, 2, 0, 0);
+        pair.heal();
+        Set<String> topics = pair.leader().loop().image().topics().byName().keySet();
+
+        pair.node(id).replaceDisk();
+        pair.runFor(10_000);
+        pair.heal();
+
+        assertThat(pair.node(id).loop().image().topics().byName().keySet()).containsAll(topics);
     }
 
     /** A former voter does not join by itself. */
