@@ -39,9 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates and deletes the folders of partitions, writes the checkpoint files, and takes failed data folders offline.
- * Owned by the {@link KeeperThread}, which may block on the disk. {@link StartupRecovery} opens the logs that are found
- * at the start.
+ * Creates and deletes the folders of partitions, and takes failed data folders offline. Owned by the {@link
+ * KeeperThread}, which may block on the disk. {@link StartupRecovery} opens the logs that are found at the start.
  */
 final class LogFolderOwner {
     private static final Logger LOG = LoggerFactory.getLogger(LogFolderOwner.class);
@@ -53,6 +52,7 @@ final class LogFolderOwner {
     private final KeeperThread keeper;
     private final OfflineDirs offlineDirs;
     private final ReplicaDirs replicaDirs;
+    private final CheckpointWriter checkpoints;
     /** The number of running deletions for each partition name. */
     private final Map<TopicPartition, Integer> deleting = new HashMap<>();
 
@@ -88,6 +88,7 @@ final class LogFolderOwner {
         this.keeper = keeper;
         this.offlineDirs = offlineDirs;
         this.replicaDirs = new ReplicaDirs(dirs);
+        this.checkpoints = new CheckpointWriter(dirs, keeper, this::failed);
         this.applied = views.current();
         this.recovery = new StartupRecovery(dirs, views, partitions, keeper, recoverers, new StartupRecovery.Owner() {
             @Override
@@ -112,13 +113,17 @@ final class LogFolderOwner {
 
             @Override
             public void write(OffsetCheckpoint checkpoint, LogDir dir) {
-                LogFolderOwner.this.write(checkpoint, dir);
+                checkpoints.write(checkpoint, dir);
             }
         });
     }
 
     LogDirs dirs() {
         return dirs;
+    }
+
+    CheckpointWriter checkpoints() {
+        return checkpoints;
     }
 
     void cancelMovesWith(Predicate<TopicPartition> cancelMove) {
@@ -435,64 +440,5 @@ final class LogFolderOwner {
     /** Reports a replica whose log has failed. Another replica then leads, or the partition counts as offline. */
     void reportFailed(Uuid topicId, int partition) {
         folderReports.accept(List.of(replicaDirs.markFailed(topicId, partition)));
-    }
-
-    // Checkpoints.
-
-    /**
-     * Records changed offsets for a checkpoint.
-     *
-     * @param complete whether to write the checkpoint file now
-     */
-    void checkpoint(OffsetCheckpoint checkpoint, Map<TopicPartition, Long> offsets, boolean complete) {
-        dirs.note(checkpoint, offsets);
-        if (complete) {
-            write(checkpoint);
-        }
-    }
-
-    /** Writes all checkpoint files, for example after a log has moved to another data folder. */
-    void writeCheckpoints() {
-        for (OffsetCheckpoint checkpoint : OffsetCheckpoint.values()) {
-            write(checkpoint);
-        }
-    }
-
-    /** Stores a changed offset, if necessary after several attempts. Then calls {@code stored}. */
-    void store(OffsetCheckpoint checkpoint, TopicPartition partition, long offset, Runnable stored) {
-        dirs.note(checkpoint, Map.of(partition, offset));
-        writeFor(partition, checkpoint, stored);
-    }
-
-    /**
-     * Writes the checkpoint file only in the data folder that has the partition. Other data folders may be full or
-     * read-only for a long time.
-     */
-    private void writeFor(TopicPartition partition, OffsetCheckpoint checkpoint, Runnable stored) {
-        if (dirs.dirOf(partition).map(dir -> write(checkpoint, dir)).orElse(true)) {
-            stored.run();
-        } else {
-            keeper.later(PAUSE_MS, () -> writeFor(partition, checkpoint, stored));
-        }
-    }
-
-    private void write(OffsetCheckpoint checkpoint) {
-        dirs.online().forEach(dir -> write(checkpoint, dir));
-    }
-
-    /** Returns false if the file has to be written again later. */
-    private boolean write(OffsetCheckpoint checkpoint, LogDir dir) {
-        try {
-            dirs.write(checkpoint, dir);
-        } catch (Shortage shortage) {
-            // The old file stays valid, and the next checkpoint is written soon.
-            LOG.warn("Could not write {}; trying again later: {}", checkpoint.fileName(), shortage.getMessage());
-            return false;
-        } catch (StorageFailure failure) {
-            failed(failure);
-            // A folder that has failed is offline now, and needs no checkpoint file.
-            return failure.concernsLogDir();
-        }
-        return true;
     }
 }

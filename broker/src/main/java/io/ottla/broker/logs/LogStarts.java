@@ -23,7 +23,7 @@ public final class LogStarts {
     public void note(Partition partition) {
         Map<TopicPartition, Long> start =
                 Map.of(partition.name(), partition.log().logStartOffset());
-        worker.execute(() -> logs.checkpoint(OffsetCheckpoint.LOG_START_OFFSET, start, false));
+        worker.execute(() -> logs.checkpoints().note(OffsetCheckpoint.LOG_START_OFFSET, start, false));
     }
 
     /**
@@ -32,7 +32,7 @@ public final class LogStarts {
      */
     public void write(Runnable then) {
         worker.execute(() -> {
-            logs.checkpoint(OffsetCheckpoint.LOG_START_OFFSET, Map.of(), true);
+            logs.checkpoints().note(OffsetCheckpoint.LOG_START_OFFSET, Map.of(), true);
             then.run();
         });
     }

@@ -132,7 +132,7 @@ public final class PartitionService {
                     intervals,
                     () -> store.views().current().producers(),
                     (checkpoint, offsets, complete) ->
-                            keeper.execute(() -> logs.checkpoint(checkpoint, offsets, complete)),
+                            keeper.execute(() -> logs.checkpoints().note(checkpoint, offsets, complete)),
                     deletion -> keeper.execute(() -> logs.run(deletion)));
             housekeepings.add(housekeeping);
             shard.send(housekeeping::start);
@@ -212,7 +212,8 @@ public final class PartitionService {
         Shard shard = store.partitions().tableOf(partition.name()).shard();
         long offset = partition.log().recoveryPoint();
         Runnable told = () -> shard.sendEvenIfFull(turn -> stored.run());
-        keeper.execute(() -> store.logs().store(OffsetCheckpoint.RECOVERY_POINT, partition.name(), offset, told));
+        keeper.execute(() ->
+                store.logs().checkpoints().store(OffsetCheckpoint.RECOVERY_POINT, partition.name(), offset, told));
     }
 
     /** Runs {@link PartitionStore#closeDirs} on the {@link KeeperThread}. */

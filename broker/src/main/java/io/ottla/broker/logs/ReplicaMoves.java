@@ -265,7 +265,7 @@ public final class ReplicaMoves {
 
     private void beginAll() {
         if (!beginnings.isEmpty()) {
-            logs.checkpoint(OffsetCheckpoint.LOG_START_OFFSET, Map.of(), true);
+            logs.checkpoints().note(OffsetCheckpoint.LOG_START_OFFSET, Map.of(), true);
             beginnings.forEach(Runnable::run);
             beginnings.clear();
         }
@@ -280,7 +280,7 @@ public final class ReplicaMoves {
             dirs.futures()
                     .noteSwapped(move.future(), move.swap(), Moment.later(keeper.nowMs(), delayMs))
                     .ifPresent(logs::deleteLater);
-            logs.writeCheckpoints();
+            logs.checkpoints().writeAll();
             logs.reportFolder(move.topicId(), move.partition().partition());
         } catch (StorageFailure failure) {
             logs.failed(failure);
