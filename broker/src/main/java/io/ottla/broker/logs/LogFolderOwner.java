@@ -244,6 +244,12 @@ final class LogFolderOwner {
             return;
         }
         TopicSettings settings = view.settingsOf(name.topic());
+        if (settings.isTiered()) {
+            LOG.error("Did not create a log for {}: {}", name, TopicSettings.WHY_TIERED_IS_OFFLINE);
+            openingFailed(name);
+            reportFailed(topicId, name.partition());
+            return;
+        }
         while (!dirs.online().isEmpty()) {
             try {
                 RecoveredLog log = dirs.create(

@@ -23,6 +23,6 @@ sealed interface Hosted {
 
     record Online(Partition partition) implements Hosted {}
 
-    /** The partition's data folder failed, or its log is damaged. */
+    /** The partition's data folder failed, its log is damaged, or its topic is tiered. */
     record Offline() implements Hosted {}
 }

@@ -123,6 +123,13 @@ public final class PartitionFailures {
         }
     }
 
+    /** Takes a partition offline because its topic is tiered now, and reports it. Another replica can then lead. */
+    void becameTiered(Partition partition, ShardTurn turn) {
+        LOG.error("Took {} offline: {}", partition, TopicSettings.WHY_TIERED_IS_OFFLINE);
+        takeOffline(partition, turn);
+        knowledge.logFailed(partition.topicId(), partition.name().partition());
+    }
+
     /** Takes a failed data folder offline, with all its partitions, and reports the failure. */
     public void storageFailed(StorageFailure failure, ShardTurn turn) {
         takeOffline(failure.logDir(), turn);

@@ -74,6 +74,10 @@ final class TableLifecycle implements PartitionLifecycle {
         if (partition == null || !partition.topicId().equals(topicId)) {
             return;
         }
+        if (settings.isTiered()) {
+            table.failures().becameTiered(partition, turn);
+            return;
+        }
         // The batches of the old leader epoch are written first. If this broker no longer leads, partition.lead() below
         // sends an error to the producers that still wait for an answer.
         table.failures().guarded(partition, turn, () -> table.finish(partition, turn));
