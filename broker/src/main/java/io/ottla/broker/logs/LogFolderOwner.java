@@ -31,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -59,8 +60,8 @@ final class LogFolderOwner {
     private final Map<TopicPartition, Runnable> openAfterDeletion = new HashMap<>();
     private final StartupRecovery recovery;
     private final Set<Path> unclosedDirs = new HashSet<>();
-    /** The topics whose missing logs may be in an offline data folder. Empty except during {@link #openAtStart}. */
-    private TopicsImage mayLieOffline = TopicsImage.EMPTY;
+    /** The missing logs that may be in an offline data folder. Empty except during {@link #openAtStart}. */
+    private Set<TopicPartition> mayLieOffline = Set.of();
     /** The view that is being applied to the logs. {@link #views} may already have a newer one. */
     private ClusterView applied;
     /** Cancels the move of a replica. Returns false if the swap has begun. {@link #swapped} is called at its end. */
@@ -215,13 +216,14 @@ final class LogFolderOwner {
      * @param beforeStop the topics that the broker knew when it last stopped
      */
     void openAtStart(ClusterView view, TopicsImage beforeStop, Runnable opening) {
+        SortedSet<TopicPartition> missing = MissingLogs.find(dirs, view, beforeStop);
         if (dirs.offline().isEmpty()) {
-            MissingLogs.warn(dirs, view, beforeStop);
+            MissingLogs.warn(missing, view);
         } else {
-            mayLieOffline = beforeStop;
+            mayLieOffline = missing;
         }
         opening.run();
-        mayLieOffline = TopicsImage.EMPTY;
+        mayLieOffline = Set.of();
     }
 
     /** Creates the log of a partition, unless it exists. */
@@ -235,7 +237,7 @@ final class LogFolderOwner {
         if (dirs.dirOf(name).isPresent() || name.topic().equals(TopicNames.METADATA_LOG)) {
             return;
         }
-        if (view.hosts(mayLieOffline.partition(topicId, name.partition()))) {
+        if (mayLieOffline.contains(name)) {
             LOG.error(
                     "Did not create a log for {}: the old one may be in a data folder that is offline, one of {}",
                     name,

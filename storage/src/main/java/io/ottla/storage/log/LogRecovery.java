@@ -1,6 +1,7 @@
 package io.ottla.storage.log;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BatchVisitor;
 import io.ottla.storage.segment.FilePool;
@@ -93,6 +94,7 @@ public final class LogRecovery {
                 readEndOffset = inspection.findEnd(segments.active());
             }
             epochs.readFile();
+            warnOfMissingSegments();
             recoverSegments();
             long logEndOffset = settleEnd();
             epochs.settle(segments, request.logStartOffset(), firstOffset(), logEndOffset);
@@ -112,6 +114,34 @@ public final class LogRecovery {
     }
 
     // Segments.
+
+    /**
+     * Warns if the first segments are gone, or all. The former shows only after a clean stop: after a kill, retention
+     * may have deleted segments since the log's start was last stored.
+     */
+    private void warnOfMissingSegments() {
+        // Kafka leaves most logs out of its checkpoint of start offsets. The first epoch then tells the start.
+        List<EpochEntry> entries = epochs.epochs().entries();
+        long start = Math.max(
+                request.logStartOffset(),
+                entries.isEmpty() ? 0 : entries.getFirst().startOffset());
+        if (segments.count() == 0) {
+            warnOfMissing(start, request.recoveryPoint());
+        } else if (request.cleanShutdown() && !entries.isEmpty()) {
+            warnOfMissing(start, segments.first().baseOffset());
+        }
+    }
+
+    private void warnOfMissing(long fromOffset, long endOffset) {
+        if (fromOffset < endOffset) {
+            LOG.warn(
+                    "{} has lost the records from offset {} to {}: their segments are missing from {}",
+                    request.partition(),
+                    fromOffset,
+                    endOffset - 1,
+                    request.folder());
+        }
+    }
 
     private void recoverSegments() throws IOException {
         int firstUnflushed = firstUnflushed();
