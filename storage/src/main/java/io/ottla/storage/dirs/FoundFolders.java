@@ -47,6 +47,8 @@ public final class FoundFolders implements AutoCloseable {
     private final Map<Path, String> refusals = new TreeMap<>();
     /** The unusable folders that were logged. */
     private final Set<Path> logged = new TreeSet<>();
+    /** The reasons why the node cannot start. They are collected, so that one refusal names them all. */
+    private final Set<String> findings = new LinkedHashSet<>();
 
     private String clusterId;
 
@@ -81,7 +83,7 @@ public final class FoundFolders implements AutoCloseable {
         Set<Path> paths = new LinkedHashSet<>();
         for (Path path : request.paths()) {
             if (!paths.add(path)) {
-                throw new DataFolderException("log.dirs names " + path + " twice");
+                findings.add("log.dirs names " + path + " twice");
             }
         }
         paths.add(request.metadataPath());
@@ -96,11 +98,15 @@ public final class FoundFolders implements AutoCloseable {
         checkEnough();
     }
 
-    private void lockAndCheck(Path path) throws DataFolderException {
+    private void lockAndCheck(Path path) {
         try {
             if (disk.exists(path)) {
                 // Checked before a lock file is created, so that a folder with unknown data stays unchanged.
                 readProperties(path);
+            }
+            if (!findings.isEmpty() && !disk.exists(path.resolve(MetaProperties.FILE_NAME))) {
+                // The start is refused anyway, and leaves no new folder behind.
+                return;
             }
             make(path);
             lock(path);
@@ -111,6 +117,14 @@ public final class FoundFolders implements AutoCloseable {
             }
         } catch (IOException refused) {
             refuse(path, refused);
+        } catch (DataFolderException foreign) {
+            findings.add(foreign.getMessage());
+        }
+    }
+
+    private void throwFindings() throws DataFolderException {
+        if (!findings.isEmpty()) {
+            throw new DataFolderException(String.join(". ", findings));
         }
     }
 
@@ -187,40 +201,40 @@ public final class FoundFolders implements AutoCloseable {
     }
 
     /** The configured cluster id, or else the one in the folders; empty if there is neither. */
-    private Optional<String> settleClusterId() throws DataFolderException {
+    private Optional<String> settleClusterId() {
         Optional<String> settled = request.clusterId();
         String settledBy = "the configured cluster id";
         for (Map.Entry<Path, MetaProperties> folder : formatted().entrySet()) {
             String found = folder.getValue().clusterId();
-            if (settled.isPresent() && !settled.get().equals(found)) {
-                throw new DataFolderException("The data folder " + folder.getKey() + " belongs to the cluster " + found
-                        + ", but " + settledBy + " says " + settled.get());
+            if (settled.isEmpty()) {
+                settled = Optional.of(found);
+                settledBy = folder.getKey() + "/" + MetaProperties.FILE_NAME;
+            } else if (!settled.get().equals(found)) {
+                findings.add("The data folder " + folder.getKey() + " belongs to the cluster " + found + ", but "
+                        + settledBy + " says " + settled.get());
             }
-            settled = Optional.of(found);
-            settledBy = folder.getKey() + "/" + MetaProperties.FILE_NAME;
         }
         return settled;
     }
 
-    private void checkNodeId() throws DataFolderException {
+    private void checkNodeId() {
         for (Map.Entry<Path, MetaProperties> folder : formatted().entrySet()) {
             int nodeId = folder.getValue().nodeId();
             if (nodeId != request.nodeId()) {
-                throw new DataFolderException("The data folder " + folder.getKey() + " belongs to the node " + nodeId
+                findings.add("The data folder " + folder.getKey() + " belongs to the node " + nodeId
                         + ", but this is the node " + request.nodeId() + ". Set node.id=" + nodeId
                         + ", or choose another folder");
             }
         }
     }
 
-    private void checkDirectoryIds() throws DataFolderException {
+    private void checkDirectoryIds() {
         Set<Uuid> seen = new TreeSet<>();
         for (Map.Entry<Path, MetaProperties> folder : formatted().entrySet()) {
             Optional<Uuid> id = folder.getValue().directoryId();
             if (id.isPresent() && !seen.add(id.get())) {
-                throw new DataFolderException(
-                        "The data folder " + folder.getKey() + " has the same directory.id as another one, " + id.get()
-                                + ". If it is a copy, remove it from log.dirs");
+                findings.add("The data folder " + folder.getKey() + " has the same directory.id as another one, "
+                        + id.get() + ". If it is a copy, remove it from log.dirs");
             }
         }
     }
@@ -229,7 +243,7 @@ public final class FoundFolders implements AutoCloseable {
      * Refuses damaged properties. Properties without a folder id are refused if the metadata log registers an id that
      * no folder has. This may be the folder's old id, so the folder must not get a new one.
      */
-    private void checkDefects(Optional<String> knownClusterId) throws DataFolderException {
+    private void checkDefects(Optional<String> knownClusterId) {
         Set<Uuid> lostIds = new TreeSet<>();
         boolean allHaveIds = formatted().values().stream()
                 .allMatch(found -> found.directoryId().isPresent());
@@ -248,7 +262,7 @@ public final class FoundFolders implements AutoCloseable {
             String directoryId = lostIds.isEmpty()
                     ? ""
                     : lostIds.stream().map(Uuid::toString).collect(Collectors.joining(" or ", ", directory.id=", ""));
-            throw new DataFolderException(defect.getKey().resolve(MetaProperties.FILE_NAME) + " " + defect.getValue()
+            findings.add(defect.getKey().resolve(MetaProperties.FILE_NAME) + " " + defect.getValue()
                     + ". Restore the file from a backup, or write it again with these lines: version=1, node.id="
                     + request.nodeId() + ", cluster.id="
                     + knownClusterId.orElse("(the id of the cluster, which clients and brokers log when they start)")
@@ -256,24 +270,30 @@ public final class FoundFolders implements AutoCloseable {
         }
     }
 
-    /** Logs the unusable folders. Throws if the broker cannot start without them. */
+    /** Logs the unusable folders. Throws if the broker cannot start without them, or for an earlier finding. */
     private void checkEnough() throws DataFolderException {
         if (request.paths().stream().allMatch(refusals::containsKey)) {
-            Path first = request.paths().getFirst();
-            String unusable = request.paths().size() == 1
-                    ? "The data folder " + first + " cannot be used: "
-                    : "None of the data folders " + request.paths() + " can be used: ";
-            throw new DataFolderException(unusable + refusals.get(first));
+            if (request.paths().size() > 1) {
+                findings.add("None of the data folders can be used");
+            }
+            addRefusals("");
+        } else if (refusals.containsKey(request.metadataPath())) {
+            addRefusals(", which is for the metadata log,");
         }
-        if (refusals.containsKey(request.metadataPath())) {
-            throw new DataFolderException("The data folder " + request.metadataPath()
-                    + ", which is for the metadata log, cannot be used: " + refusals.get(request.metadataPath()));
-        }
+        throwFindings();
         refusals.forEach((path, reason) -> {
             if (logged.add(path)) {
                 LOG.error("The data folder {} is offline: {}", path, reason);
             }
         });
+    }
+
+    /** @param metadataRemark follows the name of the metadata log's folder */
+    private void addRefusals(String metadataRemark) {
+        for (Map.Entry<Path, String> refusal : refusals.entrySet()) {
+            String remark = refusal.getKey().equals(request.metadataPath()) ? metadataRemark : "";
+            findings.add("The data folder " + refusal.getKey() + remark + " cannot be used: " + refusal.getValue());
+        }
     }
 
     /**
@@ -282,10 +302,8 @@ public final class FoundFolders implements AutoCloseable {
      * @throws DataFolderException when any of the configured folders cannot be used
      */
     public List<Path> unformatted() throws DataFolderException {
-        for (Map.Entry<Path, String> refusal : refusals.entrySet()) {
-            throw new DataFolderException(
-                    "The data folder " + refusal.getKey() + " cannot be used: " + refusal.getValue());
-        }
+        addRefusals("");
+        throwFindings();
         return folders.keySet().stream()
                 .filter(path -> folders.get(path).isEmpty())
                 .toList();
@@ -339,10 +357,11 @@ public final class FoundFolders implements AutoCloseable {
      */
     public LogDirs open() throws DataFolderException {
         for (Path path : unfinished) {
-            throw new DataFolderException(path.resolve(MetaProperties.FILE_NAME)
+            findings.add(path.resolve(MetaProperties.FILE_NAME)
                     + " is missing, since the formatting of the folder was interrupted. Run 'ottla format' again, or"
                     + " delete the content of the folder");
         }
+        throwFindings();
         // The metadata log's folder comes first. If it is unusable, the start fails, and the other folders keep their
         // markers.
         Optional<LogDir> metadataDir = take(request.metadataPath());

@@ -161,11 +161,12 @@ public final class LogDirs implements AutoCloseable {
      */
     public List<FoundPartition> findPartitions(Search search) throws DataFolderException {
         List<FoundPartition> all = new ArrayList<>();
+        DuplicateLogs duplicates = new DuplicateLogs();
         for (LogDir dir : List.copyOf(online)) {
             try {
                 FolderContent content = FolderContent.read(disk, dir, search.metadataTopic());
                 List<FoundPartition> found = content.found();
-                place(found.stream().filter(search.isOfCluster()).toList());
+                found.stream().filter(search.isOfCluster()).forEach(log -> place(log, duplicates));
                 content.offsets()
                         .forEach((checkpoint, offsets) -> offsets.forEach(
                                 (partition, offset) -> placement.noteFound(checkpoint, partition, dir, offset)));
@@ -174,21 +175,17 @@ public final class LogDirs implements AutoCloseable {
                 search.onFailure().accept(failure);
             }
         }
+        duplicates.refuse();
         return all;
     }
 
-    /** Registers all logs of a folder, or none. */
-    private void place(List<FoundPartition> logs) throws DataFolderException {
-        for (FoundPartition log : logs) {
-            Optional<LogDir> other = dirOf(log.partition());
-            if (other.isPresent()) {
-                throw new DataFolderException(
-                        "Both " + other.get() + " and " + log.dir() + " hold the partition " + log.partition()
-                                + ". Keep the one with the records that you need, and move the other out of its data"
-                                + " folder");
-            }
+    private void place(FoundPartition log, DuplicateLogs duplicates) {
+        Optional<LogDir> other = dirOf(log.partition());
+        if (other.isPresent()) {
+            duplicates.add(log, other.get());
+        } else {
+            placement.put(log.partition(), log.dir());
         }
-        logs.forEach(log -> placement.put(log.partition(), log.dir()));
     }
 
     // Checkpoints.
