@@ -85,7 +85,12 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
             for (ListOffsetsPartition partition : topic.partitions()) {
                 TopicPartition name = new TopicPartition(topic.name(), partition.partitionIndex());
                 OffsetLookup lookup = new OffsetLookup(
-                        partition.timestamp(), partition.currentLeaderEpoch(), isolation, context.apiVersion(), 0);
+                        partition.timestamp(),
+                        partition.currentLeaderEpoch(),
+                        request.replicaId(),
+                        isolation,
+                        context.apiVersion(),
+                        0);
                 if (twice.contains(name)) {
                     answers.add(Answer.failed(ErrorCode.INVALID_REQUEST));
                 } else if (!lookup.isSupported()) {

@@ -13,9 +13,14 @@ import java.util.Optional;
  * of these numbers are about remote storage, which Ottla does not have. They get the same answers as from a Kafka
  * broker without remote storage.
  *
+ * @param replicaId the id of the broker that asks, or a negative number for a client
  * @param fromOffset where a search by time begins, or continues
  */
-record OffsetLookup(long timestampMs, int currentLeaderEpoch, Isolation isolation, int version, long fromOffset) {
+record OffsetLookup(
+        long timestampMs, int currentLeaderEpoch, int replicaId, Isolation isolation, int version, long fromOffset) {
+    /** The replica id of tools that compare replicas. Followers answer them too, each from its own log. */
+    private static final int DEBUGGING_TOOL = -2;
+
     private static final long LATEST = -1;
     private static final long EARLIEST = -2;
     private static final long MAX_TIMESTAMP = -3;
@@ -58,7 +63,9 @@ record OffsetLookup(long timestampMs, int currentLeaderEpoch, Isolation isolatio
 
     /** Searches the partition. Called on the partition's shard. */
     Answer in(Partition partition) {
-        ErrorCode error = partition.checkLeader(currentLeaderEpoch);
+        ErrorCode error = replicaId == DEBUGGING_TOOL
+                ? partition.checkEpoch(currentLeaderEpoch)
+                : partition.checkLeader(currentLeaderEpoch);
         if (error != ErrorCode.NONE) {
             return Answer.failed(error);
         }
@@ -78,8 +85,8 @@ record OffsetLookup(long timestampMs, int currentLeaderEpoch, Isolation isolatio
             case TimestampSearch.Found found -> visible(partition, found.record());
             case TimestampSearch.NothingFound nothing -> Answer.of(Answer.NOTHING);
             case TimestampSearch.Unfinished unfinished -> {
-                OffsetLookup further =
-                        new OffsetLookup(timestampMs, currentLeaderEpoch, isolation, version, unfinished.nextOffset());
+                OffsetLookup further = new OffsetLookup(
+                        timestampMs, currentLeaderEpoch, replicaId, isolation, version, unfinished.nextOffset());
                 yield new Answer(ErrorCode.NONE, Answer.NOTHING, Optional.of(further));
             }
         };

@@ -56,6 +56,19 @@ class ListOffsetsTest {
     }
 
     @Test
+    void aFollowerAnswersOnlyDebuggingTools() {
+        broker.elect(topicId, 0, 2);
+
+        assertFound(ask(-2, partition(-2)), 0, -1, 0);
+        assertFound(ask(-2, partition(-1)), 4, -1, 2);
+        assertFound(ask(-2, partition(1_001)), 2, 3_000, 0);
+        assertThat(error(ask(-2, partition(-1).currentLeaderEpoch(1)))).isEqualTo(ErrorCode.FENCED_LEADER_EPOCH);
+        for (int replicaId : List.of(-3, -1, 2)) {
+            assertThat(error(ask(replicaId, partition(-2)))).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        }
+    }
+
+    @Test
     void thereIsNoRemoteStorage() {
         assertFound(list(-5), -1, -1, -1);
         assertFound(list(-6), -1, -1, -1);
@@ -128,7 +141,11 @@ class ListOffsetsTest {
     }
 
     private ListOffsetsPartitionResponse ask(ListOffsetsPartition partition) {
-        return broker.call(handler, LATEST_VERSION, request(partition))
+        return ask(-1, partition);
+    }
+
+    private ListOffsetsPartitionResponse ask(int replicaId, ListOffsetsPartition partition) {
+        return broker.call(handler, LATEST_VERSION, request(partition).replicaId(replicaId))
                 .topics()
                 .getFirst()
                 .partitions()
