@@ -8,6 +8,7 @@ import io.ottla.storage.log.SpaceGauge;
 import io.ottla.storage.log.StageResult;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.batch.BatchCursor;
+import io.ottla.wire.batch.LegacyBatch;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.MalformedMessage;
 import java.nio.ByteBuffer;
@@ -43,10 +44,10 @@ final class LogCopier {
         BatchCursor batches = new BatchCursor(records);
         try {
             while (batches.advance()) {
-                RecordBatch batch = batches.batch();
-                Optional<String> fault = faultOf(batch);
-                if (fault.isPresent()) {
-                    return new Staged(end, fault);
+                RecordBatch batch = LegacyBatch.upgraded(batches.batch());
+                if (!batch.isCrcValid()) {
+                    String fault = "the batch at offset " + batch.baseOffset() + " is damaged: its CRC is wrong";
+                    return new Staged(end, Optional.of(fault));
                 }
                 if (batch.partitionLeaderEpoch() > leaderEpoch) {
                     break;
@@ -86,16 +87,6 @@ final class LogCopier {
         return isOfCoordinator
                 ? space.admitsCoordinators(batch.sizeInBytes(), nowMs)
                 : space.admits(batch.sizeInBytes(), nowMs);
-    }
-
-    private static Optional<String> faultOf(RecordBatch batch) {
-        if (batch.magic() != RecordBatch.MAGIC) {
-            return Optional.of("the batch at offset " + batch.baseOffset() + " has the old format " + batch.magic()
-                    + ", which Ottla does not store");
-        }
-        return batch.isCrcValid()
-                ? Optional.empty()
-                : Optional.of("the batch at offset " + batch.baseOffset() + " is damaged: its CRC is wrong");
     }
 
     /**

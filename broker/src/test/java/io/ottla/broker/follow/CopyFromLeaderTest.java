@@ -26,6 +26,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +85,19 @@ class CopyFromLeaderTest {
         assertThat(leader.asked().fetchOffset()).isEqualTo(2);
         assertThat(leader.asked().lastFetchedEpoch()).isEqualTo(1);
         assertThat(partition.highWatermark()).isEqualTo(1);
+    }
+
+    @Test
+    void messagesFromBeforeBatchesAreCopied() {
+        SimpleRecord record = new SimpleRecord(1_000, new byte[1]);
+        for (byte magic = 0; magic <= 1; magic++) {
+            MemoryRecords old = MemoryRecords.withRecords(
+                    magic, 2L * magic, Compression.gzip().build(), TimestampType.CREATE_TIME, record, record);
+
+            answer(new PartitionData().records(new BufferRecords(old.buffer())));
+
+            assertThat(partition.log().logEndOffset()).isEqualTo(2L * magic + 2);
+        }
     }
 
     /**

@@ -81,6 +81,12 @@ final class BatchFilter {
         return batch.isControl() ? filterControl(batch, stillAborted) : filterRecords(batch);
     }
 
+    /** Decides about a legacy message whose records are unknown. */
+    Verdict keepUnread() {
+        keepsOldRecords = true;
+        return new Verdict.Kept();
+    }
+
     private Verdict filterControl(RecordBatch batch, List<AbortedTransaction> stillAborted) {
         CleanedTransactions.Marker marker = transactions.marker(batch, typeOf(batch));
         marker.stillAborted().ifPresent(stillAborted::add);

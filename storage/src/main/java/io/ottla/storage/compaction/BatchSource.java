@@ -2,12 +2,16 @@ package io.ottla.storage.compaction;
 
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.LegacyMessage;
 import io.ottla.storage.segment.SegmentFacts;
+import io.ottla.wire.batch.LegacyBatch;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.Bytes;
+import io.ottla.wire.io.MalformedMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
@@ -20,7 +24,9 @@ final class BatchSource {
     private final int sizeBytes;
     private final long endOffset;
     private final LongConsumer onRead;
-    private final RecordBatch batch = new RecordBatch();
+    private final RecordBatch stored = new RecordBatch();
+    private final int unpackedBytesMax;
+    private Optional<RecordBatch> batch = Optional.empty();
     private ByteBuffer block;
     private int blockStart;
     private int next;
@@ -29,16 +35,17 @@ final class BatchSource {
     /**
      * @param endOffset where the next segment begins
      * @param block the buffer to read into; replaced by a larger one if a batch does not fit
-     * @param onRead is told how many bytes were read
      */
-    BatchSource(DiskFile file, Path path, SegmentFacts segment, long endOffset, ByteBuffer block, LongConsumer onRead) {
+    BatchSource(
+            DiskFile file, Path path, SegmentFacts segment, long endOffset, ByteBuffer block, Compaction.Tools tools) {
         this.file = file;
         this.path = path;
         this.sizeBytes = segment.sizeBytes();
         this.nextOffset = segment.baseOffset();
         this.endOffset = endOffset;
         this.block = block.clear().limit(0);
-        this.onRead = onRead;
+        this.onRead = tools.throttle();
+        this.unpackedBytesMax = tools.unpackedBytesMax();
     }
 
     /** Moves to the next batch; returns false at the end. */
@@ -46,32 +53,55 @@ final class BatchSource {
         if (next >= sizeBytes) {
             return false;
         }
-        load(RecordBatch.HEADER_SIZE);
-        batch.wrap(block, next - blockStart);
-        int length = batch.length();
-        if (batch.magic() != RecordBatch.MAGIC
-                || length < RecordBatch.HEADER_SIZE - RecordBatch.LENGTH_PREFIX_SIZE
-                || length > sizeBytes - next - RecordBatch.LENGTH_PREFIX_SIZE) {
-            throw damaged("its length is " + length + " and its magic " + batch.magic());
-        }
-        load(batch.sizeInBytes());
-        batch.wrap(block, next - blockStart);
-        if (!batch.isCrcValid()) {
-            throw damaged("its CRC is wrong");
-        }
+        loadStored();
+        batch = upgraded();
+        RecordBatch header = batch.orElseGet(() -> LegacyMessage.headerOf(stored));
         // The CRC does not cover the base offset.
-        if (batch.baseOffset() < nextOffset || batch.lastOffsetDelta() < 0 || batch.nextOffset() > endOffset) {
-            throw damaged("its offsets are " + batch.baseOffset() + " to " + batch.lastOffset() + ", but only "
+        if (header.baseOffset() < nextOffset || header.lastOffsetDelta() < 0 || header.nextOffset() > endOffset) {
+            throw damaged("its offsets are " + header.baseOffset() + " to " + header.lastOffset() + ", but only "
                     + nextOffset + " to " + (endOffset - 1) + " are possible");
         }
-        nextOffset = batch.nextOffset();
-        next += batch.sizeInBytes();
+        nextOffset = header.nextOffset();
+        next += stored.sizeInBytes();
         return true;
     }
 
-    /** The current batch, whole. {@link #advance} moves this same view to the next batch. */
-    RecordBatch batch() {
+    private void loadStored() throws IOException {
+        load(LegacyMessage.UP_TO_MAGIC);
+        stored.wrap(block, next - blockStart);
+        int length = stored.length();
+        boolean isFramed = stored.magic() == RecordBatch.MAGIC
+                ? length >= RecordBatch.HEADER_SIZE - RecordBatch.LENGTH_PREFIX_SIZE
+                : LegacyMessage.hasMagic(stored) && length >= LegacyMessage.V0_LENGTH_MIN;
+        if (!isFramed || length > sizeBytes - next - RecordBatch.LENGTH_PREFIX_SIZE) {
+            throw damaged("its length is " + length + " and its magic " + stored.magic());
+        }
+        load(stored.sizeInBytes());
+        stored.wrap(block, next - blockStart);
+        if (!LegacyBatch.isIntact(stored)) {
+            throw damaged("its CRC is wrong");
+        }
+    }
+
+    private Optional<RecordBatch> upgraded() {
+        try {
+            return Optional.of(LegacyBatch.upgraded(stored, unpackedBytesMax));
+        } catch (MalformedMessage unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The current batch, whole, until the next {@link #advance}. A legacy message is converted to a batch. Empty if
+     * that fails, because its content is invalid or too large.
+     */
+    Optional<RecordBatch> batch() {
         return batch;
+    }
+
+    /** The current batch or legacy message as it is in the file. A legacy message is smaller than its batch. */
+    ByteBuffer storedBytes() {
+        return stored.bytes();
     }
 
     /** The buffer in use. The next {@code BatchSource} can reuse it. */

@@ -1,8 +1,10 @@
 package io.ottla.storage.compaction;
 
+import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.FilePool;
+import io.ottla.storage.segment.LegacyMessage;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentFileName;
@@ -64,12 +66,15 @@ final class CleanedSegment {
         if (size == 0) {
             return;
         }
+        // A tombstone grows when it gets its delete horizon, most of all in a legacy message.
+        Invariant.check(size <= Integer.MAX_VALUE - segment.sizeBytes(), "a compacted segment stays below 2 GiB");
         int start = batches.position();
         int end = batches.limit();
         segment.write(new ByteBuffer[] {batches}, 1);
         onWritten.accept(size);
         for (int at = start; at < end; at += view.sizeInBytes()) {
-            segment.noteAppended(view.wrap(batches, at), plan.rules().indexIntervalBytes());
+            segment.noteAppended(
+                    LegacyMessage.headerOf(view.wrap(batches, at)), plan.rules().indexIntervalBytes());
         }
     }
 

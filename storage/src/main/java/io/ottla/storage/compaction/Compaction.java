@@ -214,7 +214,10 @@ public final class Compaction {
             BatchSource source = source(file, segment);
             while (source.advance()) {
                 checkCancelled();
-                RecordBatch batch = source.batch();
+                if (source.batch().isEmpty()) {
+                    continue;
+                }
+                RecordBatch batch = source.batch().get();
                 boolean counts =
                         batch.isControl() ? endTransaction(batch, transactions) : !transactions.noteRecords(batch);
                 if (counts && batch.lastOffset() >= plan.range().firstDirtyOffset() && !mapKeys(batch, keys)) {
@@ -289,10 +292,12 @@ public final class Compaction {
             BatchSource source = source(file, segment);
             while (source.advance()) {
                 checkCancelled();
-                switch (filter.filter(source.batch(), stillAborted)) {
+                BatchFilter.Verdict verdict = source.batch()
+                        .map(batch -> filter.filter(batch, stillAborted))
+                        .orElseGet(filter::keepUnread);
+                switch (verdict) {
                     case BatchFilter.Verdict.Dropped dropped -> changed = true;
-                    case BatchFilter.Verdict.Kept kept ->
-                        target.add(source.batch().bytes());
+                    case BatchFilter.Verdict.Kept kept -> target.add(source.storedBytes());
                     case BatchFilter.Verdict.Replaced replaced -> {
                         changed = true;
                         target.add(replaced.batch());
@@ -309,7 +314,7 @@ public final class Compaction {
     }
 
     private BatchSource source(DiskFile file, SegmentFacts segment) {
-        return new BatchSource(file, pathOf(segment), segment, endOf(segment), block, tools.throttle());
+        return new BatchSource(file, pathOf(segment), segment, endOf(segment), block, tools);
     }
 
     /** The base offset of the next segment. */

@@ -5,6 +5,8 @@ import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.wire.batch.BatchCursor;
+import io.ottla.wire.batch.LegacyBatch;
+import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -84,15 +86,16 @@ public final class LogCopy {
         BatchCursor batches = new BatchCursor(read(slice));
         boolean anew = fromOffset > endOffset() || copy.sizeBytes() == 0;
         while (batches.advance()) {
-            ByteBuffer batch = batches.batch().bytes();
+            RecordBatch batch = LegacyBatch.upgraded(batches.batch());
             if (anew) {
                 // Readers may start at fromOffset even if compaction has left no record there.
-                restartAt(Math.min(fromOffset, batches.batch().baseOffset()), nowMs);
+                restartAt(Math.min(fromOffset, batch.baseOffset()), nowMs);
                 anew = false;
             }
-            if (copy.stage(batch, AppendOrigin.REPLICATION, NO_EPOCH, nowMs) instanceof StageResult.Rejected rejected) {
-                throw new IllegalStateException("A batch of " + copy.partition() + " at offset "
-                        + batches.batch().baseOffset() + " cannot be added to the copy: " + rejected.message());
+            if (copy.stage(batch.bytes(), AppendOrigin.REPLICATION, NO_EPOCH, nowMs)
+                    instanceof StageResult.Rejected rejected) {
+                throw new IllegalStateException("A batch of " + copy.partition() + " at offset " + batch.baseOffset()
+                        + " cannot be added to the copy: " + rejected.message());
             }
         }
         copy.write();

@@ -22,9 +22,10 @@ import java.util.zip.CRC32;
  */
 public final class LegacyMessage {
     /** Bytes up to and including the magic byte, which tells the format. */
-    static final int UP_TO_MAGIC = 17;
+    public static final int UP_TO_MAGIC = 17;
 
-    static final int V0_LENGTH_MIN = 14;
+    /** The smallest length that a message can state. */
+    public static final int V0_LENGTH_MIN = 14;
 
     private static final int CRC_AT = 12;
     private static final int MAGIC_AT = 16;
@@ -66,6 +67,11 @@ public final class LegacyMessage {
             return Optional.empty();
         }
         return Optional.of(header(start.getLong(0), length, timestamp(start)));
+    }
+
+    /** The header that {@link #read} gives a legacy message. A batch of the current format is returned as it is. */
+    public static RecordBatch headerOf(RecordBatch stored) {
+        return hasMagic(stored) ? header(stored.baseOffset(), stored.length(), timestamp(stored.bytes())) : stored;
     }
 
     private static int crcOf(LogFile file, long from, int count) throws IOException {

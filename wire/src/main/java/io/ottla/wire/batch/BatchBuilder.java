@@ -75,6 +75,14 @@ public final class BatchBuilder {
         return builder;
     }
 
+    /** Starts a batch that replaces a legacy message, with the same compression and kind of timestamps. */
+    static BatchBuilder inPlaceOf(LegacyFields message) {
+        BatchBuilder builder = new BatchBuilder(RecordBatch.HEADER_SIZE + message.sizeInBytes())
+                .compression(Compression.forId(message.compressionId()).orElse(Compression.NONE));
+        builder.replacesAnother = true;
+        return message.hasAppendTime() ? builder.appendTime(message.timestamp()) : builder;
+    }
+
     /** Compresses the records at the default level. */
     public BatchBuilder compression(Compression newCompression) {
         return compression(newCompression, newCompression.defaultLevel());

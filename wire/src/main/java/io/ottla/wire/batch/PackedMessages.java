@@ -2,88 +2,94 @@ package io.ottla.wire.batch;
 
 import io.ottla.wire.io.MalformedMessage;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
- * Reads offsets and timestamps from a compressed message of format v1, which contains other messages. Brokers stored
- * such messages before Kafka 0.11 introduced batches. For use by one thread.
- *
- * <pre>
- *    0 int64 offset of the last inner message
- *    8 int32 length of all that follows
- *   12 int32 CRC-32
- *   16 int8  magic
- *   17 int8  attributes
- *   18 int64 largest timestamp of the inner messages
- *   26 int32 length of the key, and the key
- *      int32 length of the value, and the value: the inner messages, in the same layout, with relative offsets
- * </pre>
+ * Reads a compressed message of format v0 or v1, whose value contains other messages. The outer message has the offset
+ * of the last inner one. Inner offsets are absolute in v0, and relative in v1. For use by one thread.
  */
 public final class PackedMessages implements TimedRecords {
-    private static final int LENGTH_AT = 8;
-    private static final int AFTER_LENGTH = 12;
-    private static final int MAGIC_AT = 16;
-    private static final int ATTRIBUTES_AT = 17;
-    private static final int COMPRESSION_MASK = 0x07;
-    private static final int APPEND_TIME_MASK = 0x08;
-    private static final int TIMESTAMP_AT = 18;
-    private static final int KEY_LENGTH_AT = 26;
-    private static final int LENGTHS_SIZE = 8;
-
     private final RecordInput bytes;
-    private final ByteBuffer outer;
+    private final LegacyFields outer;
     private final long baseOffset;
-    /** The current message, up to its timestamp. */
-    private ByteBuffer message;
+    /** The first bytes of the current message. */
+    private LegacyFields message;
+    /** The number of further bytes of the current message. */
+    private int unreadBytes;
 
-    private PackedMessages(ByteBuffer outer, long baseOffset, int unpackedBytesMax) {
+    private PackedMessages(LegacyFields outer, long baseOffset, int unpackedBytesMax) {
         this.outer = outer;
         this.baseOffset = baseOffset;
-        long valueAt = (long) KEY_LENGTH_AT + LENGTHS_SIZE + Math.max(0, outer.getInt(KEY_LENGTH_AT));
-        if (valueAt > outer.limit()) {
-            throw new MalformedMessage("a message ends within its key");
-        }
-        ByteBuffer value = outer.slice((int) valueAt, outer.limit() - (int) valueAt);
         try {
-            this.bytes = new RecordInput(outer.get(ATTRIBUTES_AT) & COMPRESSION_MASK, value, unpackedBytesMax);
+            this.bytes = new RecordInput(outer.compressionId(), packedIn(outer), unpackedBytesMax);
         } catch (UnpackException e) {
             throw new MalformedMessage(e.getMessage(), e);
         }
     }
 
+    private static ByteBuffer packedIn(LegacyFields outer) {
+        ByteBuffer value = outer.value();
+        if (value == null) {
+            throw new MalformedMessage("a compressed message has no value");
+        }
+        boolean isOldLz4 = outer.isV0() && outer.compressionId() == Compression.LZ4.id();
+        return isOldLz4 && Compression.LZ4.missingLibrary().isEmpty() ? LegacyLz4.corrected(value) : value;
+    }
+
     /**
-     * Opens a message, which must be complete in its buffer.
+     * Opens a message, which must fill its buffer.
      *
      * @param unpackedBytesMax the limit for the unpacked size; a larger message is malformed
      */
     public static PackedMessages open(ByteBuffer message, int unpackedBytesMax) {
-        // Relative offsets count from the first message, but the outer message has the offset of the last one.
-        long lastDelta = 0;
-        try (PackedMessages all = new PackedMessages(message, 0, unpackedBytesMax)) {
+        LegacyFields outer = new LegacyFields(message);
+        long lastInner = -1;
+        try (PackedMessages all = new PackedMessages(outer, 0, unpackedBytesMax)) {
             while (all.advance()) {
-                lastDelta = all.offset();
+                if (all.offset() <= lastInner) {
+                    throw new MalformedMessage("the messages within offset " + outer.offset() + " are out of order");
+                }
+                lastInner = all.offset();
             }
         }
-        long lastOffset = message.getLong(0);
-        if (lastDelta < 0 || lastDelta > lastOffset) {
+        if (lastInner < 0 || lastInner > outer.offset() || (outer.isV0() && lastInner != outer.offset())) {
             throw new MalformedMessage(
-                    "the message with offset " + lastOffset + " contains the relative offset " + lastDelta);
+                    "the message with offset " + outer.offset() + " ends with the inner offset " + lastInner);
         }
-        return new PackedMessages(message, lastOffset - lastDelta, unpackedBytesMax);
+        return new PackedMessages(outer, outer.offset() - lastInner, unpackedBytesMax);
     }
 
     @Override
     public boolean advance() {
         try {
+            bytes.skip(unreadBytes);
+            unreadBytes = 0;
             if (bytes.isAtEnd()) {
                 return false;
             }
-            message = bytes.take(KEY_LENGTH_AT);
-            int left = message.getInt(LENGTH_AT) - (KEY_LENGTH_AT - AFTER_LENGTH);
-            if (left < 0) {
-                throw new MalformedMessage("a message states a length of " + message.getInt(LENGTH_AT));
+            message = new LegacyFields(bytes.take(LegacyFields.SIZE_MIN));
+            if (message.sizeInBytes() < LegacyFields.SIZE_MIN) {
+                throw new MalformedMessage("a message states a size of " + message.sizeInBytes());
             }
-            bytes.skip(left);
+            unreadBytes = message.sizeInBytes() - LegacyFields.SIZE_MIN;
             return true;
+        } catch (UnpackException e) {
+            throw new MalformedMessage(e.getMessage(), e);
+        }
+    }
+
+    /** Reads the current message with its key and value. Call it at most once for each message. */
+    BatchRecord readRecord() {
+        if (message.compressionId() != Compression.NONE.id()) {
+            throw new MalformedMessage("a compressed message contains another compressed one");
+        }
+        try {
+            ByteBuffer rest = bytes.take(unreadBytes);
+            unreadBytes = 0;
+            LegacyFields whole = new LegacyFields(ByteBuffer.allocate(message.sizeInBytes())
+                    .put(message.bytes())
+                    .put(rest));
+            return new BatchRecord(offset(), timestamp(), whole.key(), whole.value(), List.of());
         } catch (UnpackException e) {
             throw new MalformedMessage(e.getMessage(), e);
         }
@@ -91,15 +97,12 @@ public final class PackedMessages implements TimedRecords {
 
     @Override
     public long offset() {
-        return baseOffset + message.getLong(0);
+        return baseOffset + message.offset();
     }
 
     @Override
     public long timestamp() {
-        if ((outer.get(ATTRIBUTES_AT) & APPEND_TIME_MASK) != 0) {
-            return outer.getLong(TIMESTAMP_AT);
-        }
-        return message.get(MAGIC_AT) == 0 ? RecordBatch.NO_TIMESTAMP : message.getLong(TIMESTAMP_AT);
+        return outer.hasAppendTime() ? outer.timestamp() : message.timestamp();
     }
 
     @Override

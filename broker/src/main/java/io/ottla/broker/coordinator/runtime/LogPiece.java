@@ -1,8 +1,10 @@
 package io.ottla.broker.coordinator.runtime;
 
+import io.ottla.storage.segment.LegacyMessage;
 import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.ControlType;
+import io.ottla.wire.batch.LegacyBatch;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.RecordReader;
 import io.ottla.wire.io.MalformedMessage;
@@ -51,12 +53,13 @@ record LogPiece<E extends CoordinatorEvent>(
         List<String> damaged = new ArrayList<>();
         BatchCursor cursor = new BatchCursor(bytes);
         while (cursor.advance()) {
-            RecordBatch batch = cursor.batch();
-            nextOffset = batch.nextOffset();
-            if (!batch.isCrcValid()) {
-                damaged.add("offsets " + batch.baseOffset() + " to " + batch.lastOffset());
+            RecordBatch header = LegacyMessage.headerOf(cursor.batch());
+            nextOffset = header.nextOffset();
+            if (!LegacyBatch.isIntact(cursor.batch())) {
+                damaged.add("offsets " + header.baseOffset() + " to " + header.lastOffset());
                 continue;
             }
+            RecordBatch batch = LegacyBatch.upgraded(cursor.batch(), UNPACKED_BYTES_MAX);
             try (RecordReader records = RecordReader.open(batch, UNPACKED_BYTES_MAX)) {
                 while (records.hasNext()) {
                     BatchRecord record = records.next();
