@@ -11,10 +11,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 
 /**
- * For tests: unpacks, copies, compares and deletes data folders. A copy of a folder that a broker is using looks as if
- * the broker was killed.
+ * For tests: packs, unpacks, copies, compares and deletes data folders. A copy of a folder that a broker is using looks
+ * as if the broker was killed.
  */
 final class Folders {
     private Folders() {}
@@ -25,6 +26,15 @@ final class Folders {
                 Path file = to.resolve(entry.getName());
                 Files.createDirectories(file.getParent());
                 Files.copy(entries, file);
+            }
+        }
+    }
+
+    static void pack(Path folder, Path zip) throws IOException {
+        try (ZipOutputStream entries = new ZipOutputStream(Files.newOutputStream(zip))) {
+            for (Path file : files(folder)) {
+                entries.putNextEntry(new ZipEntry(folder.relativize(file).toString()));
+                Files.copy(file, entries);
             }
         }
     }

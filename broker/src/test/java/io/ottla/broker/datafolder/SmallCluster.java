@@ -37,8 +37,10 @@ final class SmallCluster {
     /** The value of the records of a transaction that was aborted. */
     static final String ABORTED = "refused";
 
+    static final long FIRST_RECORD_MS = 1_760_000_000_000L;
+
+    private static final short DEFAULT_REPLICAS = -1;
     private static final long ANSWER_WITHIN_S = 60;
-    private static final long FIRST_RECORD_MS = 1_760_000_000_000L;
     private static final long LONGER_THAN_A_SEGMENT_MS = 10_000;
     private static final TopicPartition EVENTS = new TopicPartition("events", 0);
     private static final Map<String, String> SHORT_SEGMENTS = Map.of("segment.ms", "1000", "retention.ms", "-1");
@@ -53,9 +55,12 @@ final class SmallCluster {
 
     /** Settings under which offsets and transactional ids do not expire during a test, and no topic is compacted. */
     static Settings.Builder settings(Path folder) {
+        return settings().listen("127.0.0.1", 0).data(folder);
+    }
+
+    /** Like {@link #settings(Path)}, without listeners and folders. */
+    static Settings.Builder settings() {
         return Settings.builder()
-                .listen("127.0.0.1", 0)
-                .data(folder)
                 .set("offsets.topic.num.partitions", "1")
                 .set("transaction.state.log.num.partitions", "1")
                 .set("offsets.retention.minutes", Integer.toString(Integer.MAX_VALUE))
@@ -70,9 +75,9 @@ final class SmallCluster {
     static void fill(String bootstrapServers) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers))) {
             get(admin.createTopics(List.of(
-                            new NewTopic("events", 1, (short) 1).configs(SHORT_SEGMENTS),
-                            new NewTopic("state", 1, (short) 1).configs(COMPACTED),
-                            new NewTopic("payments", 2, (short) 1).configs(ONE_SEGMENT)))
+                            new NewTopic("events", 1, DEFAULT_REPLICAS).configs(SHORT_SEGMENTS),
+                            new NewTopic("state", 1, DEFAULT_REPLICAS).configs(COMPACTED),
+                            new NewTopic("payments", 2, DEFAULT_REPLICAS).configs(ONE_SEGMENT)))
                     .all());
             produce(bootstrapServers);
             commitTransactions(bootstrapServers);
@@ -184,7 +189,7 @@ final class SmallCluster {
     }
 
     /** The readable records of a partition. Damaged ones are skipped. */
-    private static List<String> records(Consumer<String, String> consumer, TopicPartition partition) {
+    static List<String> records(Consumer<String, String> consumer, TopicPartition partition) {
         List<String> records = new ArrayList<>();
         consumer.assign(List.of(partition));
         consumer.seekToBeginning(List.of(partition));
@@ -218,13 +223,13 @@ final class SmallCluster {
         return configs;
     }
 
-    private static Producer<String, String> producer(String bootstrapServers, Map<String, Object> more) {
+    static Producer<String, String> producer(String bootstrapServers, Map<String, Object> more) {
         Map<String, Object> configs = new TreeMap<>(more);
         configs.put("bootstrap.servers", bootstrapServers);
         return new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer());
     }
 
-    private static Consumer<String, String> consumer(String bootstrapServers, Map<String, Object> more) {
+    static Consumer<String, String> consumer(String bootstrapServers, Map<String, Object> more) {
         Map<String, Object> configs = new TreeMap<>(more);
         configs.put("bootstrap.servers", bootstrapServers);
         configs.put("auto.offset.reset", "earliest");
@@ -234,7 +239,7 @@ final class SmallCluster {
         return new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer());
     }
 
-    private static <T> T get(KafkaFuture<T> future) {
+    static <T> T get(KafkaFuture<T> future) {
         try {
             return future.get(ANSWER_WITHIN_S, TimeUnit.SECONDS);
         } catch (Exception failed) {
