@@ -3,13 +3,17 @@ package io.ottla.broker;
 import io.ottla.broker.config.Settings;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.driver.MetadataCheck;
+import io.ottla.controller.driver.TieredTopics;
 import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.dirs.FoundFolders;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.dirs.OpenRequest;
 import io.ottla.storage.disk.Disk;
+import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -43,6 +47,7 @@ final class DataFolderOpening {
                 folder -> MetadataCheck.directoryIds(disk, folder, nodeId),
                 settings.storage().reserve());
         try (FoundFolders found = FoundFolders.find(disk, request)) {
+            refuseTieredLogs(TieredTopics.in(disk, metadataFolder), found);
             MetadataCheck.run(
                     disk,
                     metadataFolder,
@@ -50,6 +55,26 @@ final class DataFolderOpening {
                     others(settings),
                     settings.controller().log().acceptedEndOffset());
             return found.open();
+        }
+    }
+
+    /** The older records of a tiered topic may be in the remote storage only, so its local logs are incomplete. */
+    private static void refuseTieredLogs(Map<Uuid, String> tiered, FoundFolders found) throws DataFolderException {
+        if (tiered.isEmpty()) {
+            return;
+        }
+        List<String> topics = found.topicIds().values().stream()
+                .filter(tiered::containsKey)
+                .map(tiered::get)
+                .distinct()
+                .sorted()
+                .toList();
+        if (!topics.isEmpty()) {
+            throw new DataFolderException("The data folders hold logs of topics with remote.storage.enable=true: "
+                    + String.join(", ", topics) + ". Ottla has no tiered storage, and cannot serve their remote"
+                    + " records. Nothing was changed. Keep this node on Kafka until these topics are deleted, on other"
+                    + " brokers, or no longer tiered. To start without their replicas, move their partitions' folders"
+                    + " out of the data folders");
         }
     }
 

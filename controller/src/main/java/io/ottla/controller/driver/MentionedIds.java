@@ -1,13 +1,10 @@
 package io.ottla.controller.driver;
 
 import io.ottla.controller.record.ControlRecords;
-import io.ottla.controller.record.MetadataBatches;
 import io.ottla.controller.record.MetadataVisitor;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.DiskFile;
 import io.ottla.wire.batch.ControlType;
-import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.VotersRecord;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
@@ -16,11 +13,8 @@ import io.ottla.wire.record.metadata.RemoveTopicRecord;
 import io.ottla.wire.record.metadata.TopicRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -30,8 +24,6 @@ import java.util.Set;
  * Immutable after {@link #read}.
  */
 final class MentionedIds implements MetadataVisitor {
-    private static final int WINDOW_BYTES = 1 << 20;
-
     private final Set<Uuid> topics = new HashSet<>(Set.of(Uuid.METADATA_TOPIC));
     private final Set<Uuid> deletedTopics = new HashSet<>();
     private final Map<Integer, Set<Uuid>> voterDirectories = new HashMap<>();
@@ -41,40 +33,8 @@ final class MentionedIds implements MetadataVisitor {
 
     static MentionedIds read(Disk disk, MetadataFolder folder) throws IOException {
         MentionedIds ids = new MentionedIds();
-        if (disk.exists(folder.log())) {
-            List<String> names = disk.list(folder.log());
-            for (String suffix : List.of(".checkpoint", ".log")) {
-                for (String name : names) {
-                    if (name.endsWith(suffix)) {
-                        ids.visit(disk, folder.log().resolve(name));
-                    }
-                }
-            }
-        }
+        MetadataFiles.in(disk, folder).visit(ids);
         return ids;
-    }
-
-    /** Reads a file piece by piece, since a segment may be larger than the heap. */
-    private void visit(Disk disk, Path path) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
-            ByteBuffer window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, file.size()));
-            long position = 0;
-            while (position < file.size() && window.capacity() <= 2 * MetadataBatches.BATCH_BYTES_MAX) {
-                file.read(position, window.clear());
-                int wholeBytes = MetadataBatches.visit(window.flip(), this);
-                if (wholeBytes == 0 && window.limit() < window.capacity()) {
-                    return;
-                }
-                if (wholeBytes == 0) {
-                    window = ByteBuffer.allocate(2 * window.capacity());
-                }
-                position += wholeBytes;
-            }
-        } catch (NoSuchFileException deleted) {
-            // A running controller deletes old files.
-        } catch (MalformedMessage damaged) {
-            // The ids before the damage have been collected.
-        }
     }
 
     /** The ids of all topics, including deleted ones. */
