@@ -214,6 +214,7 @@
                     <include>NOTICE</include>
                     <include>bin/ottla</include>
                     <include>bin/check</include>
+                    <include>bin/launcher/*</include>
                     <include>image/**</include>
                     <include>monitoring/**</include>
                   </includes>
