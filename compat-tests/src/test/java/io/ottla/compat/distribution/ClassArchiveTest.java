@@ -37,7 +37,7 @@ class ClassArchiveTest {
         Files.writeString(java, """
             #!/bin/sh
             for option in "$@"; do
-              case $option in -XX:AOTCacheOutput=*) echo archive > "${option#*=}" && exit ;; esac
+              case $option in -XX:AOTCacheOutput=*) echo "$@" > "${option#*=}" && exit ;; esac
             done
             echo "$@"
             """);
@@ -81,6 +81,16 @@ class ClassArchiveTest {
 
         assertThat(launch("start").text()).contains("lib/start-java-99");
         assertThat(launch("start", "--config", file.toString()).text()).contains("lib/start-java-99");
+    }
+
+    /** Machine code from one processor crashes the JVM on another. The stand-in writes its options into the archive. */
+    @Test
+    void machineCodeIsNeitherStoredNorLoaded() throws IOException {
+        String withoutCode = "-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching";
+
+        assertThat(Files.readString(folder.resolve("lib/start-java-99"))).contains(withoutCode);
+        assertThat(Files.readString(folder.resolve("lib/cluster-java-99"))).contains(withoutCode);
+        assertThat(launch("start").text()).contains(withoutCode);
     }
 
     @Test
