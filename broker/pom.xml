@@ -146,6 +146,9 @@
                   <directory>${project.build.directory}/ottla/lib</directory>
                 </fileset>
                 <fileset>
+                  <directory>${project.build.directory}/ottla/native</directory>
+                </fileset>
+                <fileset>
                   <directory>${project.build.directory}/ottla/demo</directory>
                 </fileset>
                 <fileset>
@@ -172,6 +175,30 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/ottla/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+          <!-- Unpacks the native code of zstd and snappy to native/PLATFORM. bin/launcher/options tells why. -->
+          <execution>
+            <id>collect-native-code</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>zstd-jni,snappy-java</includeArtifactIds>
+              <includes>linux/amd64/*.so,linux/aarch64/*.so,**/Linux/x86_64*/*.so,**/Linux/aarch64/*.so</includes>
+              <fileMappers>
+                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
+                  <pattern>.*[Ll]inux/</pattern>
+                  <replacement>native/</replacement>
+                </fileMapper>
+                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
+                  <pattern>amd64</pattern>
+                  <replacement>x86_64</replacement>
+                </fileMapper>
+              </fileMappers>
+              <outputDirectory>${project.build.directory}/ottla</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
           <execution>
