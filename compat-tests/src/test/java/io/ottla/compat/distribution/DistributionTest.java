@@ -20,15 +20,15 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("quick")
 class DistributionTest {
+    private static final List<String> CODECS = List.of("lz4-java", "snappy-java", "zstd-jni");
+
     private static final List<String> NAMED = List.of(
             "ottla-(wire|storage|controller|broker)",
             "netty-(handler|transport|transport-native-unix-common|buffer|common|codec-base|resolver)",
             "jctools-core",
             "pcollections",
             "re2j",
-            "lz4-java",
-            "zstd-jni",
-            "snappy-java",
+            String.join("|", CODECS),
             "prometheus-metrics-(exposition-textformats|model|config)",
             "slf4j-api",
             "logback-(classic|core)",
@@ -36,7 +36,7 @@ class DistributionTest {
 
     /** The jars in the folder {@code demo}. */
     private static final List<String> NAMED_FOR_THE_DEMO =
-            List.of("ottla-demo", "kafka-clients", "slf4j-api", "logback-(classic|core)");
+            List.of("ottla-demo", "kafka-clients", String.join("|", CODECS), "slf4j-api", "logback-(classic|core)");
 
     /** The jars in the folder {@code tools}, for Kafka's command line tools. */
     private static final List<String> NAMED_FOR_THE_TOOLS = List.of(
@@ -49,6 +49,7 @@ class DistributionTest {
             "metrics-core",
             "commons-validator",
             "jose4j",
+            String.join("|", CODECS),
             "log4j-(api|to-slf4j)",
             "slf4j-(api|simple)",
             "ottla-tools");
@@ -65,6 +66,14 @@ class DistributionTest {
         assertThat(jars)
                 .isNotEmpty()
                 .allSatisfy(jar -> assertThat(jar.getFileName().toString()).matches(named));
+    }
+
+    /** A client cannot choose the compression of the records that it reads. */
+    @Test
+    void everyProgramHasAllCodecs() throws IOException {
+        for (String folder : List.of("lib", "demo", "tools")) {
+            assertThat(jars(folder).toString()).contains(CODECS);
+        }
     }
 
     @Test
