@@ -35,9 +35,10 @@ class LauncherTest {
         return ToolProcess.run(command, null, AT_MOST);
     }
 
-    @Test
-    void anotherGarbageCollectorCanBeChosen() {
-        ToolResult version = launch("OTTLA_OPTS=-XX:+UseG1GC", "--version");
+    @ParameterizedTest
+    @CsvSource({"OTTLA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"})
+    void anotherGarbageCollectorCanBeChosen(String variable) {
+        ToolResult version = launch(variable + "=-XX:+UseG1GC", "--version");
 
         assertThat(version.exitCode()).as(version.toString()).isZero();
     }
