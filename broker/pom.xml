@@ -201,6 +201,40 @@
               <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
+          <!-- Some libraries come without the text of their license. These jars have the standard wording. -->
+          <execution>
+            <id>collect-licenses</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.prometheus</groupId>
+                  <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+                  <includes>META-INF/LICENSE</includes>
+                  <fileMappers>
+                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.MergeFileMapper">
+                      <targetName>Apache-2.0</targetName>
+                    </fileMapper>
+                  </fileMappers>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.junit.jupiter</groupId>
+                  <artifactId>junit-jupiter</artifactId>
+                  <includes>META-INF/LICENSE.md</includes>
+                  <fileMappers>
+                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.MergeFileMapper">
+                      <targetName>EPL-2.0</targetName>
+                    </fileMapper>
+                  </fileMappers>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/ottla/image/licenses</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
           <execution>
             <id>collect-broker</id>
             <phase>package</phase>
