@@ -44,7 +44,8 @@ class ClassArchiveTest {
         assertThat(java.toFile().setExecutable(true)).isTrue();
         Files.createDirectories(folder.resolve("bin"));
         Files.copy(Installation.ottlaHome().resolve("bin/ottla"), folder.resolve("bin/ottla"));
-        Files.createSymbolicLink(folder.resolve("bin/launcher"), Installation.ottlaHome().resolve("bin/launcher"));
+        Files.createSymbolicLink(
+                folder.resolve("bin/launcher"), Installation.ottlaHome().resolve("bin/launcher"));
         Files.createFile(Files.createDirectories(folder.resolve("lib")).resolve("broker.jar"));
         assertThat(launch("prepare").exitCode()).isZero();
     }

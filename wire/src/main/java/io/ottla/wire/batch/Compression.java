@@ -63,14 +63,14 @@ public enum Compression {
         return level == levels.standard || (level >= levels.lowest && level <= levels.highest);
     }
 
-    /**
-     * Returns an error text if the library for this compression is not on the class path. Only the library for LZ4 can
-     * be missing. An embedded broker takes it from the application's {@code kafka-clients}.
-     */
+    /** Loads the library for this compression on first use. Returns an error text if that fails. */
     Optional<String> missingLibrary() {
-        return this == LZ4 && !Lz4Library.IS_PRESENT
-                ? Optional.of("lz4 records need at.yawk.lz4:lz4-java on the broker's class path")
-                : Optional.empty();
+        return switch (this) {
+            case NONE, GZIP -> Optional.empty();
+            case SNAPPY -> CodecLibraries.Snappy.PROBLEM;
+            case LZ4 -> CodecLibraries.Lz4.PROBLEM;
+            case ZSTD -> CodecLibraries.Zstd.PROBLEM;
+        };
     }
 
     /** Returns the codec, and loads its library on first use. {@link #NONE} has no codec. */
@@ -96,19 +96,5 @@ public enum Compression {
             case LZ4 -> 255;
             case ZSTD -> 32_768;
         };
-    }
-
-    /** Looks for the library once, on first use. */
-    private static final class Lz4Library {
-        static final boolean IS_PRESENT = isPresent();
-
-        private static boolean isPresent() {
-            try {
-                Class.forName("net.jpountz.lz4.LZ4Factory", false, Compression.class.getClassLoader());
-                return true;
-            } catch (ClassNotFoundException e) {
-                return false;
-            }
-        }
     }
 }

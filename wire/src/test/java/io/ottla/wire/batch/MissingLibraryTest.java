@@ -15,20 +15,19 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests a broker that is embedded in an application without the lz4 library. */
-class MissingLz4Test {
+/** Tests a broker that lacks the lz4 library, as an embedded one may, or cannot load the native code of a codec. */
+class MissingLibraryTest {
     private static final String HINT = "lz4 records need at.yawk.lz4:lz4-java on the broker's class path";
 
     @Test
     void lz4BatchesThatMustBeUnpackedOrPackedAreRefusedWithTheRemedy()
             throws IOException, ReflectiveOperationException {
-        ByteBuffer packed = Decisions.batch(Compression.LZ4);
-        byte[] bytes = new byte[packed.remaining()];
-        packed.get(bytes);
         try (URLClassLoader withoutLz4 =
                 new URLClassLoader(classPathWithoutLz4(), ClassLoader.getPlatformClassLoader())) {
-            assertThat(decisions(withoutLz4).apply(bytes))
+            assertThat(decisions(withoutLz4).apply(packed(Compression.LZ4)))
                     .containsExactly(
                             "stored as it came: admitted",
                             "sampled: admitted",
@@ -36,6 +35,34 @@ class MissingLz4Test {
                             "packed: UNSUPPORTED_COMPRESSION_TYPE " + HINT,
                             "read from a log: " + HINT);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SNAPPY", "ZSTD"})
+    void batchesThatNeedUnloadableNativeCodeAreRefusedWithTheRemedy(Compression compression)
+            throws IOException, ReflectiveOperationException {
+        try (URLClassLoader withoutNativeCode =
+                new URLClassLoader(classPathWithoutLz4(), ClassLoader.getPlatformClassLoader()) {
+                    @Override
+                    public URL findResource(String name) {
+                        return name.matches(".*\\.(so|dylib|dll)") ? null : super.findResource(name);
+                    }
+                }) {
+            List<String> decisions = decisions(withoutNativeCode).apply(packed(compression));
+
+            assertThat(decisions).startsWith("stored as it came: admitted", "sampled: admitted");
+            assertThat(decisions.subList(2, decisions.size()))
+                    .allSatisfy(decision -> assertThat(decision)
+                            .contains(
+                                    "cannot load the native code for " + compression.configName(), "-Djava.io.tmpdir"));
+        }
+    }
+
+    private static byte[] packed(Compression compression) {
+        ByteBuffer batch = Decisions.batch(compression);
+        byte[] bytes = new byte[batch.remaining()];
+        batch.get(bytes);
+        return bytes;
     }
 
     @SuppressWarnings("unchecked")
@@ -47,7 +74,7 @@ class MissingLz4Test {
 
     private static URL[] classPathWithoutLz4() throws IOException {
         String[] entries = System.getProperty("java.class.path").split(File.pathSeparator);
-        assertThat(entries).anyMatch(MissingLz4Test::isLz4);
+        assertThat(entries).anyMatch(MissingLibraryTest::isLz4);
         Stream.Builder<URL> others = Stream.builder();
         for (String entry : entries) {
             if (!isLz4(entry)) {
@@ -61,7 +88,7 @@ class MissingLz4Test {
         return Path.of(entry).getFileName().toString().startsWith("lz4-java");
     }
 
-    /** Tries an lz4 batch, and an uncompressed batch that a topic stores as lz4. Runs in a class loader without lz4. */
+    /** Tries a compressed batch, and a plain one that a topic compresses alike. Runs in the test's class loader. */
     public static final class Decisions implements Function<byte[], List<String>> {
         private static final long NOW = 1_700_000_000_000L;
         private static final int PRODUCE_VERSION = 9;
@@ -77,11 +104,13 @@ class MissingLz4Test {
 
         @Override
         public List<String> apply(byte[] packed) {
+            Optional<Compression> compression =
+                    Compression.forId(RecordBatch.at(ByteBuffer.wrap(packed), 0).compressionId());
             return List.of(
                     "stored as it came: " + decide(ByteBuffer.wrap(packed), Unpack.IF_NEEDED, Optional.empty()),
                     "sampled: " + decide(ByteBuffer.wrap(packed), Unpack.IF_POSSIBLE, Optional.empty()),
                     "unpacked: " + decide(ByteBuffer.wrap(packed), Unpack.ALWAYS, Optional.empty()),
-                    "packed: " + decide(batch(Compression.NONE), Unpack.IF_NEEDED, Optional.of(Compression.LZ4)),
+                    "packed: " + decide(batch(Compression.NONE), Unpack.IF_NEEDED, compression),
                     "read from a log: " + read(ByteBuffer.wrap(packed)));
         }
 
