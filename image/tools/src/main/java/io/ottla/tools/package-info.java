@@ -1,2 +1,2 @@
-/** Makes Kafka's command line tools start faster. Used by {@code bin/ottla}. */
+/** Makes Kafka's command line tools start faster, and collects the licenses of libraries. Used by {@code bin/ottla}. */
 package io.ottla.tools;
