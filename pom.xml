@@ -75,6 +75,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
+    <jmx-exporter.version>1.0.1</jmx-exporter.version>
     <junit.version>6.1.3</junit.version>
     <kerby.version>2.1.2</kerby.version>
     <!-- The reference logs with this library. Its own jars ask for this version. -->
