@@ -19,7 +19,7 @@ function open () {
     }
     return kept.get(address).json
   }
-  const element = { append () {}, setAttribute () {}, replaceChildren () {}, querySelector: () => null }
+  const element = { append () {}, setAttribute () {}, replaceChildren () {}, querySelector: () => it.openMessage ?? null }
   const context = createContext({
     document: { getElementById: () => element, createElement: () => element, querySelectorAll: () => [], addEventListener () {} },
     location: { hash: '' },
@@ -72,6 +72,17 @@ await check('older messages are asked for without the offset that the user began
   it.page.before = [{ partition: 0, offset: 70 }]
   await it.page.read()
   strictEqual([...it.kept.keys()].at(-1), 'api/topics/t/messages?id=first&before=0:70')
+})
+
+await check('a message that is opened while newer ones are on their way stays', async it => {
+  await it.shownAfter(0)
+  it.kept.clear()
+  it.messages = ['new', 'newer']
+  const shown = it.shownAfter(0)
+  it.openMessage = {}
+  strictEqual(await shown, 'old')
+  it.openMessage = null
+  strictEqual(await it.shownAfter(0), 'new,newer')
 })
 
 process.exit(failures === 0 ? 0 : 1)

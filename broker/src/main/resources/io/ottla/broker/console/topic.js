@@ -31,30 +31,30 @@ class Topic {
       Object.assign(this, { settings: answer.settings, settingsError: answer.error, settingsAt: Date.now() })
     }
     // New messages would push one that is being read out of sight.
-    const isReading = main.querySelector('.message[open]') !== null
-    const follows = this.wanted.follow && this.wanted.from === 'newest' && this.before.length === 0 && !isReading
+    const isReading = () => main.querySelector('.message[open]') !== null
+    const follows = this.wanted.follow && this.wanted.from === 'newest' && this.before.length === 0 && !isReading()
     const ends = it.partitions.map(one => one.endOffset).join()
     // A kept answer may lack the newest messages. Later, retention deletes messages without changing the ends.
     const isOld = Date.now() > this.readAt + (this.isSettled ? 15 * INTERVAL_MS : KEPT_MS)
     if (this.found === null || (follows && ((ends !== this.ends && !this.found.refused) || isOld))) {
       const isSettled = this.found !== null && ends === this.ends
-      await this.read()
-      Object.assign(this, { ends, isSettled, readAt: Date.now() })
+      const { wishes } = this
+      const found = await this.read()
+      // Meanwhile, the user may have asked for something else, or opened a message.
+      if (wishes === this.wishes && (this.found === null || !isReading())) Object.assign(this, { found, ends, isSettled, readAt: Date.now() })
     }
   }
 
-  async read () {
-    const { wishes, wanted } = this
+  read () {
+    const { wanted } = this
     // The broker keeps answers by their address. With the id, it gives none about a deleted topic of the same name.
     const query = { id: this.id, partition: wanted.partition, find: wanted.find }
     if (wanted.from !== 'newest' && this.before.length === 0) {
       query[wanted.from] = (wanted.from === 'time' ? Date.parse(wanted.at) : wanted.at) || 0
     }
     const places = this.before.map(place => `&before=${placeOf(place)}`).join('')
-    const answer = await unlessForbidden(ask(`${this.address}/messages?${parameters(query)}${places}`),
+    return unlessForbidden(ask(`${this.address}/messages?${parameters(query)}${places}`),
       error => ({ messages: [], problems: [error], older: [], refused: error }))
-    // If the user has asked for something else meanwhile, this answer is outdated.
-    this.found = wishes === this.wishes ? answer : this.found
   }
 
   look (before) {
