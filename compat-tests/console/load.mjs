@@ -74,7 +74,7 @@ function readyLine (child) {
 
 // Creates topics and sends ugly messages. Then sends orders until it is stopped, most of them to partition 2. The group
 // "billing" falls behind, and the group "shipping" keeps up.
-export async function startLoad (bootstrap) {
+export async function startLoad (bootstrap, quietTopics = QUIET_TOPICS) {
   const kafka = new Kafka({ clientId: 'load', brokers: [bootstrap], logLevel: logLevel.NOTHING })
   const admin = kafka.admin()
   const producer = kafka.producer()
@@ -86,7 +86,7 @@ export async function startLoad (bootstrap) {
     topics: [
       { topic: 'orders', numPartitions: 6, configEntries: [{ name: 'retention.ms', value: '3600000' }] },
       { topic: 'ugly', numPartitions: 1, configEntries: [{ name: 'message.timestamp.after.max.ms', value: '9223372036854775807' }] },
-      ...Array.from({ length: QUIET_TOPICS }, (_, i) => ({ topic: `quiet-${i}`, numPartitions: 1 }))
+      ...Array.from({ length: quietTopics }, (_, i) => ({ topic: `quiet-${i}`, numPartitions: 1 }))
     ]
   })
   for (const [key, value] of Object.entries(UGLY)) {

@@ -13,11 +13,13 @@ import { startBroker, startLoad } from './load.mjs'
 const { ConfigResourceTypes } = kafkajs
 const PICTURES = process.argv.includes('--pictures') ? fileURLToPath(new URL('../target/console/', import.meta.url)) : null
 const PATIENCE_MS = 30_000
+// More than a page lists, so that quiet-77 needs a search.
+const QUIET_TOPICS = 150
 const WIDTHS = [360, 800, 1400]
 const PAGES = { now: '#/', topics: '#/topics', topic: '#/topics/orders', ugly: '#/topics/ugly', groups: '#/groups', group: '#/groups/shipping', cluster: '#/cluster' }
 
 const broker = await startBroker()
-const load = await startLoad(broker.bootstrap)
+const load = await startLoad(broker.bootstrap, QUIET_TOPICS)
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: ['--no-sandbox'] })
 let failures = 0
 
@@ -78,7 +80,7 @@ waiting.push(check('a topic that is created again shows its own messages and set
   await load.admin.deleteTopics({ topics: [topic] })
   await load.admin.createTopics({ topics: [{ topic }], waitForLeaders: true })
   await send('a new message')
-  // The console looks at a thousand topics less often.
+  // The console looks at many topics less often.
   await page.locator('.message summary', { hasText: 'a new message' }).waitFor({ timeout: 4 * PATIENCE_MS })
   const configEntries = [{ name: 'retention.ms', value: '7654321' }]
   await load.admin.alterConfigs({ resources: [{ type: ConfigResourceTypes.TOPIC, name: topic, configEntries }] })
@@ -86,11 +88,11 @@ waiting.push(check('a topic that is created again shows its own messages and set
   await page.context().close()
 }))
 
-waiting.push(check('the busiest of a thousand topics is first, and others are found', onPage('#/topics', async page => {
+waiting.push(check('the busiest of many topics is first, and others are found', onPage('#/topics', async page => {
   await page.locator('tbody tr:first-child a', { hasText: 'orders' }).first().waitFor()
   await page.keyboard.press('/')
   await page.keyboard.type('quiet-77')
-  await page.getByRole('link', { name: 'quiet-777' }).waitFor()
+  await page.getByRole('link', { name: 'quiet-77' }).waitFor()
   strictEqual(await page.getByRole('searchbox').inputValue(), 'quiet-77')
 })))
 
@@ -105,7 +107,8 @@ waiting.push(check('messages arrive by themselves, but not while one is being re
   const first = () => page.locator('.message').first().getAttribute('data-key')
   const before = await first()
   await page.waitForFunction(old => document.querySelector('.message').dataset.key !== old, before)
-  await page.locator('.message summary').first().click()
+  // A click by the mouse takes several steps, between which the message may be replaced.
+  await page.evaluate(() => document.querySelector('.message summary').click())
   await refreshed(page)
   const opened = await page.locator('.message[open]').getAttribute('data-key')
   await refreshed(page)

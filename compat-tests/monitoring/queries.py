@@ -9,7 +9,7 @@ from pathlib import Path
 
 from cluster import NODES, ROOT, Cluster, Prometheus, await_value
 
-RATE_INTERVAL_S = 15
+RATE_INTERVAL_S = 10
 ORDERS = 500
 CONSUMED = 100
 STEADY_PER_S = 200
@@ -130,16 +130,17 @@ def check_alerts(cluster, prometheus):
 
 def load(cluster):
     """Makes a topic with a steady load, one with a slow group, and two that suffer when a broker is killed."""
-    cluster.start_tool(
-        "kafka-producer-perf-test", "--topic", "steady", "--num-records", "1000000", "--record-size", str(STEADY_BYTES),
-        "--throughput", str(STEADY_PER_S))
-    cluster.start_tool("kafka-console-consumer", "--topic", "steady", "--group", "fast")
     cluster.tool("kafka-console-producer", "--topic", "orders", text="".join(f"order {i}\n" for i in range(ORDERS)))
     cluster.tool(
         "kafka-console-consumer", "--topic", "orders", "--group", "slow", "--from-beginning",
         "--max-messages", str(CONSUMED))
     create(cluster, "strict", "--partitions", "1", "--config", "min.insync.replicas=3")
     create(cluster, "single", "--replica-assignment", str(KILLED))
+    # The steady load begins late and sends few requests, since it would slow down the other tools.
+    cluster.start_tool(
+        "kafka-producer-perf-test", "--topic", "steady", "--num-records", "1000000", "--record-size", str(STEADY_BYTES),
+        "--throughput", str(STEADY_PER_S), "--command-property", "linger.ms=100")
+    cluster.start_tool("kafka-console-consumer", "--topic", "steady", "--group", "fast")
     # The topic exists, so this request adds to the errors. The check of the panel 'Errors' repeats it.
     create(cluster, "orders")
 
