@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,6 +43,9 @@ final class LocalCluster {
 
     private final Path folder;
     private volatile boolean isStopping;
+
+    /** Opens when the processes that are being started exist, so that {@link #stop} finds them all. */
+    private volatile CountDownLatch launchEnded = new CountDownLatch(0);
 
     /**
      * Prepares the nodes.
@@ -119,20 +123,26 @@ final class LocalCluster {
     }
 
     /** Starts processes, and returns their nodes. Starts none after {@link #stop}, since nothing would end them. */
-    private synchronized List<LocalNode> launch(List<LocalNode> wanted) throws IOException {
+    private List<LocalNode> launch(List<LocalNode> wanted) throws IOException {
         List<LocalNode> launched = new ArrayList<>();
-        for (LocalNode node : wanted) {
-            if (!node.isAlive() && !isStopping) {
-                node.start();
-                launched.add(node);
+        launchEnded = new CountDownLatch(1);
+        try {
+            for (LocalNode node : wanted) {
+                if (!node.isAlive() && !isStopping) {
+                    node.start();
+                    launched.add(node);
+                }
             }
+        } finally {
+            launchEnded.countDown();
         }
         return launched;
     }
 
     /** Stops all nodes, and waits for their end. */
-    synchronized void stop() throws InterruptedException {
+    void stop() throws InterruptedException {
         isStopping = true;
+        launchEnded.await();
         List<Process> running = nodes.stream()
                 .filter(LocalNode::isAlive)
                 .map(LocalNode::process)
