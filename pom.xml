@@ -490,6 +490,8 @@
     </pluginManagement>
 
     <plugins>
+      <!-- Modules are built in parallel (.mvn/maven.config). This plugin is not marked as thread-safe, but it finds the
+           JDKs for this module, which is built alone. So .mvn/jvm.config turns off Maven's warning about it. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>

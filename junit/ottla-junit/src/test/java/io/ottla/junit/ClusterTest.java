@@ -10,10 +10,12 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@link OttlaTest} with a cluster of three brokers. */
 @OttlaTest(brokers = 3, topics = "orders:3")
+@Tag("full")
 class ClusterTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -13,6 +13,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -37,6 +38,7 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
         brokerProperties = {"message.max.bytes=${limit.of.the.test}", "log.retention.hours=7"},
         brokerPropertiesLocation = "classpath:broker.properties")
 @TestPropertySource(properties = {"topic.of.the.test=payments", "limit.of.the.test=2097152"})
+@Tag("full")
 class EmbeddedOttlaTest {
     private static final int PATIENCE_S = 30;
 

@@ -19,11 +19,13 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
 import org.springframework.kafka.test.utils.KafkaTestUtils;
 
 /** Tests a broker that the test creates itself, without the annotation {@link EmbeddedOttla}. */
+@Tag("full")
 class OttlaEmbeddedKafkaBrokerTest {
     private static final String LIST_PROPERTY = "address.of.the.test";
 
