@@ -33,6 +33,18 @@ record MetadataFiles(Disk disk, List<Path> paths) {
         return new MetadataFiles(disk, paths);
     }
 
+    /** These files without the older snapshots. There may be many, and a start does not need them to be readable. */
+    MetadataFiles fromLatestSnapshot() {
+        int first = 0;
+        for (int index = 0; index < paths.size(); index++) {
+            if (MetadataFolder.snapshotOf(paths.get(index).getFileName().toString())
+                    .isPresent()) {
+                first = index;
+            }
+        }
+        return new MetadataFiles(disk, paths.subList(first, paths.size()));
+    }
+
     /** Passes all readable records to {@code visitor}. The segments may repeat what the snapshots have. */
     void visit(MetadataVisitor visitor) throws IOException {
         for (Path path : paths) {

@@ -23,7 +23,8 @@ public final class TieredTopics {
 
     /** The names of these topics in the metadata log of {@code dataFolder}, by id. Changes nothing. */
     public static Map<Uuid, String> in(Disk disk, Path dataFolder) throws IOException {
-        MetadataFiles files = MetadataFiles.in(disk, new MetadataFolder(dataFolder));
+        MetadataFiles files =
+                MetadataFiles.in(disk, new MetadataFolder(dataFolder)).fromLatestSnapshot();
         if (!files.contain(KEY)) {
             return Map.of();
         }
@@ -38,9 +39,7 @@ public final class TieredTopics {
 
         @Override
         public void control(ControlType type, ByteBuffer value, long offset) {
-            if (type == ControlType.SNAPSHOT_HEADER) {
-                tiered.clear();
-            }
+            // Control records say nothing about topics.
         }
 
         @Override
