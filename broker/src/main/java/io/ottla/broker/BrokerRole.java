@@ -307,7 +307,7 @@ final class BrokerRole {
         follower.service().partitions().changeInSyncThrough(new InSyncCommands(commands, node.id(), this::brokerEpoch));
         Membership member = join();
         addStops(member);
-        reportMisplaced();
+        new FirstFolderReports(node, partitions(), directoryReports).sendAll();
         node.progress().complete();
         letClientsIn();
     }
@@ -394,20 +394,15 @@ final class BrokerRole {
         } else {
             // Other brokers can lead this broker's partitions until the logs are open. The waits have no time limit,
             // since the other controllers may start later.
-            CompletableFuture<Void> joined = member.join(follower.opened());
+            CompletableFuture<Void> mayLead = new CompletableFuture<>();
+            CompletableFuture<Void> joined = member.join(mayLead);
             node.progress().awaitPatiently(follower.opened(), "getting the cluster's metadata and opening the logs");
+            node.progress().awaitPatiently(member.registration(), "joining the cluster");
+            new FirstFolderReports(node, partitions(), directoryReports).sendForSoleReplicas();
+            mayLead.complete(null);
             node.progress().awaitPatiently(joined, "joining the cluster");
         }
         return member;
-    }
-
-    /** Waits a limited time for the controller, since a replica that has changed its folder may lead only afterwards. */
-    private void reportMisplaced() throws InterruptedException {
-        CompletableFuture<Void> taken = new CompletableFuture<>();
-        follower.service()
-                .reportMisplaced(directoryReports::report)
-                .thenRun(() -> directoryReports.whenTaken(() -> taken.complete(null)));
-        node.progress().awaitAtMost(taken, settings.controller().brokerSessionTimeoutMs(), "reporting data folders");
     }
 
     /** Asks the active controller to let the broker stop. Waits no longer than the broker's session. */

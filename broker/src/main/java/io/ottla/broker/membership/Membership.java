@@ -70,6 +70,7 @@ public final class Membership {
     private final Introduction introduction;
     private final Supplier<List<Uuid>> cordonedLogDirs;
     private final int intervalMs;
+    private final CompletableFuture<Void> hasEpoch = new CompletableFuture<>();
     private final CompletableFuture<Void> active = new CompletableFuture<>();
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private final Set<Uuid> offlineLogDirs = new LinkedHashSet<>();
@@ -142,6 +143,11 @@ public final class Membership {
         return active;
     }
 
+    /** Completes when the broker has an {@link #epoch}. Fails like {@link #join()}. Called from any thread. */
+    public CompletableFuture<Void> registration() {
+        return hasEpoch.applyToEither(active, done -> null);
+    }
+
     private void register() {
         isRegistering = true;
         controller.register(
@@ -153,6 +159,7 @@ public final class Membership {
         isRegistering = false;
         lastRefusal = null;
         epoch = assigned;
+        hasEpoch.complete(null);
         beat();
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.compat.cluster;
 
+import io.ottla.compat.TemporaryFolder;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
@@ -93,6 +94,14 @@ final class GrowingCluster implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    /** Stops a broker of Ottla that is no controller, and starts it on a newly formatted folder. */
+    void replaceDisk(Target broker) {
+        broker.stop();
+        TemporaryFolder.delete(broker.settings().dataFolder());
+        format(TargetKind.OTTLA, broker.settings());
+        broker.start();
     }
 
     /** The address of a node's controller. */
