@@ -114,7 +114,10 @@ public final class BatchAdmission {
         Compression source = Compression.forId(batch.compressionId()).orElseThrow();
         BatchRules.Packing packing = rules.packing().orElse(new BatchRules.Packing(source, source.defaultLevel()));
         boolean repack = packing.compression() != source;
-        if (source == Compression.NONE || repack || isAskedToUnpack(source, rules) || mustUnpack(batch, rules, nowMs)) {
+        if (source == Compression.NONE
+                || repack
+                || isAskedToUnpack(batch, source, rules)
+                || mustUnpack(batch, rules, nowMs)) {
             return inspect(batch, source, packing, rules, nowMs);
         }
         if (cannotHoldItsRecords(batch)) {
@@ -133,6 +136,15 @@ public final class BatchAdmission {
         if (missingLibrary.isPresent()) {
             return refuse(UNSUPPORTED_COMPRESSION_TYPE, missingLibrary.get());
         }
+        long blockBytes = SnappyBlocks.largest(batch);
+        long blockBytesMax =
+                Math.min(rules.unpacking().bytesMax(), rules.unpacking().blockBytesMax());
+        if (blockBytes > blockBytesMax) {
+            return refuse(
+                    MESSAGE_TOO_LARGE,
+                    "a block of snappy unpacks to " + blockBytes + " bytes, but the broker has memory for "
+                            + blockBytesMax + "; send smaller batches, or use another compression");
+        }
         RecordInspection inspection = new RecordInspection(batch, rules, nowMs);
         Admission.Refused refused = inspection.run();
         if (refused != null) {
@@ -146,10 +158,12 @@ public final class BatchAdmission {
         return new Admission.Admitted(batch, false, batch.maxTimestamp() != statedTimestamp);
     }
 
-    private static boolean isAskedToUnpack(Compression source, BatchRules rules) {
+    private static boolean isAskedToUnpack(RecordBatch batch, Compression source, BatchRules rules) {
         return switch (rules.unpacking().when()) {
             case IF_NEEDED -> false;
-            case IF_POSSIBLE -> source.missingLibrary().isEmpty();
+            case IF_POSSIBLE ->
+                source.missingLibrary().isEmpty()
+                        && SnappyBlocks.largest(batch) <= rules.unpacking().blockBytesMax();
             case ALWAYS -> true;
         };
     }

@@ -49,7 +49,7 @@ public record BatchRules(
     public enum Unpack {
         /** Only if another rule or a suspicious header demands it. */
         IF_NEEDED,
-        /** Also if the codec's library is there. An embedded broker may lack it. */
+        /** Also if its blocks fit into memory, and the codec's library is there. An embedded broker may lack it. */
         IF_POSSIBLE,
         /** Each time. A batch is refused if the codec's library is missing. */
         ALWAYS
@@ -82,5 +82,10 @@ public record BatchRules(
         /** Kafka's default for a topic, and Ottla's own limits. */
         public static final Unpacking DEFAULTS = new Unpacking(
                 DEFAULT_UNPACKED_BYTES_MAX, DEFAULT_UNPACKED_BYTES_MAX / 16, ANY_RECORD_BYTES, Unpack.IF_NEEDED);
+
+        /** The largest block that a codec may unpack at once. Rebuilding a batch takes as much memory. */
+        long blockBytesMax() {
+            return 3L * repackedBytesMax;
+        }
     }
 }

@@ -13,12 +13,36 @@ public final class GzipCodec implements Codec {
 
     @Override
     public InputStream unpack(ByteBuffer packed) throws IOException {
-        return new GZIPInputStream(new BufferInput(packed), BUFFER_SIZE);
+        return new ShallowInput(packed);
     }
 
     @Override
     public OutputStream pack(OutputStream sink, int level) throws IOException {
         return new LevelledOutput(sink, level);
+    }
+
+    /** Java's stream calls itself for each empty member, so a long row of them would overflow the stack. */
+    private static final class ShallowInput extends GZIPInputStream {
+        private static final int DEPTH_MAX = 256;
+
+        private int depth;
+
+        ShallowInput(ByteBuffer packed) throws IOException {
+            super(new BufferInput(packed), BUFFER_SIZE);
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            if (depth > DEPTH_MAX) {
+                throw new IOException("too many members in a row are empty");
+            }
+            depth++;
+            try {
+                return super.read(target, offset, length);
+            } finally {
+                depth--;
+            }
+        }
     }
 
     private static final class LevelledOutput extends GZIPOutputStream {

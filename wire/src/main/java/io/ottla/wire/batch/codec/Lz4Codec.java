@@ -15,6 +15,8 @@ import net.jpountz.xxhash.XXHashFactory;
  * unpack any frame of independent blocks, and ignores bytes after the frame.
  */
 public final class Lz4Codec implements Codec {
+    private static final int FRAME_MAGIC = 0x04_22_4D_18;
+
     private final int fastLevel;
 
     /**
@@ -28,6 +30,10 @@ public final class Lz4Codec implements Codec {
 
     @Override
     public InputStream unpack(ByteBuffer packed) throws IOException {
+        // The library would pass over skippable frames, at which Kafka's consumers stop.
+        if (packed.remaining() < Integer.BYTES || packed.getInt(packed.position()) != FRAME_MAGIC) {
+            throw new IOException("they do not begin with a frame");
+        }
         boolean firstFrameOnly = true;
         return new LZ4FrameInputStream(new BufferInput(packed), firstFrameOnly);
     }

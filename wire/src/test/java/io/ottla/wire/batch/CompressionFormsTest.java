@@ -1,0 +1,152 @@
+package io.ottla.wire.batch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.luben.zstd.Zstd;
+import com.sun.management.ThreadMXBean;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.BatchRules.Unpack;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import net.jpountz.lz4.LZ4FrameOutputStream;
+import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
+import net.jpountz.lz4.LZ4FrameOutputStream.FLG.Bits;
+import org.apache.kafka.common.KafkaException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.xerial.snappy.Snappy;
+
+/** Tries forms of compressed records that Java's producer never writes, but other libraries may. */
+class CompressionFormsTest {
+    private static final long NOW = 1_700_000_000_000L;
+    private static final BatchRules RULES = BatchRules.DEFAULTS.unpacking(Unpack.ALWAYS);
+    private static final byte[] RECORDS =
+            ReferenceBatches.bytes(RecordBatch.at(sound(Compression.NONE), 0).records());
+
+    /** LZ4 and zstd share this frame, which has no content. */
+    private static final byte[] SKIPPABLE = hex("502a4d180100000007");
+
+    record Form(String name, ByteBuffer batch) {
+        Admission decide(BatchRules rules) {
+            return BatchAdmission.decide(batch, 13, rules, NOW);
+        }
+    }
+
+    static List<Form> forms() throws IOException {
+        List<Form> forms = new ArrayList<>();
+        for (Compression each : List.of(Compression.GZIP, Compression.SNAPPY, Compression.LZ4, Compression.ZSTD)) {
+            byte[] whole = packed(each, RECORDS);
+            byte[] empty = packed(each, new byte[0]);
+            byte[] rest = packed(each, Arrays.copyOfRange(RECORDS, 50, RECORDS.length));
+            forms.add(form("two frames", each, packed(each, Arrays.copyOf(RECORDS, 50)), rest));
+            forms.add(form("empty frame first", each, empty, whole));
+            forms.add(form("empty frame last", each, whole, empty));
+            forms.add(form("skippable frame first", each, SKIPPABLE, whole));
+            forms.add(form("padded", each, whole, new byte[2]));
+            byte[][] many = new byte[50_000][];
+            Arrays.fill(many, empty);
+            many[many.length - 1] = whole;
+            forms.add(form("many empty frames", each, many));
+        }
+        byte[] snappyHeader = packed(Compression.SNAPPY, new byte[0]);
+        forms.add(form("no framing", Compression.SNAPPY, Snappy.compress(RECORDS)));
+        forms.add(form("false size of a chunk", Compression.SNAPPY, snappyHeader, hex("040000000102")));
+        forms.add(form("false size in a chunk", Compression.SNAPPY, snappyHeader, hex("00000006808080200001")));
+        forms.add(form("false size without framing", Compression.SNAPPY, hex("808080200001")));
+        forms.add(form("content size", Compression.ZSTD, Zstd.compress(RECORDS)));
+        for (Bits option : List.of(Bits.CONTENT_CHECKSUM, Bits.BLOCK_CHECKSUM, Bits.CONTENT_SIZE)) {
+            forms.add(form("blocks of 4 MB, " + option, Compression.LZ4, lz4(option)));
+        }
+        return forms;
+    }
+
+    @ParameterizedTest
+    @MethodSource("forms")
+    void aFormIsAdmittedIfJavasConsumerReadsIt(Form form) {
+        assertThat(form.decide(RULES) instanceof Admission.Admitted)
+                .as(form.name())
+                .isEqualTo(isReadByJava(form.batch()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"IF_POSSIBLE, false", "IF_POSSIBLE, true", "ALWAYS, false", "ALWAYS, true"})
+    void aBlockOfSnappyThatIsTooLargeForTheHeapStaysPacked(Unpack when, boolean isFramed) throws IOException {
+        int blockBytes = 16 << 20;
+        byte[] block = Snappy.compress(new byte[blockBytes]);
+        byte[] empty = packed(Compression.SNAPPY, new byte[0]);
+        byte[] size = ByteBuffer.allocate(Integer.BYTES).putInt(block.length).array();
+        Form form = isFramed
+                ? form("framed", Compression.SNAPPY, packed(Compression.SNAPPY, RECORDS), empty, size, block)
+                : form("bare", Compression.SNAPPY, block);
+        BatchRules smallHeap = new BatchRules(
+                RULES.batchBytesMax(),
+                false,
+                RULES.timestamps(),
+                RULES.packing(),
+                new BatchRules.Unpacking(RULES.unpacking().bytesMax(), 3 << 20, BatchRules.ANY_RECORD_BYTES, when));
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        Admission admission = form.decide(smallHeap);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(blockBytes);
+        assertThat(admission instanceof Admission.Refused refused ? refused.error() : ErrorCode.NONE)
+                .isEqualTo(when == Unpack.ALWAYS ? ErrorCode.MESSAGE_TOO_LARGE : ErrorCode.NONE);
+    }
+
+    private static boolean isReadByJava(ByteBuffer batch) {
+        try {
+            ReferenceBatches.read(batch);
+            return true;
+        } catch (KafkaException | StackOverflowError e) {
+            return false;
+        }
+    }
+
+    private static Form form(String name, Compression compression, byte[]... parts) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.write(ReferenceBatches.bytes(sound(compression)), 0, RecordBatch.HEADER_SIZE);
+        Arrays.stream(parts).forEach(bytes::writeBytes);
+        ByteBuffer batch =
+                ByteBuffer.wrap(bytes.toByteArray()).putInt(Long.BYTES, bytes.size() - Long.BYTES - Integer.BYTES);
+        RecordBatch.at(batch, 0).stampCrc();
+        return new Form(compression + ", " + name, batch);
+    }
+
+    private static ByteBuffer sound(Compression compression) {
+        return new BatchBuilder()
+                .compression(compression)
+                .append(NOW, null, "some value ".repeat(20).getBytes(UTF_8))
+                .build();
+    }
+
+    private static byte[] packed(Compression compression, byte[] content) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = compression.codec().pack(bytes, compression.defaultLevel())) {
+            out.write(content);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static byte[] lz4(Bits option) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out =
+                new LZ4FrameOutputStream(bytes, BLOCKSIZE.SIZE_4MB, RECORDS.length, Bits.BLOCK_INDEPENDENCE, option)) {
+            out.write(RECORDS);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static byte[] hex(String digits) {
+        return HexFormat.of().parseHex(digits);
+    }
+}
