@@ -14,7 +14,8 @@ import javax.net.ssl.SSLException;
 
 /**
  * Tries this node's certificate in each role that it has at a listener: as a server, and as the client of other nodes.
- * The other nodes are taken to have the same settings and the same trust store. Each instance serves one trial.
+ * The other nodes are taken to have the same settings and the same trust store. For the controllers of a mere broker,
+ * that is only a guess: they may ask for no certificate. So no flaw is fatal there. Each instance serves one trial.
  */
 final class CertificateTrial {
     private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
@@ -69,7 +70,7 @@ final class CertificateTrial {
         Instant from = own.getNotBefore().toInstant();
         Instant to = own.getNotAfter().toInstant();
         if (to.isBefore(now) || from.isAfter(now)) {
-            boolean isFatal = use != Use.FOR_CLIENTS && !context.trustsItself(own);
+            boolean isFatal = use != Use.FOR_CLIENTS && use != Use.TO_CONTROLLERS && !context.trustsItself(own);
             flaws.add(new Flaw(
                     Kind.DATES,
                     isFatal,
@@ -82,7 +83,7 @@ final class CertificateTrial {
         if (context.ownChains().stream().noneMatch(chain -> allows(chain[0], purpose))) {
             flaws.add(new Flaw(
                     kind,
-                    use == Use.BETWEEN_NODES || use == Use.TO_CONTROLLERS,
+                    use == Use.BETWEEN_NODES,
                     "the extendedKeyUsage of its certificate lacks " + name
                             + "; get a certificate with serverAuth and clientAuth"));
         }

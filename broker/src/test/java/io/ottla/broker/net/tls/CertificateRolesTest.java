@@ -101,6 +101,17 @@ class CertificateRolesTest {
     }
 
     @Test
+    void aBrokerStartsWithAWarningSinceItsControllersMayAskForNoCertificate() throws Exception {
+        node.set("process.roles", "broker").set("node.id", "7").set("listeners", "OUTSIDE://:1,INSIDE://:2");
+        openssl.issue("ca", "extendedKeyUsage=serverAuth");
+
+        try (LogLines log = new LogLines(TlsEndpoint.class.getName())) {
+            open("CONTROLLER");
+            assertThat(log.warnings()).singleElement().asString().contains("lacks clientAuth");
+        }
+    }
+
+    @Test
     void aSingleNodeStartsWithAWarningAndRenewsSuchACertificate() throws Exception {
         node.set("controller.quorum.voters", "1@localhost:3");
         openssl.issue("other", "extendedKeyUsage=serverAuth");
