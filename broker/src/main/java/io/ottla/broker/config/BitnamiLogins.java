@@ -49,6 +49,11 @@ record BitnamiLogins(BitnamiVariables variables, NodeKeys keys, ListenerReader l
             variables.warnWithoutEffect(given, "no listener has the protocol SASL_SSL or SASL_PLAINTEXT");
             return List.of();
         }
+        if (!variables.areSurelyBitnamis()
+                && (System.getProperty(LOGIN_FILE) != null || keys.hasEnding(".sasl.jaas.config"))) {
+            variables.warnWithoutEffect(given, "the logins are in JAAS keys or in a login file");
+            return List.of();
+        }
         boolean hasLoginFile = !withLogins.isEmpty() && hasLoginFile();
         if (given.isEmpty()) {
             return List.of();

@@ -30,6 +30,10 @@ record BitnamiTls(BitnamiVariables variables, NodeKeys keys, ListenerReader list
             variables.warnWithoutEffect(given, "no listener has the protocol SSL or SASL_SSL");
             return;
         }
+        if (!variables.areSurelyBitnamis() && keys.hasEnding("ssl.keystore.password")) {
+            variables.warnWithoutEffect(given, "the settings have the password of the key store");
+            return;
+        }
         if (given.isEmpty() && variables.find(KEY_STORE).isEmpty()) {
             // Bitnami's image would not start. So these settings were not written for it, and its defaults do not hold.
             return;
@@ -49,7 +53,23 @@ record BitnamiTls(BitnamiVariables variables, NodeKeys keys, ListenerReader list
     }
 
     private void addClientAuth(String variable) {
-        String key = variable.equals(CLIENT_AUTH) ? AUTH_KEY : ListenerKey.prefix(listenerOf(variable)) + AUTH_KEY;
+        if (variable.equals(CLIENT_AUTH)) {
+            addClientAuth(variable, AUTH_KEY);
+            return;
+        }
+        String name = variable.substring(PREFIX.length(), variable.length() - AUTH_SUFFIX.length());
+        if (listeners.names().contains(name)) {
+            addClientAuth(variable, ListenerKey.prefix(name) + AUTH_KEY);
+        } else if (variables.oneOf(variable, AUTH_VALUES).orElseThrow().equals("none")) {
+            variables.warnWithoutEffect(List.of(variable), "there is no listener " + name);
+        } else {
+            throw new SettingsException("there is no listener " + name + "; name one of "
+                            + String.join(", ", listeners.inUse().keySet()))
+                    .at(variable);
+        }
+    }
+
+    private void addClientAuth(String variable, String key) {
         String wanted = variables.oneOf(variable, AUTH_VALUES).orElseThrow();
         keys.offer(key, wanted);
         if (AUTH_VALUES.indexOf(keys.get(key).toLowerCase(Locale.ROOT)) < AUTH_VALUES.indexOf(wanted)) {
@@ -57,16 +77,6 @@ record BitnamiTls(BitnamiVariables variables, NodeKeys keys, ListenerReader list
                     key,
                     key + "=" + keys.get(key) + " contradicts " + variable + "=" + wanted + "; remove one of them");
         }
-    }
-
-    private String listenerOf(String variable) {
-        String name = variable.substring(PREFIX.length(), variable.length() - AUTH_SUFFIX.length());
-        if (!listeners.names().contains(name)) {
-            throw new SettingsException("there is no listener " + name + "; name one of "
-                            + String.join(", ", listeners.inUse().keySet()))
-                    .at(variable);
-        }
-        return name;
     }
 
     private boolean isPem(String store) {

@@ -83,6 +83,18 @@ final class BitnamiVariables {
         }
     }
 
+    /** False if all variables have names that people also choose for secrets of their own, with other images. */
+    boolean areSurelyBitnamis() {
+        return variables.keySet().stream()
+                .anyMatch(name -> Stream.of(
+                                "KAFKA_CFG_",
+                                BitnamiTls.PREFIX,
+                                BitnamiLogins.CLIENT_USERS,
+                                BitnamiLogins.CLIENT_PASSWORDS,
+                                FOLDER)
+                        .anyMatch(name::startsWith));
+    }
+
     /** The names of the variables of one kind that are set, without {@code _FILE}. */
     List<String> given(Predicate<String> kind) {
         return variables.keySet().stream()

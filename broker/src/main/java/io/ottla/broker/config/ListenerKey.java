@@ -2,6 +2,7 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.sasl.SaslMechanism;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -61,6 +62,17 @@ record ListenerKey(String scope, String general) {
                         .filter(prefix -> dotted(prefix).equals(dotted(own)))
                         .findFirst()
                         .map(prefix -> prefix + general);
+    }
+
+    /** True if the scope begins with the name of this listener, or with a typing error for it. */
+    boolean resembles(String listener) {
+        String name = dotted(listener.toLowerCase(Locale.ROOT));
+        String written = dotted(scope.toLowerCase(Locale.ROOT).split("\\.", 2)[0]);
+        // Two wrong letters are too many: they turn "internal" into "external".
+        return UnknownKeys.typos(written, name) <= 1
+                || Arrays.equals(
+                        written.chars().sorted().toArray(),
+                        name.chars().sorted().toArray());
     }
 
     private static String dotted(String text) {

@@ -48,4 +48,9 @@ record NodeKeys(
     public String toString() {
         return values.keySet().toString();
     }
+
+    /** True if a key with this ending has a value, for all listeners or for one. */
+    boolean hasEnding(String ending) {
+        return values.keySet().stream().anyMatch(key -> key.endsWith(ending) && has(key));
+    }
 }

@@ -6,22 +6,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Checks the keys that say who gets in, and with which rights. Such a key stops the start if it is written so that it
- * has no effect. Keys for TLS and logins are harmless on a node whose listeners have neither.
+ * has no effect. Keys of other software, and those for listeners or protocols that the node lacks, only get a warning.
  */
 final class ProtectingKeys {
     private static final String SUPER_USERS = "super.users";
     private static final String ALLOW_WITHOUT_ACL = "allow.everyone.if.no.acl.found";
+    private static final String AUTHORIZER = "authorizer.class.name";
+    private static final String CLIENT_AUTH = "ssl.client.auth";
     private static final String JAAS = "sasl.jaas.config";
 
+    private static final List<String> OF_TLS = List.of("ssl.", "tls.");
+
     /** The beginnings of keys. Those of clients, such as {@code sasl.mechanism}, are harmless in a broker's file. */
-    private static final List<String> OF_CONNECTIONS = List.of(
-            "ssl.",
-            "tls.",
+    private static final List<String> OF_LOGINS = List.of(
             "sasl.enable",
             "sasl.jaas.",
             "sasl.kerberos.",
@@ -35,6 +38,22 @@ final class ProtectingKeys {
     private static final List<String> OF_RIGHTS =
             List.of("authorizer.", "super.user", "allow.everyone", "create.topic.policy", "alter.config.policy");
 
+    /** The beginnings of unknown keys that are taken for rules. Other software has harmless keys next to them. */
+    private static final List<String> OF_RULES = List.of(
+            "ssl.",
+            "tls.client",
+            "sasl.enabled.",
+            "sasl.oauthbearer.",
+            "sasl.server.callback",
+            "sasl.kerberos.principal.",
+            "connections.max.reauth",
+            "principal.builder",
+            "authorizer.class",
+            "authorizer.name",
+            "allow.everyone",
+            "create.topic.policy",
+            "alter.config.policy");
+
     private final NodeKeys keys;
     private final ListenerReader listeners;
 
@@ -45,7 +64,7 @@ final class ProtectingKeys {
 
     /** True for a key about TLS, logins or rights. */
     static boolean has(String key) {
-        return isOf(OF_CONNECTIONS, key) || isOf(OF_RIGHTS, key);
+        return isOf(OF_TLS, key) || isOf(OF_LOGINS, key) || isOf(OF_RIGHTS, key);
     }
 
     private static boolean isOf(List<String> beginnings, String key) {
@@ -69,8 +88,10 @@ final class ProtectingKeys {
         }
         Optional<AccessPolicy> policy = AccessKeys.policy(keys.values());
         if (policy.isPresent()) {
-            policy.get().superUsers().stream().sorted().forEach(ProtectingKeys::checkSuperUser);
-        } else if (keys.has(ALLOW_WITHOUT_ACL) && !keys.get(ALLOW_WITHOUT_ACL).equalsIgnoreCase("true")) {
+            checkSuperUsers(policy.get().superUsers());
+        } else if (!keys.values().containsKey(AUTHORIZER)
+                && keys.has(ALLOW_WITHOUT_ACL)
+                && !keys.get(ALLOW_WITHOUT_ACL).equalsIgnoreCase("true")) {
             throw SettingsException.about(
                     ALLOW_WITHOUT_ACL,
                     ALLOW_WITHOUT_ACL + " keeps nobody out without an authorizer; remove it,"
@@ -80,7 +101,9 @@ final class ProtectingKeys {
     }
 
     private boolean matters(String key) {
-        return isOf(OF_RIGHTS, key) || (isOf(OF_CONNECTIONS, key) && !listeners.arePlain());
+        return isOf(OF_RIGHTS, key)
+                || (isOf(OF_LOGINS, key) && !listeners.arePlain())
+                || (isOf(OF_TLS, key) && listeners.inUse().values().stream().anyMatch(SecurityProtocol::encrypted));
     }
 
     private void checkUnknown(String key) {
@@ -90,8 +113,11 @@ final class ProtectingKeys {
             return;
         }
         Optional<String> meant = UnknownKeys.closest(key);
+        if (meant.filter(known -> keys.get(known).equals(value)).isPresent()) {
+            return;
+        }
         boolean setsProtocol = value.contains("SSL") || value.contains("SASL");
-        if (matters(key)
+        if ((matters(key) && isOf(OF_RULES, key))
                 || meant.filter(known -> matters(known) || setsProtocol).isPresent()) {
             throw SettingsException.about(
                     key,
@@ -106,30 +132,63 @@ final class ProtectingKeys {
             throw SettingsException.about(key, key + " has no effect for a single listener; write " + own.general());
         }
         // The nodes of a cluster may share their keys, and have different listeners.
-        String spelt = own.speltFor(listeners.names())
-                .orElseThrow(() -> SettingsException.about(
-                        key,
-                        key + " has no effect, since listener.security.protocol.map has no listener \"" + own.scope()
-                                + "\"; correct or remove it. This node uses "
-                                + String.join(", ", listeners.inUse().keySet())));
-        if (!spelt.equals(key)) {
-            throw SettingsException.about(key, key + " has no effect in this spelling; write " + spelt);
+        Optional<String> spelt = own.speltFor(listeners.names());
+        if (spelt.isEmpty()) {
+            report(
+                    key,
+                    key + " has no effect, since listener.security.protocol.map has no listener \"" + own.scope()
+                            + "\"; check the names of listener and mechanism. This node uses "
+                            + String.join(", ", listeners.inUse().keySet()),
+                    listeners.inUse().keySet().stream().anyMatch(name -> isMissedAt(name, own, keys.get(key))));
+        } else if (!spelt.get().equals(key)) {
+            report(
+                    key,
+                    key + " has no effect in this spelling; write " + spelt.get(),
+                    own.speltFor(listeners.inUse().keySet()).isPresent()
+                            && !keys.get(spelt.get()).equals(keys.get(key)));
         }
     }
 
-    /** Refuses an entry that matches no client. */
-    private static void checkSuperUser(String user) {
+    /** Tells a key that was meant for this listener from one that a removed listener has left behind. */
+    private boolean isMissedAt(String listener, ListenerKey stray, String value) {
+        boolean hasItsOwn = keys.values().keySet().stream()
+                .anyMatch(key -> key.endsWith(stray.general())
+                        && ListenerKey.parse(key)
+                                .flatMap(own -> own.speltFor(List.of(listener)))
+                                .isPresent());
+        boolean letsAnybodyIn = listeners.inUse().get(listener) == SecurityProtocol.SSL && !keys.has(CLIENT_AUTH);
+        boolean demandsCertificates = stray.general().equals(CLIENT_AUTH) && value.equalsIgnoreCase("required");
+        return !hasItsOwn && (stray.resembles(listener) || (letsAnybodyIn && demandsCertificates));
+    }
+
+    private void report(String key, String problem, boolean stopsTheStart) {
+        if (stopsTheStart) {
+            throw SettingsException.about(key, problem);
+        }
+        keys.warnings().add(problem);
+    }
+
+    /** An entry that matches no client gives no rights. So the start stops only if no super user is left. */
+    private void checkSuperUsers(Set<String> users) {
+        List<String> problems = users.stream()
+                .sorted()
+                .flatMap(user -> adviceFor(user).stream()
+                        .map(advice -> SUPER_USERS + " has \"" + user + "\", which matches nobody; write " + advice))
+                .toList();
+        problems.forEach(problem -> report(SUPER_USERS, problem, problems.size() == users.size()));
+    }
+
+    private static Optional<String> adviceFor(String user) {
         if (user.matches(".*[,\\s]User:.*")) {
-            throw SettingsException.wrong(SUPER_USERS, user, "semicolons between users");
+            return Optional.of("semicolons between users");
         }
         if (user.matches(".*=.*[^\\\\],\\s+[\\w.]+=.*")) {
-            throw SettingsException.wrong(
-                    SUPER_USERS, user, "names of certificates with no blanks after commas, as in User:CN=a,O=b");
+            return Optional.of("names of certificates with no blanks after commas, as in User:CN=a,O=b");
         }
-        if (!user.matches("User:[^\\s\"'*].*") || user.matches("[^=]*\\s#.*")) {
-            throw SettingsException.wrong(
-                    SUPER_USERS, user, "User: and a name, without quotes, wildcards or comments, as in User:a;User:b");
+        if (!user.matches("User:[^\\s\"'].*") || user.equals("User:*") || user.matches(".*\\s#.*")) {
+            return Optional.of("User: and a name, without quotes, wildcards or comments, as in User:a;User:b");
         }
+        return Optional.empty();
     }
 
     /** Checks the keys that listeners with logins ignore, as in Kafka. */
@@ -143,21 +202,21 @@ final class ProtectingKeys {
                 checkJaasWithoutMechanism(key);
             }
         }
-        if (keys.get("ssl.client.auth").equalsIgnoreCase("required")
+        if (keys.get(CLIENT_AUTH).equalsIgnoreCase("required")
                 && !listeners.inUse().containsValue(SecurityProtocol.SSL)) {
             listeners.inUse().forEach((name, protocol) -> {
-                String own = ListenerKey.prefix(name) + "ssl.client.auth";
+                String own = ListenerKey.prefix(name) + CLIENT_AUTH;
                 if (protocol.encrypted() && !keys.has(own)) {
                     keys.warnings()
                             .add("listener " + name
-                                    + " asks clients for a login, but for no certificate: with SASL_SSL," + " only "
+                                    + " asks clients for a login, but for no certificate: with SASL_SSL, only "
                                     + own + "=required does that");
                 }
             });
         }
     }
 
-    /** Such a key is harmless if it has only a client's login, or users that a listener has anyway. */
+    /** Such a key is harmless if it has only a client's login or users that a listener has anyway, or if PLAIN is off. */
     private void checkJaasWithoutMechanism(String key) {
         String problem = key
                 + " has no effect: the key must name a listener and a mechanism, as in listener.name.x.plain." + JAAS;
@@ -165,14 +224,12 @@ final class ProtectingKeys {
                 .flatMap(listener -> listener.security() instanceof Security.Sasl sasl
                         ? Stream.of(sasl.logins().plainUsers())
                         : Stream.empty())
+                .filter(known -> !known.isEmpty())
                 .toList();
         boolean losesUser = Pattern.compile("\\suser_([^\\s=]+)\\s*=")
                 .matcher(keys.get(key))
                 .results()
                 .anyMatch(user -> users.stream().noneMatch(known -> known.containsKey(user.group(1))));
-        if (losesUser && !users.isEmpty()) {
-            throw SettingsException.about(key, problem);
-        }
-        keys.warnings().add(problem);
+        report(key, problem, losesUser && !users.isEmpty());
     }
 }

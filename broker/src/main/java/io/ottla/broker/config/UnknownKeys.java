@@ -86,7 +86,7 @@ final class UnknownKeys {
     }
 
     /** The number of letters to change, add or remove to turn one text into the other. */
-    private static int typos(String from, String to) {
+    static int typos(String from, String to) {
         if (Math.abs(from.length() - to.length()) > MAX_TYPOS) {
             return Integer.MAX_VALUE;
         }

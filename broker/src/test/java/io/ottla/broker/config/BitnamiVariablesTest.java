@@ -79,6 +79,14 @@ class BitnamiVariablesTest {
     }
 
     @Test
+    void aVariableThatDemandsNothingOfARemovedListenerOnlyGetsAWarning() {
+        assertThat(settings("SSL", "TLS_OLD_CLIENT_AUTH=none").warnings())
+                .singleElement()
+                .asString()
+                .contains("KAFKA_TLS_OLD_CLIENT_AUTH");
+    }
+
+    @Test
     void thePasswordInAFileOpensBothStores() throws IOException {
         Path file = Files.writeString(mounted.resolve("password"), "fern\r\n");
         TlsSettings tls =

@@ -48,24 +48,46 @@ class ProtectingKeysTest {
         sasl.oauthbearer.audience=kafka                      | unknown key sasl.oauthbearer.audience,
         connection.max.reauth.ms=1000                        | did you mean connections.max.reauth.ms?
         listeners.name.sasl_ssl.ssl.client.auth=required     | unknown key listeners.name
-        listener.name.outside.ssl.client.auth=required       | has no listener "outside"
+        listener.name.sals_ssl.ssl.client.auth=required      | has no listener "sals_ssl"
+        listener.name.sasl_sl.ssl.client.auth=required       | has no listener "sasl_sl"
+        KAFKA_LISTENERS=SSL://:9092&listener.name.outside.ssl.client.auth=required | has no listener "outside"
         listener.name.sasl_ssl.plain.ssl.client.auth=required | has no listener "sasl_ssl.plain"
         listener.name.sasl.ssl.connections.max.reauth.ms=1   | write listener.name.sasl_ssl.connections
         listener.name.sasl_ssl.authorizer.class.name=a.B     | has no effect for a single listener
-        sasl.jaas.config=a.B required user_shop="tulip";     | must name a listener and a mechanism
         super.users=User:a,User:b                            | semicolons between users
-        super.users=User:c;User:CN=a, O=b                    | no blanks after commas
+        super.users=User:CN=a, O=b                           | no blanks after commas
         super.users=user:a                                   | User: and a name
-        super.users=User:a;"User:b"                          | User: and a name
+        super.users=User:"b"                                 | User: and a name
         super.users=User:a # the admin                       | User: and a name
-        authorizer.class.name=&allow.everyone.if.no.acl.found=false   | keeps nobody out without an authorizer
         KAFKA_CFG_SSL_CLIENT_AUTH=required&KAFKA_SSL_CLIENT_AUTH=none | give different values
         """)
     void aKeyThatWouldHaveNoEffectStopsTheStart(String lines, String message) {
         assertThatThrownBy(() -> settings(lines.split("&")))
                 .isInstanceOf(SettingsException.class)
-                .hasMessageContaining(message)
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void usersThatNoListenerGetsStopTheStart() {
+        String module = "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required ";
+
+        assertThatThrownBy(() -> settings(
+                        "sasl.enabled.mechanisms=PLAIN",
+                        "listener.name.sasl_ssl.plain." + module + "user_ops=fern;",
+                        module + "user_shop=tulip;"))
+                .hasMessageContaining("must name a listener and a mechanism")
                 .hasMessageNotContaining("tulip");
+    }
+
+    @Test
+    void aForgottenAuthorizerStopsTheStart() {
+        assertThatThrownBy(Settings.builder().set("allow.everyone.if.no.acl.found", "false")::build)
+                .hasMessageContaining("keeps nobody out without an authorizer");
+    }
+
+    @Test
+    void theNameInAWildcardCertificateMayBeASuperUser() throws IOException {
+        assertThat(settings("super.users=User:*.kafka.example").warnings()).isEmpty();
     }
 
     @Test
@@ -100,9 +122,23 @@ class ProtectingKeysTest {
         "KAFKA_SSL_SERVICE_HOST=127.0.0.1",
         "KAFKA_TLS_PORT_9093_TCP_PROTO=tcp",
         "sasl.mechanism=PLAIN",
+        "sasl.server.authn.async.enable=true",
+        "delegation.token.enable=false",
+        "authorizer.zookeeper.url=localhost:2181",
+        "KAFKA_TLS_ENABLED=true",
+        "KAFKA_LISTENERS=SASL_PLAINTEXT://:9092&KAFKA_SSL_ENABLED=false",
+        "sasl.enabled.mechanism=SCRAM-SHA-256",
+        "listener.name.old.ssl.client.auth=required",
+        "listener.name.old.ssl.keystore.location=old.p12",
+        "super.users=User:ops;Group:admins",
+        "sasl.jaas.config=a.B required user_shop=tulip;",
+        "authorizer.class.name=&allow.everyone.if.no.acl.found=false",
+        "KAFKA_LISTENERS=SSL://:9092&ssl.keystore.password=fern&KAFKA_CERTIFICATE_PASSWORD=fern",
+        "KAFKA_BROKER_USER=ops&listener.name.sasl_ssl.scram-sha-256.sasl.jaas.config="
+                + "org.apache.kafka.common.security.scram.ScramLoginModule required;",
         "ssl.client.auth=required"
     })
-    void aHarmlessKeyOnlyGetsAWarning(String line) throws IOException {
-        assertThat(settings(line).warnings()).hasSize(1);
+    void aHarmlessKeyOnlyGetsAWarning(String lines) throws IOException {
+        assertThat(settings(lines.split("&")).warnings()).hasSize(1);
     }
 }
