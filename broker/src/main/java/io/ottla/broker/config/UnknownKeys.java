@@ -27,7 +27,7 @@ final class UnknownKeys {
      */
     private static final List<Map.Entry<String, String>> OF_OTHERS = List.of(
             Map.entry("zookeeper.", "Ottla needs no ZooKeeper"),
-            Map.entry("jmx.", "there is no JMX; ottla.metrics.listener offers metrics over HTTP"),
+            Map.entry("jmx.", "only Java options turn on JMX; ottla.metrics.listener offers metrics over HTTP"),
             Map.entry("confluent.", "only Confluent's own server knows them"));
 
     /** Kafka reads these keys, although its list of a broker's keys lacks them. */
