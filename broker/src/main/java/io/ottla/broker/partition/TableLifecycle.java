@@ -35,6 +35,12 @@ final class TableLifecycle implements PartitionLifecycle {
     }
 
     private void opened(Partition partition, ShardTurn turn) {
+        if (partition.settings().isTiered()) {
+            // The setting was turned on while the log was being opened.
+            table.openingFailed(partition.name());
+            table.failures().becameTiered(partition, turn);
+            return;
+        }
         Hosted before = hosted.put(partition.name(), new Hosted.Online(partition));
         if (before instanceof Hosted.Opening opening) {
             opening.waiting().forEach(receiver -> receiver.found(partition));

@@ -33,6 +33,19 @@ class UnrecoveredLogsTest {
     }
 
     @Test
+    void theLogStaysOfflineIfTieringIsTurnedOnDuringItsRecovery() {
+        broker.disk.inject((operation, path) -> {
+            if (path.startsWith(DIR.resolve("topic-0"))) {
+                broker.disk.heal();
+                broker.setConfig("topic", "remote.storage.enable", "true");
+            }
+            return Optional.empty();
+        });
+        broker.advance(1_000);
+        assertThat(broker.partition("topic", 0)).isNull();
+    }
+
+    @Test
     void theTopicCanBeDeletedToMakeRoom() {
         broker.deleteTopic(id);
         broker.advance(2_000);
