@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { runInContext } from 'node:vm'
 
-const FOLDER = new URL('../../broker/src/main/resources/io/ottla/broker/console/', import.meta.url)
+const FOLDER = new URL('../../broker/src/main/resources/io/ottla/broker/observe/console/', import.meta.url)
 const read = name => readFileSync(new URL(name, FOLDER), 'utf8')
 
 // Runs them in the order in which the page names them.

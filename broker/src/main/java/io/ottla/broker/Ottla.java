@@ -3,6 +3,8 @@ package io.ottla.broker;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.node.NodeStart;
+import io.ottla.broker.node.RunningBroker;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

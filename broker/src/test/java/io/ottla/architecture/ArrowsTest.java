@@ -1,12 +1,20 @@
 package io.ottla.architecture;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +22,34 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks the dependencies between packages. A lower package must not use a higher one. */
 class ArrowsTest {
     private static final String BROKER = "io.ottla.broker.";
+
+    /** The groups of the broker, from the top. The empty name stands for the package of {@code Ottla}. */
+    private static final List<String> GROUPS = List.of(
+            "cli",
+            "cluster",
+            "",
+            "node",
+            "config",
+            "api",
+            "observe",
+            "coordinator",
+            "control",
+            "data",
+            "peer",
+            "security",
+            "dispatch",
+            "net",
+            "shard",
+            "metrics",
+            "text");
+
+    /** The classes that keep their released names, each with the package that it belongs to. */
+    private static final Map<String, String> RELEASED = Map.of(
+            "BrokerStartException", "node",
+            "transaction.GuardSettings", "coordinator.guard",
+            "cleaner.CleanerSettings", "data.cleaner",
+            "logs.HousekeepingIntervals", "data.logs",
+            "sasl.OwnLogins", "security.sasl");
 
     @ParameterizedTest
     @CsvSource({
@@ -28,32 +64,35 @@ class ArrowsTest {
         check("io.ottla." + lower + "..", "io.ottla." + upper + "..");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "metrics, net",
-        "metrics, shard",
-        "metrics, dispatch",
-        "metrics, partition",
-        "metrics, api",
-        "net, dispatch",
-        "net, shard",
-        "net, partition",
-        "net, api",
-        "shard, net",
-        "shard, dispatch",
-        "shard, partition",
-        "shard, api",
-        "dispatch, partition",
-        "dispatch, shard",
-        "dispatch, api",
-        "partition, net",
-        "partition, api",
-        "metadata, api",
-        "net, config",
-        "config, api"
-    })
-    void lowerPackagesOfTheBrokerDoNotUseHigherOnes(String lower, String upper) {
-        check(BROKER + lower + "..", BROKER + upper + "..");
+    @Test
+    void aGroupUsesOnlyTheGroupsBelowIt() {
+        classes()
+                .that()
+                .resideInAPackage(BROKER + ".")
+                .should(new ArchCondition<>("use no higher group") {
+                    @Override
+                    public void check(JavaClass type, ConditionEvents events) {
+                        for (Dependency use : type.getDirectDependenciesFromSelf()) {
+                            if (use.getTargetClass().getName().startsWith(BROKER)
+                                    && rank(use.getTargetClass()) < rank(type)) {
+                                events.add(SimpleConditionEvent.violated(use, use.getDescription()));
+                            }
+                        }
+                    }
+                })
+                .check(ProductionClasses.ALL);
+    }
+
+    private static int rank(JavaClass type) {
+        String group = homeOf(type).split("[.]", -1)[0];
+        assertThat(GROUPS).as("the group of %s", type.getName()).contains(group);
+        return GROUPS.indexOf(group);
+    }
+
+    /** The package that a class belongs to, below that of the broker. */
+    private static String homeOf(JavaClass type) {
+        String name = type.getName().substring(BROKER.length()).replaceFirst("[$].*", "");
+        return RELEASED.getOrDefault(name, name.substring(0, Math.max(0, name.lastIndexOf('.'))));
     }
 
     @Test
@@ -65,8 +104,9 @@ class ArrowsTest {
         return new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
-                String name = type.getPackageName();
-                return (name + ".").startsWith(BROKER) ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
+                return type.getName().startsWith(BROKER)
+                        ? SliceIdentifier.of(BROKER + homeOf(type))
+                        : SliceIdentifier.ignore();
             }
 
             @Override
@@ -79,9 +119,9 @@ class ArrowsTest {
     /** Each library is used only by the packages that are made for it. The broker uses none of Kafka's classes. */
     @ParameterizedTest
     @CsvSource({
-        "io.netty.., io.ottla.broker.[net|peer]..",
-        "io.prometheus.., io.ottla.broker.metrics.prometheus..",
-        "com.sun.net.httpserver.., io.ottla.broker.[console|metrics.prometheus]..",
+        "io.netty.., io.ottla.broker.[net|peer|cli.certificate]..",
+        "io.prometheus.., io.ottla.broker.observe.prometheus..",
+        "com.sun.net.httpserver.., io.ottla.broker.observe.[console|prometheus]..",
         "org.apache.kafka.., nobody"
     })
     void librariesAreUsedOnlyByTheirPackages(String library, String allowed) {

@@ -10,38 +10,37 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.wire.api.ApiKey;
 import java.util.Arrays;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the name and the package of each handler. For example, {@code FetchHandler} lies in {@code api.fetch} or in a
- * package below. The handlers in {@code activecontroller} are left out, since they forward requests of several APIs.
+ * Checks the name and the package of each handler. Its name ends with that of its API, and it lies in a family below
+ * {@code api}. The handlers in {@code control.link} are left out, since they forward requests of several APIs.
  */
 class HandlersTest {
     private static final String PACKAGE = "io.ottla.broker.api.";
     private static final String SUFFIX = "Handler";
 
     @Test
-    void handlersAndTheirPackagesHaveTheNameOfTheApi() {
+    void handlersHaveTheNameOfTheirApi() {
         classes()
                 .that()
                 .implement(ApiHandler.class)
                 .and()
                 .doNotHaveModifier(JavaModifier.ABSTRACT)
                 .and()
-                .resideOutsideOfPackage("io.ottla.broker.activecontroller")
+                .resideOutsideOfPackage("io.ottla.broker.control.link")
                 .should(beNamedForTheirApi())
                 .check(ProductionClasses.ALL);
     }
 
     private static ArchCondition<JavaClass> beNamedForTheirApi() {
-        return new ArchCondition<>("be <Api>Handler in " + PACKAGE + "<api>") {
+        return new ArchCondition<>("be <Api>Handler in " + PACKAGE + "<family>") {
             @Override
             public void check(JavaClass handler, ConditionEvents events) {
                 boolean fits = Arrays.stream(ApiKey.values())
                         .map(ApiKey::apiName)
-                        .anyMatch(api -> handler.getSimpleName().equals(api + SUFFIX)
-                                && handler.getName().startsWith(PACKAGE + api.toLowerCase(Locale.ROOT) + "."));
+                        .anyMatch(api -> handler.getSimpleName().endsWith(api + SUFFIX)
+                                && handler.getPackageName().startsWith(PACKAGE));
                 events.add(new SimpleConditionEvent(handler, fits, handler.getName()));
             }
         };

@@ -24,10 +24,10 @@ class PureCoresTest {
                     "io.ottla.storage..",
                     "io.ottla.controller..",
                     "io.ottla.broker.coordinator..",
-                    "io.ottla.broker.replica..",
-                    "io.ottla.broker.quota..",
-                    "io.ottla.broker.wait..",
-                    "io.ottla.broker.fetchsession..")
+                    "io.ottla.broker.data.replica..",
+                    "io.ottla.broker.dispatch.quota..",
+                    "io.ottla.broker.data.wait..",
+                    "io.ottla.broker.data.fetchsession..")
             .and(DescribedPredicate.not(resideInAnyPackage(
                     "io.ottla.storage.disk..", "io.ottla.controller.driver..", "io.ottla.wire.codegen..")));
 

@@ -1,7 +1,7 @@
 package io.ottla.bench.compare;
 
 import io.ottla.bench.load.BrokerClient;
-import io.ottla.broker.TemporaryFolders;
+import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.process.BrokerNetwork;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;

@@ -1,8 +1,8 @@
 package io.ottla.bench.jmh;
 
-import io.ottla.broker.access.AclAuthorizer;
 import io.ottla.broker.net.ConnectionInfo;
-import io.ottla.broker.session.Principal;
+import io.ottla.broker.net.session.Principal;
+import io.ottla.broker.security.acl.AclAuthorizer;
 import io.ottla.controller.access.AccessPolicy;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclBook;

@@ -1,6 +1,6 @@
 package io.ottla.bench.jmh;
 
-import io.ottla.broker.TemporaryFolders;
+import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.log.AppendRequest;

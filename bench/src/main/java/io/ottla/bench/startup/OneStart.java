@@ -1,6 +1,6 @@
 package io.ottla.bench.startup;
 
-import io.ottla.broker.TemporaryFolders;
+import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;

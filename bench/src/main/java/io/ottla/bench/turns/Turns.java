@@ -1,6 +1,6 @@
 package io.ottla.bench.turns;
 
-import io.ottla.broker.TemporaryFolders;
+import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.process.TargetKind;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,2 @@
-/**
- * The APIs of the broker. Each API has its own package, with its {@link io.ottla.broker.dispatch.ApiHandler}. This
- * package has the classes that several APIs share.
- */
+/** The handlers of the APIs, in a package for each family. This package has what several families share. */
 package io.ottla.broker.api;

@@ -35,7 +35,7 @@ public record CleanerSettings(
     }
 
     /** These settings, with the dynamic value of each key that has one in {@code configs}. */
-    CleanerSettings changedBy(BrokerConfigs configs) {
+    public CleanerSettings changedBy(BrokerConfigs configs) {
         if (!hasKeys(configs.dynamicOfAll()) && !hasKeys(configs.dynamicOfThis())) {
             return this;
         }
@@ -63,17 +63,17 @@ public record CleanerSettings(
     }
 
     /** The memory for the keys of one log. */
-    long mapBytes() {
+    public long mapBytes() {
         return Math.min(dedupeBytes, Runtime.getRuntime().maxMemory() / HEAP_SHARE) / threads;
     }
 
     /** The size of the read buffer for one log, and of its write buffer. */
-    int bufferBytes() {
+    public int bufferBytes() {
         return ioBufferBytes / threads / 2;
     }
 
     /** The limit on reading and writing one log. */
-    double bytesPerSecondOfOne() {
+    public double bytesPerSecondOfOne() {
         return bytesPerSecond / threads;
     }
 }

@@ -1,9 +1,5 @@
 /**
- * Schedules the compaction of logs, and reports metrics about it. The main class is {@link
- * io.ottla.broker.cleaner.LogCleaner}. The rules for removing records are in {@code io.ottla.storage.compaction}.
- *
- * <p>Each shard owns a part of the broker's partitions, and compacts one of their logs at a time. For each compaction,
- * the shard needs one of a few slots. The "keeper" gives out the slots. It is the thread that owns the broker's data
- * folders.
+ * {@code CleanerSettings} belongs to {@code data.cleaner}. It lies here because programs reach it through {@code
+ * Settings}, and are compiled against this name.
  */
 package io.ottla.broker.cleaner;

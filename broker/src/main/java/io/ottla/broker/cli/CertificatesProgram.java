@@ -1,7 +1,7 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.cli.certificate.CertificateFolder;
 import io.ottla.broker.config.SettingsException;
-import io.ottla.broker.net.certificate.CertificateFolder;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;

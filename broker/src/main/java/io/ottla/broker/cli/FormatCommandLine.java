@@ -1,10 +1,10 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.config.SettingsException;
-import io.ottla.broker.format.FirstUser;
-import io.ottla.broker.format.FirstVoters;
-import io.ottla.broker.format.FormatOptions;
-import io.ottla.broker.format.InitialController;
+import io.ottla.broker.node.format.FirstUser;
+import io.ottla.broker.node.format.FirstVoters;
+import io.ottla.broker.node.format.FormatOptions;
+import io.ottla.broker.node.format.InitialController;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.ottla.broker.cli;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.ottla.broker.config.SettingsException;
-import io.ottla.broker.format.FolderFormat;
+import io.ottla.broker.node.format.FolderFormat;
 import io.ottla.controller.decide.Ids;
 import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.disk.FileDisk;

@@ -2,8 +2,8 @@ package io.ottla.broker.cluster;
 
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.Ottla;
-import io.ottla.broker.TemporaryFolders;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.controller.decide.Ids;
 import java.io.IOException;
 import java.io.UncheckedIOException;

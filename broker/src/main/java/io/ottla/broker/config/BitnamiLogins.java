@@ -1,8 +1,8 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.config.NodeSettings.NewUser;
-import io.ottla.broker.sasl.SaslMechanism;
-import io.ottla.broker.sasl.jaas.Credentials;
+import io.ottla.broker.security.jaas.Credentials;
+import io.ottla.broker.security.sasl.SaslMechanism;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;

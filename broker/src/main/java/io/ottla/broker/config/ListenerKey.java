@@ -1,6 +1,6 @@
 package io.ottla.broker.config;
 
-import io.ottla.broker.sasl.SaslMechanism;
+import io.ottla.broker.security.sasl.SaslMechanism;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

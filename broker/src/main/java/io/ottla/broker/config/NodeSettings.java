@@ -1,6 +1,6 @@
 package io.ottla.broker.config;
 
-import io.ottla.broker.sasl.jaas.Credentials;
+import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.controller.image.ScramMechanism;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.ottla.broker.config;
 
-import io.ottla.broker.partition.CompressionCheck;
+import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.controller.driver.MetadataCheck;
 import java.util.Locale;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.ottla.broker.config;
 
-import io.ottla.broker.config.file.FileText;
-import io.ottla.broker.config.file.LogicalLine;
+import io.ottla.broker.text.FileText;
+import io.ottla.broker.text.LogicalLine;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.AccessDeniedException;

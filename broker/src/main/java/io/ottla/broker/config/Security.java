@@ -1,6 +1,6 @@
 package io.ottla.broker.config;
 
-import io.ottla.broker.sasl.SaslSettings;
+import io.ottla.broker.security.sasl.SaslSettings;
 import java.util.Optional;
 
 /** How a listener protects its connections and learns the names of its clients. Immutable. */

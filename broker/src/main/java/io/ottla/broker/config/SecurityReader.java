@@ -2,11 +2,11 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.net.tls.HttpsSockets;
 import io.ottla.broker.net.tls.TlsSettings;
-import io.ottla.broker.sasl.ClientLogin;
 import io.ottla.broker.sasl.OwnLogins;
-import io.ottla.broker.sasl.SaslKeys;
-import io.ottla.broker.sasl.WrongKeyException;
-import io.ottla.broker.sasl.jwt.IssuerTls;
+import io.ottla.broker.security.oauth.IssuerTls;
+import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.SaslKeys;
+import io.ottla.broker.security.sasl.WrongKeyException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

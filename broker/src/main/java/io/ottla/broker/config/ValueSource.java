@@ -1,7 +1,7 @@
 package io.ottla.broker.config;
 
-import io.ottla.broker.config.file.FileText;
 import io.ottla.broker.config.provider.ConfigProviders;
+import io.ottla.broker.text.FileText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

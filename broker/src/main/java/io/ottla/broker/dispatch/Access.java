@@ -1,6 +1,6 @@
 package io.ottla.broker.dispatch;
 
-import io.ottla.broker.session.Principal;
+import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;

@@ -1,7 +1,7 @@
 package io.ottla.broker.dispatch;
 
 import io.ottla.broker.net.ConnectionInfo;
-import io.ottla.broker.session.Principal;
+import io.ottla.broker.net.session.Principal;
 import io.ottla.wire.api.ApiKey;
 
 /** Finds the rights of clients. Called by all I/O loops. */

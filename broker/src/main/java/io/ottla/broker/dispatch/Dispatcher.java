@@ -5,7 +5,7 @@ import io.ottla.broker.net.Answer;
 import io.ottla.broker.net.Exchange;
 import io.ottla.broker.net.RequestHandler;
 import io.ottla.broker.net.ResponseBody;
-import io.ottla.broker.session.Principal;
+import io.ottla.broker.net.session.Principal;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.header.HeaderVersions;

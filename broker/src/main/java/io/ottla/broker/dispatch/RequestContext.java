@@ -1,7 +1,7 @@
 package io.ottla.broker.dispatch;
 
 import io.ottla.broker.net.ConnectionInfo;
-import io.ottla.broker.session.Principal;
+import io.ottla.broker.net.session.Principal;
 
 /**
  * The facts about a request besides its body. Immutable, so it may be passed to other threads.

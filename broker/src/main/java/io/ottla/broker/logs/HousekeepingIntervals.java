@@ -1,7 +1,7 @@
 package io.ottla.broker.logs;
 
 /**
- * The intervals of the periodic tasks in {@link Housekeeping}. A value of 0 or less turns a task off.
+ * The intervals of the periodic tasks in {@code Housekeeping}. A value of 0 or less turns a task off.
  *
  * @param retentionMs {@code log.retention.check.interval.ms}
  * @param flushMs {@code log.flush.scheduler.interval.ms}

@@ -11,7 +11,7 @@ import io.ottla.broker.net.frame.FrameLimit;
 import io.ottla.broker.net.frame.FrameMemory;
 import io.ottla.broker.net.frame.FrameReader;
 import io.ottla.broker.net.frame.FrameSink;
-import io.ottla.broker.session.Session;
+import io.ottla.broker.net.session.Session;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.Executor;

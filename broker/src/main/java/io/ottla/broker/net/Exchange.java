@@ -2,7 +2,7 @@ package io.ottla.broker.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
-import io.ottla.broker.session.Session;
+import io.ottla.broker.net.session.Session;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

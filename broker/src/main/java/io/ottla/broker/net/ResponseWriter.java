@@ -9,7 +9,6 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.net.frame.FrameAssembler;
-import io.ottla.broker.net.slice.SliceRegion;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.wire.io.EncodedMessage;
 import java.io.IOException;

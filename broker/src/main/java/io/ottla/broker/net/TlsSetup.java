@@ -3,7 +3,6 @@ package io.ottla.broker.net;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import io.ottla.broker.net.frame.FrameReader;
-import io.ottla.broker.net.slice.SlicePieces;
 import io.ottla.broker.net.tls.TlsEndpoint;
 
 /**

@@ -1,8 +1,8 @@
 package io.ottla.broker.peer;
 
 import io.ottla.broker.peer.ResponseFrames.BadSizeException;
-import io.ottla.broker.sasl.ClientLogin;
-import io.ottla.broker.sasl.SaslClient.LoginException;
+import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.SaslClient.LoginException;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
 import io.ottla.wire.header.HeaderVersions;

@@ -1,8 +1,8 @@
 package io.ottla.broker.peer;
 
-import io.ottla.broker.sasl.SaslClient;
-import io.ottla.broker.sasl.SaslClient.LoginException;
-import io.ottla.broker.sasl.SaslMechanism;
+import io.ottla.broker.security.sasl.SaslClient;
+import io.ottla.broker.security.sasl.SaslClient.LoginException;
+import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;

@@ -1,7 +1,7 @@
 package io.ottla.broker.peer;
 
 import io.ottla.broker.net.tls.TlsEndpoint;
-import io.ottla.broker.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.ClientLogin;
 import java.util.Optional;
 
 /**

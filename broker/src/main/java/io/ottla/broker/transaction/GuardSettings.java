@@ -1,7 +1,7 @@
 package io.ottla.broker.transaction;
 
 /**
- * The settings of {@link TransactionGuards}. Immutable.
+ * The settings of {@code TransactionGuards}. Immutable.
  *
  * @param verifies {@code transaction.partition.verification.enable}: whether to ask the coordinator if a transaction
  *     includes the partition. Affects only older clients, which add partitions to their transactions themselves
@@ -12,7 +12,7 @@ package io.ottla.broker.transaction;
 public record GuardSettings(boolean verifies, int retryBackoffMs, int retryMaxMs) {
     public static final GuardSettings DEFAULTS = new GuardSettings(true, 20, 100);
 
-    GuardSettings verifying(boolean other) {
+    public GuardSettings verifying(boolean other) {
         return new GuardSettings(other, retryBackoffMs, retryMaxMs);
     }
 }

@@ -1,17 +1,5 @@
 /**
- * Transactions as partitions see them (KIP-98, KIP-890). {@link io.ottla.broker.transaction.TransactionGuards} admit a
- * record only if the producer's transaction includes the partition, unless the configuration turns this check off.
- * {@link io.ottla.broker.transaction.Markers} end the transaction in the partition.
- *
- * <p>The first batch of a transaction in a partition waits until the coordinator has confirmed that the transaction
- * includes the partition. The guards then pass the batch on with a ticket. The partition refuses a first batch without
- * a ticket.
- *
- * <pre>
- *   Produce, TxnOffsetCommit ──► TransactionGuards ──verify or add──► coordinator
- *                                       │ ticket                          │
- *                                       ▼                                 ▼
- *                                 partition's log ◄──────marker──────── Markers
- * </pre>
+ * {@code GuardSettings} belongs to {@code coordinator.guard}. It lies here because programs reach it through {@code
+ * Settings}, and are compiled against this name.
  */
 package io.ottla.broker.transaction;

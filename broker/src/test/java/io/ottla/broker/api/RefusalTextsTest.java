@@ -2,9 +2,9 @@ package io.ottla.broker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.api.describequorum.DescribeQuorumHandler;
-import io.ottla.broker.api.describeuserscramcredentials.DescribeUserScramCredentialsHandler;
-import io.ottla.broker.api.listpartitionreassignments.ListPartitionReassignmentsHandler;
+import io.ottla.broker.api.quorum.DescribeQuorumHandler;
+import io.ottla.broker.api.security.DescribeUserScramCredentialsHandler;
+import io.ottla.broker.api.topic.ListPartitionReassignmentsHandler;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeQuorumRequest;
 import io.ottla.wire.message.DescribeUserScramCredentialsRequest;

@@ -1,12 +1,12 @@
 package io.ottla.broker.api;
 
-import io.ottla.broker.logs.Answered;
-import io.ottla.broker.logs.SimulatedBroker;
-import io.ottla.broker.partition.Partition;
-import io.ottla.broker.replica.FollowerId;
-import io.ottla.broker.replica.InSyncAnswer;
-import io.ottla.broker.replica.InSyncChange;
-import io.ottla.broker.replica.InSyncChanges;
+import io.ottla.broker.data.logs.Answered;
+import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.replica.FollowerId;
+import io.ottla.broker.data.replica.InSyncAnswer;
+import io.ottla.broker.data.replica.InSyncChange;
+import io.ottla.broker.data.replica.InSyncChanges;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchRequest;

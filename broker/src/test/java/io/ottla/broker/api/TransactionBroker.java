@@ -1,15 +1,15 @@
 package io.ottla.broker.api;
 
-import io.ottla.broker.api.addoffsetstotxn.AddOffsetsToTxnHandler;
-import io.ottla.broker.api.addpartitionstotxn.AddPartitionsToTxnHandler;
-import io.ottla.broker.api.describetransactions.DescribeTransactionsHandler;
-import io.ottla.broker.api.endtxn.EndTxnHandler;
-import io.ottla.broker.api.initproducerid.InitProducerIdHandler;
-import io.ottla.broker.api.listtransactions.ListTransactionsHandler;
+import io.ottla.broker.api.transaction.AddOffsetsToTxnHandler;
+import io.ottla.broker.api.transaction.AddPartitionsToTxnHandler;
+import io.ottla.broker.api.transaction.DescribeTransactionsHandler;
+import io.ottla.broker.api.transaction.EndTxnHandler;
+import io.ottla.broker.api.transaction.InitProducerIdHandler;
+import io.ottla.broker.api.transaction.ListTransactionsHandler;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.transaction.MarkerWriter;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
-import io.ottla.broker.logs.SimulatedBroker;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;

@@ -2,7 +2,7 @@ package io.ottla.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.sasl.kerberos.TestKerberos;
+import io.ottla.broker.security.kerberos.TestKerberos;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -37,7 +37,7 @@ class MissingLogInClusterTest {
                 loseLog(node.data());
             }
 
-            try (LogLines log = new LogLines("io.ottla.broker.logs.MissingLogs")) {
+            try (LogLines log = new LogLines("io.ottla.broker.data.logs.MissingLogs")) {
                 cluster.startAll(ClusterNode::start);
                 assertThat(log.warnings())
                         .singleElement()

@@ -23,7 +23,7 @@ class MovedControllersTest {
             before.waitForLeader();
         }
 
-        try (LogLines log = new LogLines("io.ottla.broker.quorum.MovedVoters");
+        try (LogLines log = new LogLines("io.ottla.broker.control.quorum.MovedVoters");
                 ThreeNodes moved = new ThreeNodes(folder)) {
             moved.configure(ThreeNodes.Voters.DYNAMIC, "controller", "");
             moved.startAll(ClusterNode::start);

@@ -3,8 +3,8 @@ package io.ottla.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.net.LogLines;
-import io.ottla.broker.sasl.jwt.TestIssuer;
-import io.ottla.broker.sasl.owntoken.TokenServer;
+import io.ottla.broker.security.oauth.TestIssuer;
+import io.ottla.broker.security.oauth.TokenServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

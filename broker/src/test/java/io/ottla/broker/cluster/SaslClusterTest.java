@@ -2,8 +2,8 @@ package io.ottla.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.format.FirstUser;
 import io.ottla.broker.net.tls.TestStores;
+import io.ottla.broker.node.format.FirstUser;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -23,7 +23,7 @@ class StoppingClusterTest {
     @Test
     void onlyTheLastNodeStopsWithoutConsent() throws Exception {
         try (ThreeNodes cluster = new ThreeNodes(folder);
-                LogLines log = new LogLines("io.ottla.broker.BrokerRole")) {
+                LogLines log = new LogLines("io.ottla.broker.node.BrokerRole")) {
             cluster.start(ThreeNodes.Voters.DYNAMIC, "broker,controller", "PLAINTEXT://127.0.0.1:0");
             cluster.stop(cluster.waitForLeader());
             cluster.stop(cluster.nodes.getFirst());

@@ -1,8 +1,8 @@
 package io.ottla.broker.cluster;
 
 import io.ottla.broker.config.Endpoint;
-import io.ottla.broker.format.FirstVoters;
-import io.ottla.broker.format.InitialController;
+import io.ottla.broker.node.format.FirstVoters;
+import io.ottla.broker.node.format.InitialController;
 import io.ottla.testkit.FreePorts;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;

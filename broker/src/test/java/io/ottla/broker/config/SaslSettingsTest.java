@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.sasl.OwnLogins;
-import io.ottla.broker.sasl.SaslMechanism;
-import io.ottla.broker.sasl.SaslSettings;
-import io.ottla.broker.sasl.jwt.IssuerTls;
-import io.ottla.broker.sasl.jwt.JwtRules;
-import io.ottla.broker.sasl.jwt.TokenSettings;
+import io.ottla.broker.security.oauth.IssuerTls;
+import io.ottla.broker.security.oauth.JwtRules;
+import io.ottla.broker.security.oauth.TokenSettings;
+import io.ottla.broker.security.sasl.SaslMechanism;
+import io.ottla.broker.security.sasl.SaslSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package io.ottla.broker.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.api.apiversions.ApiVersionsHandler;
-import io.ottla.broker.api.apiversions.Features;
+import io.ottla.broker.api.discovery.ApiVersionsHandler;
+import io.ottla.broker.api.discovery.Features;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.broker.net.LogLines;
 import io.ottla.wire.api.ApiKey;

@@ -2,9 +2,9 @@ package io.ottla.broker.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.api.apiversions.ApiVersionsHandler;
-import io.ottla.broker.api.apiversions.Features;
-import io.ottla.broker.api.findcoordinator.NoCoordinators;
+import io.ottla.broker.api.discovery.ApiVersionsHandler;
+import io.ottla.broker.api.discovery.Features;
+import io.ottla.broker.api.discovery.NoCoordinators;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.message.ApiVersionsRequest;

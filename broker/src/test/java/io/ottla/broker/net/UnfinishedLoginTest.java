@@ -2,10 +2,10 @@ package io.ottla.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.net.session.Session;
 import io.ottla.broker.net.tls.TestStores;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSettings.ClientAuth;
-import io.ottla.broker.session.Session;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.ottla.broker.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.sasl.PasswordLogin;
-import io.ottla.broker.sasl.SaslMechanism;
-import io.ottla.broker.sasl.jaas.Credentials;
+import io.ottla.broker.security.jaas.Credentials;
+import io.ottla.broker.security.sasl.PasswordLogin;
+import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ApiVersionsResponse;

@@ -1,13 +1,13 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.fetchsession.FetchAnswer;
-import io.ottla.broker.fetchsession.FetchContext;
-import io.ottla.broker.fetchsession.FetchPartition;
+import io.ottla.broker.data.fetchsession.FetchAnswer;
+import io.ottla.broker.data.fetchsession.FetchContext;
+import io.ottla.broker.data.fetchsession.FetchPartition;
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.metrics.TopicTraffic;
-import io.ottla.broker.partition.ClusterView;
-import io.ottla.broker.partition.ClusterViews;
-import io.ottla.broker.partition.PartitionTable;
-import io.ottla.broker.partition.Partitions;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;

@@ -1,11 +1,11 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.fetchsession.FetchAnswer;
-import io.ottla.broker.fetchsession.FetchContext;
-import io.ottla.broker.fetchsession.FetchPartition;
-import io.ottla.broker.fetchsession.FetchTarget;
-import io.ottla.broker.metadata.CurrentLeader;
-import io.ottla.broker.partition.ClusterViews;
+import io.ottla.broker.api.discovery.CurrentLeader;
+import io.ottla.broker.data.fetchsession.FetchAnswer;
+import io.ottla.broker.data.fetchsession.FetchContext;
+import io.ottla.broker.data.fetchsession.FetchPartition;
+import io.ottla.broker.data.fetchsession.FetchTarget;
+import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;

@@ -1,8 +1,8 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.fetchsession.FetchPartition;
-import io.ottla.broker.partition.Partition;
-import io.ottla.broker.partition.PartitionReader;
+import io.ottla.broker.data.fetchsession.FetchPartition;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.shard.Gather;
 import io.ottla.wire.api.ErrorCode;
 

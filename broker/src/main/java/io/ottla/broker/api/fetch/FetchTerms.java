@@ -1,8 +1,8 @@
 package io.ottla.broker.api.fetch;
 
+import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.replica.FollowerId;
 import io.ottla.broker.dispatch.Access;
-import io.ottla.broker.partition.Isolation;
-import io.ottla.broker.replica.FollowerId;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 

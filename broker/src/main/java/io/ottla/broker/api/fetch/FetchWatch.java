@@ -1,9 +1,9 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.fetchsession.FetchPartition;
-import io.ottla.broker.partition.Partition;
-import io.ottla.broker.partition.PartitionTable;
-import io.ottla.broker.partition.ProgressWaits;
+import io.ottla.broker.data.fetchsession.FetchPartition;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ProgressWaits;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;

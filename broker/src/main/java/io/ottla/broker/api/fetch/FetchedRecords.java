@@ -1,7 +1,7 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.fetchsession.FetchTarget;
-import io.ottla.broker.fetchsession.FetchedPartition;
+import io.ottla.broker.data.fetchsession.FetchTarget;
+import io.ottla.broker.data.fetchsession.FetchedPartition;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.storage.segment.AbortedTransaction;

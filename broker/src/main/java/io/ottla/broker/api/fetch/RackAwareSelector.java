@@ -1,8 +1,8 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.partition.ClusterView;
-import io.ottla.broker.partition.ClusterViews;
-import io.ottla.broker.partition.Partition;
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.Partition;
 import io.ottla.controller.image.BrokerRegistration;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,8 +1,8 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.fetchsession.FetchPartition;
-import io.ottla.broker.partition.Isolation;
-import io.ottla.broker.partition.Partition;
+import io.ottla.broker.data.fetchsession.FetchPartition;
+import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.AtLeast;
 import io.ottla.storage.log.LogSlice;

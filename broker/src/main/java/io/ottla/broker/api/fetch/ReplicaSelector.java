@@ -1,6 +1,6 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.partition.Partition;
+import io.ottla.broker.data.partition.Partition;
 import java.util.OptionalInt;
 
 /** Chooses the replica that a consumer should read from (KIP-392). Called on the partition's shard. */

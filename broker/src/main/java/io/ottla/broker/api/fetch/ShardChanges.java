@@ -1,13 +1,13 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.fetchsession.FetchPartition;
-import io.ottla.broker.fetchsession.FetchTarget;
-import io.ottla.broker.fetchsession.HomeChanges;
-import io.ottla.broker.partition.Partition;
-import io.ottla.broker.partition.PartitionTable;
-import io.ottla.broker.partition.Partitions;
+import io.ottla.broker.data.fetchsession.FetchPartition;
+import io.ottla.broker.data.fetchsession.FetchTarget;
+import io.ottla.broker.data.fetchsession.HomeChanges;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.wait.RecentChanges;
 import io.ottla.broker.shard.Shard;
-import io.ottla.broker.wait.RecentChanges;
 import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.ottla.broker.api.fetch;
 
-import io.ottla.broker.fetchsession.FetchPartition;
-import io.ottla.broker.partition.Partition;
+import io.ottla.broker.data.fetchsession.FetchPartition;
+import io.ottla.broker.data.partition.Partition;
 
 /**
  * Reads the partitions of one shard for a fetch. A shard owns some of the broker's partitions, and only one thread at a

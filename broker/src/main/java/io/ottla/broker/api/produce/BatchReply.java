@@ -1,6 +1,6 @@
 package io.ottla.broker.api.produce;
 
-import io.ottla.broker.partition.AppendReply;
+import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.shard.Timers;

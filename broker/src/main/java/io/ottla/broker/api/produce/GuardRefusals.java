@@ -1,7 +1,7 @@
 package io.ottla.broker.api.produce;
 
-import io.ottla.broker.partition.AppendReply;
-import io.ottla.broker.transaction.ClientProtocol;
+import io.ottla.broker.coordinator.guard.ClientProtocol;
+import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 

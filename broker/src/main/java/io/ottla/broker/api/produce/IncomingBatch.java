@@ -1,6 +1,6 @@
 package io.ottla.broker.api.produce;
 
-import io.ottla.broker.transaction.TransactionalBatch;
+import io.ottla.broker.coordinator.guard.TransactionalBatch;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.batch.Admission;
 import io.ottla.wire.io.Uuid;

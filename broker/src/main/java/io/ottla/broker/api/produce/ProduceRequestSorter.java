@@ -1,13 +1,13 @@
 package io.ottla.broker.api.produce;
 
+import io.ottla.broker.coordinator.guard.ClientProtocol;
+import io.ottla.broker.coordinator.guard.TransactionalBatch;
 import io.ottla.broker.coordinator.transaction.TransactionalProducer;
+import io.ottla.broker.data.partition.AppendReply;
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.RequestContext;
-import io.ottla.broker.metadata.InternalTopics;
-import io.ottla.broker.partition.AppendReply;
-import io.ottla.broker.partition.ClusterView;
-import io.ottla.broker.transaction.ClientProtocol;
-import io.ottla.broker.transaction.TransactionalBatch;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.TopicImage;

@@ -1,8 +1,8 @@
 package io.ottla.broker.api.produce;
 
-import io.ottla.broker.metadata.CurrentLeader;
-import io.ottla.broker.partition.AppendReply;
-import io.ottla.broker.partition.ClusterView;
+import io.ottla.broker.api.discovery.CurrentLeader;
+import io.ottla.broker.data.partition.AppendReply;
+import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.RecordFault;
 import io.ottla.wire.message.ProduceRequest;

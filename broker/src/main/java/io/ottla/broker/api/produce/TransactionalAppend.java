@@ -1,11 +1,11 @@
 package io.ottla.broker.api.produce;
 
-import io.ottla.broker.partition.AppendReply;
-import io.ottla.broker.partition.Partition;
-import io.ottla.broker.partition.PartitionTable;
+import io.ottla.broker.coordinator.guard.ClientProtocol;
+import io.ottla.broker.coordinator.guard.TransactionGuards;
+import io.ottla.broker.data.partition.AppendReply;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.broker.transaction.ClientProtocol;
-import io.ottla.broker.transaction.TransactionGuards;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.ottla.broker.coordinator.runtime;
 
-import io.ottla.broker.partition.AppendReply;
-import io.ottla.broker.partition.Partition;
-import io.ottla.broker.partition.PartitionTable;
+import io.ottla.broker.data.partition.AppendReply;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.shard.Timers;
 import io.ottla.wire.api.ErrorCode;

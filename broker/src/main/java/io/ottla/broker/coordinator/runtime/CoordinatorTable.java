@@ -1,9 +1,9 @@
 package io.ottla.broker.coordinator.runtime;
 
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionWatcher;
 import io.ottla.broker.metrics.MetricName;
-import io.ottla.broker.partition.Partition;
-import io.ottla.broker.partition.PartitionTable;
-import io.ottla.broker.partition.PartitionWatcher;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;

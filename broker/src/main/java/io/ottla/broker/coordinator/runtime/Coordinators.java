@@ -1,8 +1,8 @@
 package io.ottla.broker.coordinator.runtime;
 
-import io.ottla.broker.logs.PartitionService;
-import io.ottla.broker.partition.ClusterView;
-import io.ottla.broker.partition.ClusterViews;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;

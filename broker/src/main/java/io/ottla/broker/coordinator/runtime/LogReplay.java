@@ -1,7 +1,7 @@
 package io.ottla.broker.coordinator.runtime;
 
-import io.ottla.broker.partition.Partition;
-import io.ottla.broker.partition.PartitionTable;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.AtLeast;
 import io.ottla.storage.log.LogSlice;

@@ -6,7 +6,7 @@ import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
 import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
-import io.ottla.broker.logs.PartitionService;
+import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;

@@ -1,6 +1,5 @@
 package io.ottla.broker.net.tls;
 
-import io.ottla.broker.net.certificate.Der;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.ottla.broker.net.tls;
 
-import io.ottla.broker.net.certificate.Der;
 import io.ottla.controller.configdef.Secret;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;

@@ -1,9 +1,9 @@
 package io.ottla.broker.net.tls;
 
 import io.netty.handler.ssl.SslHandler;
+import io.ottla.broker.net.session.Principal;
+import io.ottla.broker.net.session.Session;
 import io.ottla.broker.net.tls.CertificateTrial.Flaw;
-import io.ottla.broker.session.Principal;
-import io.ottla.broker.session.Session;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

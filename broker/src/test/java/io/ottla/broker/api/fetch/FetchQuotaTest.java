@@ -2,15 +2,15 @@ package io.ottla.broker.api.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.access.GivenRights;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
+import io.ottla.broker.data.logs.Answered;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.dispatch.RequestContext;
-import io.ottla.broker.logs.Answered;
-import io.ottla.broker.logs.SimulatedBroker;
-import io.ottla.broker.session.Principal;
+import io.ottla.broker.net.session.Principal;
+import io.ottla.broker.security.acl.GivenRights;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
-import io.ottla.broker.logs.Answered;
-import io.ottla.broker.logs.SimulatedBroker;
+import io.ottla.broker.data.logs.Answered;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.shard.FullInbox;
 import io.ottla.broker.shard.Shard;
 import io.ottla.storage.TopicPartition;

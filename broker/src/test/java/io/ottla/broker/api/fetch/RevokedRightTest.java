@@ -2,12 +2,12 @@ package io.ottla.broker.api.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.access.GivenRights;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
+import io.ottla.broker.data.logs.Answered;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.dispatch.Access;
-import io.ottla.broker.logs.Answered;
-import io.ottla.broker.logs.SimulatedBroker;
+import io.ottla.broker.security.acl.GivenRights;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.FetchRequest;

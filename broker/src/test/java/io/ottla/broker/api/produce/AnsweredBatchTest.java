@@ -1,12 +1,12 @@
 package io.ottla.broker.api.produce;
 
-import static io.ottla.broker.transaction.Transactions.OLD_CLIENT;
+import static io.ottla.broker.coordinator.guard.Transactions.OLD_CLIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
-import io.ottla.broker.logs.Answered;
-import io.ottla.broker.logs.SimulatedBroker;
+import io.ottla.broker.data.logs.Answered;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.message.ProduceRequest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
-import io.ottla.broker.logs.SimulatedBroker;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.ProduceResponse.PartitionProduceResponse;

@@ -1,19 +1,19 @@
 package io.ottla.broker.api.produce;
 
-import static io.ottla.broker.transaction.Transactions.NEW_CLIENT;
-import static io.ottla.broker.transaction.Transactions.OLD_CLIENT;
-import static io.ottla.broker.transaction.Transactions.partition;
+import static io.ottla.broker.coordinator.guard.Transactions.NEW_CLIENT;
+import static io.ottla.broker.coordinator.guard.Transactions.OLD_CLIENT;
+import static io.ottla.broker.coordinator.guard.Transactions.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
+import io.ottla.broker.coordinator.guard.Markers;
+import io.ottla.broker.coordinator.guard.Transactions;
+import io.ottla.broker.coordinator.guard.Transactions.Producer;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.DiaryTopic;
-import io.ottla.broker.logs.Answered;
-import io.ottla.broker.logs.SimulatedBroker;
-import io.ottla.broker.transaction.Markers;
-import io.ottla.broker.transaction.Transactions;
-import io.ottla.broker.transaction.Transactions.Producer;
+import io.ottla.broker.data.logs.Answered;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ProduceResponse;
 import org.junit.jupiter.api.BeforeEach;

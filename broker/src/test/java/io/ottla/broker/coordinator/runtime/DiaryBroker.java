@@ -1,6 +1,6 @@
 package io.ottla.broker.coordinator.runtime;
 
-import io.ottla.broker.logs.SimulatedBroker;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
 import io.ottla.storage.log.AtLeast;

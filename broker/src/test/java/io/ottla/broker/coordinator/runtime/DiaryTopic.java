@@ -1,6 +1,6 @@
 package io.ottla.broker.coordinator.runtime;
 
-import io.ottla.broker.logs.SimulatedBroker;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.wire.batch.Compression;
 
 /**

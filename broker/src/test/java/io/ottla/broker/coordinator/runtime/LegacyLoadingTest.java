@@ -2,7 +2,7 @@ package io.ottla.broker.coordinator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.logs.SimulatedBroker;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.wire.batch.Compression;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.coordinator.runtime.Diary.Command;
-import io.ottla.broker.logs.SimulatedBroker;
-import io.ottla.broker.partition.Partition;
+import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.log.AppendRequest;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.batch.BatchBuilder;

@@ -3,7 +3,7 @@ package io.ottla.broker.coordinator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.coordinator.runtime.Diary.Command;
-import io.ottla.broker.logs.SimulatedBroker;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.file.Path;

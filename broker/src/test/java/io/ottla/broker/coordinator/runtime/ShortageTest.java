@@ -3,7 +3,7 @@ package io.ottla.broker.coordinator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.coordinator.runtime.Diary.Command;
-import io.ottla.broker.logs.SimulatedBroker;
+import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.KafkaVariables;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.net.LogLines;
-import io.ottla.broker.sasl.SaslMechanism;
+import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -183,7 +183,7 @@ class RunningNodeTest {
     @Test
     void bitnamisUsersOfTheFirstStartLogInByScram() throws Exception {
         startLikeBitnami("SASL_SSL", "shop").close();
-        try (LogLines log = new LogLines("io.ottla.broker.ClusterFolder");
+        try (LogLines log = new LogLines("io.ottla.broker.node.ClusterFolder");
                 Ottla node = startLikeBitnami("SASL_SSL", "late");
                 Admin shop = admin(Map.of(
                         "bootstrap.servers",

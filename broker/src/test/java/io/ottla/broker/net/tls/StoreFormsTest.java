@@ -3,7 +3,7 @@ package io.ottla.broker.net.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.broker.net.certificate.CertificateFolder;
+import io.ottla.broker.cli.certificate.CertificateFolder;
 import io.ottla.broker.net.tls.TlsSettings.Store;
 import io.ottla.controller.configdef.Secret;
 import java.io.ByteArrayOutputStream;

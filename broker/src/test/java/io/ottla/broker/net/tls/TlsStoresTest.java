@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.net.LogLines;
-import io.ottla.broker.net.certificate.Der;
 import io.ottla.broker.net.tls.TlsSettings.ClientAuth;
 import io.ottla.broker.net.tls.TlsSettings.Store;
 import io.ottla.controller.configdef.Secret;

@@ -8,7 +8,7 @@ import io.ottla.broker.coordinator.group.consumer.state.Subscriptions;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Caller;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
-import io.ottla.broker.regex.ClientRegex;
+import io.ottla.broker.text.ClientRegex;
 import io.ottla.wire.io.ApiMessage;
 import java.util.ArrayList;
 import java.util.List;

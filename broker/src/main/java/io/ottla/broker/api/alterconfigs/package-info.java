@@ -1,2 +1,0 @@
-/** AlterConfigs: replaces the whole configuration of a resource. */
-package io.ottla.broker.api.alterconfigs;

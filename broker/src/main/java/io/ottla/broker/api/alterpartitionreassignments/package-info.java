@@ -1,2 +1,0 @@
-/** AlterPartitionReassignments: moves partitions to other brokers. */
-package io.ottla.broker.api.alterpartitionreassignments;

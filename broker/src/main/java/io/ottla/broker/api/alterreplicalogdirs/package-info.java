@@ -1,2 +1,0 @@
-/** AlterReplicaLogDirs: moves replicas from one data folder of this broker to another. */
-package io.ottla.broker.api.alterreplicalogdirs;

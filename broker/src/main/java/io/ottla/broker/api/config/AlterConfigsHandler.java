@@ -1,0 +1,205 @@
+package io.ottla.broker.api.config;
+
+import io.ottla.broker.api.ControllerAnswer;
+import io.ottla.broker.api.DuplicateNames;
+import io.ottla.broker.control.link.SharedHandler;
+import io.ottla.broker.dispatch.Parted;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.controller.ActiveController;
+import io.ottla.controller.Controller;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.decide.AlterConfigs;
+import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.AlterConfigsRequest;
+import io.ottla.wire.message.AlterConfigsRequest.AlterConfigsResource;
+import io.ottla.wire.message.AlterConfigsRequest.AlterableConfig;
+import io.ottla.wire.message.AlterConfigsResponse;
+import io.ottla.wire.message.AlterConfigsResponse.AlterConfigsResourceResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * AlterConfigs, versions 0 to 2, for clients from before KIP-339: replaces the whole configuration of a resource. Keys
+ * that the request does not name are removed. A resource can be a topic, this broker, the default of all brokers, a
+ * group or a subscription to client metrics, but not a logger.
+ */
+public final class AlterConfigsHandler implements SharedHandler<AlterConfigsRequest, AlterConfigsResponse> {
+
+    private final ActiveController controller;
+    private final Optional<ConfigOfThisBroker> config;
+
+    /** Creates the handler for the clients of a broker. */
+    public AlterConfigsHandler(Controller controller, ConfigOfThisBroker config) {
+        this.controller = controller;
+        this.config = Optional.of(config);
+    }
+
+    /**
+     * Creates the handler for the controllers' listener. It does not check changes to a broker's configuration, since
+     * brokers do so before they forward a request.
+     */
+    public AlterConfigsHandler(ActiveController controller) {
+        this.controller = controller;
+        this.config = Optional.empty();
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.ALTER_CONFIGS;
+    }
+
+    @Override
+    public Permit<AlterConfigsRequest, AlterConfigsResponse> permit(
+            RequestContext context, AlterConfigsRequest request) {
+        return Parted.of(
+                        request.resources(),
+                        resource -> AlteredResource.refusal(
+                                context.access(),
+                                Operation.ALTER_CONFIGS,
+                                new AlteredResource(resource.resourceType(), resource.resourceName())))
+                .permit(
+                        request::resources,
+                        (response, refused, error) -> response.responses(Parted.joined(
+                                response.responses(),
+                                failure(context, new AlterConfigsRequest().resources(refused), error)
+                                        .orElseThrow()
+                                        .responses())));
+    }
+
+    @Override
+    public AlterConfigsRequest read(WireReader body, int version) {
+        return AlterConfigsRequest.read(body, version);
+    }
+
+    @Override
+    public void handle(RequestContext context, AlterConfigsRequest request, Responder<AlterConfigsResponse> responder) {
+        Map<AlteredResource, ApiError> refused = refused(request);
+        Map<ConfigResource, Map<String, Optional<String>>> changes = new LinkedHashMap<>();
+        for (AlterConfigsResource resource : request.resources()) {
+            if (!refused.containsKey(named(resource))) {
+                changes.put(named(resource).resource(), values(resource));
+            }
+        }
+        if (changes.isEmpty()) {
+            responder.send(response(request, name -> Optional.ofNullable(refused.get(name))));
+            return;
+        }
+        controller.submit(
+                new AlterConfigs(changes, request.validateOnly()),
+                new ControllerAnswer<>(
+                        responder,
+                        outcomes -> response(
+                                request,
+                                name -> Optional.ofNullable(refused.get(name))
+                                        .or(() -> outcomes.getOrDefault(name.resource(), Optional.empty()))),
+                        error -> response(request, name -> Optional.of(refused.getOrDefault(name, error)))));
+    }
+
+    /** The resources with an error that can be found without asking the controller. */
+    private Map<AlteredResource, ApiError> refused(AlterConfigsRequest request) {
+        DuplicateNames<AlteredResource> names = new DuplicateNames<>();
+        request.resources().forEach(resource -> names.add(named(resource)));
+        Map<AlteredResource, ApiError> refused = new HashMap<>();
+        for (AlterConfigsResource resource : request.resources()) {
+            AlteredResource name = named(resource);
+            Optional<ApiError> refusal = names.isRepeated(name) ? name.refusalOfRepetition() : refusalOf(resource);
+            refusal.ifPresent(error -> refused.put(name, error));
+        }
+        return refused;
+    }
+
+    @Override
+    public ControllerPart<AlterConfigsRequest, AlterConfigsResponse> doOwnPart(AlterConfigsRequest request) {
+        Map<AlteredResource, ApiError> refused = refused(request);
+        List<AlterConfigsResource> forController = request.resources().stream()
+                .filter(resource -> !refused.containsKey(named(resource)))
+                .toList();
+        return new ControllerPart<>(
+                new AlterConfigsRequest().resources(forController).validateOnly(request.validateOnly()),
+                forController.isEmpty(),
+                decided -> {
+                    Map<AlteredResource, Optional<ApiError>> results = new HashMap<>();
+                    refused.forEach((name, error) -> results.put(name, Optional.of(error)));
+                    decided.responses()
+                            .forEach(each -> results.put(
+                                    new AlteredResource(each.resourceType(), each.resourceName()),
+                                    AlteredResource.result(each.errorCode(), each.errorMessage())));
+                    return response(request, results::get);
+                });
+    }
+
+    @Override
+    public Optional<AlterConfigsResponse> failure(
+            RequestContext context, AlterConfigsRequest request, ErrorCode error) {
+        return Optional.of(response(request, name -> Optional.of(new ApiError(error, null))));
+    }
+
+    @Override
+    public void countErrors(AlterConfigsResponse response, ErrorSink errors) {
+        response.responses().forEach(resource -> errors.error(resource.errorCode()));
+    }
+
+    /** The error of a resource, if one can be found without asking the controller. */
+    private Optional<ApiError> refusalOf(AlterConfigsResource resource) {
+        List<String> keys =
+                resource.configs().stream().map(AlterableConfig::name).toList();
+        List<String> nulls = resource.configs().stream()
+                .filter(entry -> entry.value() == null)
+                .map(AlterableConfig::name)
+                .toList();
+        return AlteredResource.refusalOfKeys(keys, nulls).or(() -> refusalByType(resource));
+    }
+
+    private Optional<ApiError> refusalByType(AlterConfigsResource resource) {
+        String name = resource.resourceName();
+        return switch (ConfigResource.Type.of(resource.resourceType())) {
+            case BROKER ->
+                config.flatMap(
+                        broker -> broker.refusalOfName(name).or(() -> broker.refusalOf(name, present(resource))));
+            case TOPIC, GROUP, CLIENT_METRICS -> Optional.empty();
+            case BROKER_LOGGER, UNKNOWN -> named(resource).refusalOfType();
+        };
+    }
+
+    private static Map<String, Optional<String>> values(AlterConfigsResource resource) {
+        Map<String, Optional<String>> values = new LinkedHashMap<>();
+        resource.configs().forEach(entry -> values.put(entry.name(), Optional.of(entry.value())));
+        return values;
+    }
+
+    private static Map<String, String> present(AlterConfigsResource resource) {
+        Map<String, String> values = new LinkedHashMap<>();
+        resource.configs().forEach(entry -> values.put(entry.name(), entry.value()));
+        return values;
+    }
+
+    /** One answer for each mention of a resource, in the order of the request. */
+    private static AlterConfigsResponse response(
+            AlterConfigsRequest request, Function<AlteredResource, Optional<ApiError>> outcome) {
+        List<AlterConfigsResourceResponse> responses = new ArrayList<>();
+        for (AlterConfigsResource resource : request.resources()) {
+            Optional<ApiError> error = outcome.apply(named(resource));
+            responses.add(new AlterConfigsResourceResponse()
+                    .resourceType(resource.resourceType())
+                    .resourceName(resource.resourceName())
+                    .errorCode(error.map(ApiError::code).orElse(ErrorCode.NONE).code())
+                    .errorMessage(error.map(ApiError::message).orElse(null)));
+        }
+        return new AlterConfigsResponse().responses(responses);
+    }
+
+    private static AlteredResource named(AlterConfigsResource resource) {
+        return new AlteredResource(resource.resourceType(), resource.resourceName());
+    }
+}

@@ -1,2 +1,0 @@
-/** CreateAcls: adds access control lists (ACLs). */
-package io.ottla.broker.api.createacls;

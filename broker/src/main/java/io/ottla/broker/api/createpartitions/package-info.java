@@ -1,2 +1,0 @@
-/** CreatePartitions: adds partitions to topics. */
-package io.ottla.broker.api.createpartitions;

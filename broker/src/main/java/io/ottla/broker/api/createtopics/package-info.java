@@ -1,2 +1,0 @@
-/** CreateTopics: creates topics. */
-package io.ottla.broker.api.createtopics;

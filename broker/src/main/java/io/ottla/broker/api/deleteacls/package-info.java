@@ -1,2 +1,0 @@
-/** DeleteAcls: removes the access control lists (ACLs) that match a filter. */
-package io.ottla.broker.api.deleteacls;

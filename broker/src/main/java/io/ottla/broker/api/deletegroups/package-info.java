@@ -1,2 +1,0 @@
-/** DeleteGroups: deletes groups that have no members, together with their committed offsets. */
-package io.ottla.broker.api.deletegroups;

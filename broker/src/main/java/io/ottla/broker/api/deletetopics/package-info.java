@@ -1,2 +1,0 @@
-/** DeleteTopics: deletes topics. */
-package io.ottla.broker.api.deletetopics;

@@ -1,2 +1,0 @@
-/** DescribeAcls: lists the access control lists (ACLs) that match a filter. */
-package io.ottla.broker.api.describeacls;

@@ -1,2 +1,0 @@
-/** DescribeClientQuotas: lists the quotas of clients. */
-package io.ottla.broker.api.describeclientquotas;

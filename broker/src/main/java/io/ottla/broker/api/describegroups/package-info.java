@@ -1,2 +1,0 @@
-/** DescribeGroups: describes groups of the classic protocol, and their members. */
-package io.ottla.broker.api.describegroups;

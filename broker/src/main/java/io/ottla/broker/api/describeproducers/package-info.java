@@ -1,2 +1,0 @@
-/** DescribeProducers: lists the producers that a partition remembers, to find transactions that never end. */
-package io.ottla.broker.api.describeproducers;

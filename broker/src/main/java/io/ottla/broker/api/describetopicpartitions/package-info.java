@@ -1,2 +1,0 @@
-/** DescribeTopicPartitions: describes topics and their partitions, in pages. */
-package io.ottla.broker.api.describetopicpartitions;

@@ -1,0 +1,64 @@
+package io.ottla.broker.api.discovery;
+
+import io.ottla.broker.coordinator.TopicCreator;
+import io.ottla.broker.data.partition.InternalTopics;
+import io.ottla.controller.CommandReply;
+import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.decide.CreateTopics.NewTopic;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Creates missing topics that a client has asked for, with the defaults of the cluster. The client is answered when the
+ * topics exist. With Kafka, the client has to ask again.
+ */
+public final class AutoCreation {
+    private final TopicCreator creator;
+
+    public AutoCreation(TopicCreator creator) {
+        this.creator = creator;
+    }
+
+    /**
+     * Creates the topics. Internal topics are skipped without an error. Their coordinators create them.
+     *
+     * @param done gets the errors by topic name, maybe on another thread. It is an error if a topic already exists
+     */
+    public void create(Collection<String> names, Consumer<Map<String, ApiError>> done) {
+        List<NewTopic> topics = names.stream()
+                .filter(name -> !InternalTopics.contains(name))
+                .map(AutoCreation::withDefaults)
+                .toList();
+        if (topics.isEmpty()) {
+            done.accept(Map.of());
+            return;
+        }
+        creator.create(new CreateTopics(topics, false), new CommandReply<>() {
+            @Override
+            public void done(List<CreateTopics.Outcome> outcomes) {
+                Map<String, ApiError> errors = new HashMap<>();
+                for (CreateTopics.Outcome outcome : outcomes) {
+                    if (outcome instanceof CreateTopics.Failed failed) {
+                        errors.put(failed.name(), failed.error());
+                    }
+                }
+                done.accept(errors);
+            }
+
+            @Override
+            public void refused(ApiError error) {
+                Map<String, ApiError> errors = new HashMap<>();
+                topics.forEach(topic -> errors.put(topic.name(), error));
+                done.accept(errors);
+            }
+        });
+    }
+
+    private static NewTopic withDefaults(String name) {
+        return new NewTopic(name, CreateTopics.DEFAULT, (short) CreateTopics.DEFAULT, List.of(), Map.of());
+    }
+}

@@ -1,0 +1,189 @@
+package io.ottla.broker.api.discovery;
+
+import io.ottla.broker.coordinator.InternalTopicCreation;
+import io.ottla.broker.coordinator.runtime.KeyPlacement;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Parted;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.TopicImage;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.FindCoordinatorRequest;
+import io.ottla.wire.message.FindCoordinatorResponse;
+import io.ottla.wire.message.FindCoordinatorResponse.Coordinator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * FindCoordinator, versions 0 to 6: finds the broker that coordinates a group or a transactional id. Each group belongs
+ * to a partition of {@code __consumer_offsets}, and each transactional id to a partition of
+ * {@code __transaction_state}. The partition's leader is the coordinator.
+ *
+ * <p>If the topic is missing, the request creates it, and waits for the controller's reply. Kafka does not wait, and
+ * answers that there is no coordinator yet.
+ *
+ * <p>From version 6 on, clients can ask about share partitions. Ottla has no coordinator for them. It answers
+ * {@code COORDINATOR_NOT_AVAILABLE}, so clients ask again.
+ */
+public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest, FindCoordinatorResponse> {
+    private static final int FIRST_VERSION_OF_MANY_KEYS = 4;
+    private static final int FIRST_VERSION_WITH_SHARE = 6;
+    private static final int NO_NODE = -1;
+
+    private static final byte GROUP = 0;
+    private static final byte TRANSACTION = 1;
+    private static final byte SHARE = 2;
+
+    private final Supplier<ClusterImage> images;
+    private final NodeAddresses addresses;
+    private final InternalTopicCreation ofGroups;
+    private final InternalTopicCreation ofTransactions;
+
+    public FindCoordinatorHandler(
+            Supplier<ClusterImage> images,
+            NodeAddresses addresses,
+            InternalTopicCreation ofGroups,
+            InternalTopicCreation ofTransactions) {
+        this.images = images;
+        this.addresses = addresses;
+        this.ofGroups = ofGroups;
+        this.ofTransactions = ofTransactions;
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.FIND_COORDINATOR;
+    }
+
+    @Override
+    public Permit<FindCoordinatorRequest, FindCoordinatorResponse> permit(
+            RequestContext context, FindCoordinatorRequest request) {
+        if (request.keyType() == SHARE) {
+            return Permit.cluster(context, Operation.CLUSTER_ACTION);
+        }
+        boolean ofGroup = request.keyType() == GROUP;
+        ResourceKind kind = ofGroup ? ResourceKind.GROUP : ResourceKind.TRANSACTIONAL_ID;
+        ErrorCode refusal =
+                ofGroup ? ErrorCode.GROUP_AUTHORIZATION_FAILED : ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+        return Parted.of(
+                        keys(context, request),
+                        key -> context.access().may(Operation.DESCRIBE, kind, key) ? ErrorCode.NONE : refusal)
+                .permit(
+                        request::coordinatorKeys,
+                        (response, refused, error) -> response.coordinators(Parted.joined(
+                                response.coordinators(),
+                                refused.stream().map(key -> failed(key, error)).toList())));
+    }
+
+    @Override
+    public FindCoordinatorRequest read(WireReader body, int version) {
+        return FindCoordinatorRequest.read(body, version);
+    }
+
+    @Override
+    public void handle(
+            RequestContext context, FindCoordinatorRequest request, Responder<FindCoordinatorResponse> responder) {
+        switch (request.keyType()) {
+            case GROUP -> find(context, request, ofGroups, responder);
+            case TRANSACTION -> find(context, request, ofTransactions, responder);
+            case SHARE -> responder.send(failed(context, request, shareError(context)));
+            default -> responder.send(failed(context, request, ErrorCode.INVALID_REQUEST));
+        }
+    }
+
+    private static ErrorCode shareError(RequestContext context) {
+        return context.apiVersion() >= FIRST_VERSION_WITH_SHARE
+                ? ErrorCode.COORDINATOR_NOT_AVAILABLE
+                : ErrorCode.INVALID_REQUEST;
+    }
+
+    private void find(
+            RequestContext context,
+            FindCoordinatorRequest request,
+            InternalTopicCreation stateTopic,
+            Responder<FindCoordinatorResponse> responder) {
+        if (images.get().topics().topic(stateTopic.topic()) != null) {
+            responder.send(found(context, request, stateTopic.topic()));
+        } else {
+            stateTopic.create(refused -> responder.send(found(context, request, stateTopic.topic())));
+        }
+    }
+
+    private FindCoordinatorResponse found(RequestContext context, FindCoordinatorRequest request, String stateTopic) {
+        ClientView view = new ClientView(images.get(), addresses, context.connection());
+        List<Coordinator> coordinators = keys(context, request).stream()
+                .map(key -> found(view, stateTopic, key))
+                .toList();
+        return response(context, coordinators);
+    }
+
+    private static Coordinator found(ClientView view, String stateTopic, String key) {
+        TopicImage topic = view.image().topics().topic(stateTopic);
+        if (topic == null) {
+            return failed(key, ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        }
+        int number = KeyPlacement.partitionOf(key, topic.partitions().size());
+        PartitionRegistration partition = topic.partition(number);
+        Optional<Node> leader = partition == null
+                ? Optional.empty()
+                : view.node(partition.leader()).filter(node -> !node.fenced());
+        return leader.map(node -> new Coordinator()
+                        .key(key)
+                        .nodeId(node.id())
+                        .host(node.host())
+                        .port(node.port()))
+                .orElseGet(() -> failed(key, ErrorCode.COORDINATOR_NOT_AVAILABLE));
+    }
+
+    @Override
+    public Optional<FindCoordinatorResponse> failure(
+            RequestContext context, FindCoordinatorRequest request, ErrorCode error) {
+        return Optional.of(failed(context, request, error));
+    }
+
+    @Override
+    public void countErrors(FindCoordinatorResponse response, ErrorSink errors) {
+        errors.error(response.errorCode());
+        response.coordinators().forEach(coordinator -> errors.error(coordinator.errorCode()));
+    }
+
+    private static FindCoordinatorResponse failed(
+            RequestContext context, FindCoordinatorRequest request, ErrorCode error) {
+        return response(
+                context,
+                keys(context, request).stream().map(key -> failed(key, error)).toList());
+    }
+
+    private static Coordinator failed(String key, ErrorCode error) {
+        return new Coordinator()
+                .key(key)
+                .errorCode(error.code())
+                .nodeId(NO_NODE)
+                .port(NO_NODE);
+    }
+
+    private static List<String> keys(RequestContext context, FindCoordinatorRequest request) {
+        return context.apiVersion() < FIRST_VERSION_OF_MANY_KEYS ? List.of(request.key()) : request.coordinatorKeys();
+    }
+
+    /** Builds the response. In versions without a list of keys, the only answer is at the top level. */
+    private static FindCoordinatorResponse response(RequestContext context, List<Coordinator> coordinators) {
+        if (context.apiVersion() >= FIRST_VERSION_OF_MANY_KEYS) {
+            return new FindCoordinatorResponse().coordinators(coordinators);
+        }
+        Coordinator only = coordinators.getFirst();
+        return new FindCoordinatorResponse()
+                .errorCode(only.errorCode())
+                .nodeId(only.nodeId())
+                .host(only.host())
+                .port(only.port());
+    }
+}

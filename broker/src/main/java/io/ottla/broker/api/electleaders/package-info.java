@@ -1,2 +1,0 @@
-/** ElectLeaders: elects other leaders for partitions. */
-package io.ottla.broker.api.electleaders;

@@ -1,2 +1,0 @@
-/** ExpireDelegationToken: sets when a token for logging in expires (KIP-48). */
-package io.ottla.broker.api.expiredelegationtoken;

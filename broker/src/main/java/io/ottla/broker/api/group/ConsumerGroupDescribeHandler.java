@@ -1,0 +1,133 @@
+package io.ottla.broker.api.group;
+
+import io.ottla.broker.api.discovery.AuthorizedOperations;
+import io.ottla.broker.dispatch.Access;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Parted;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.ConsumerGroupDescribeRequest;
+import io.ottla.wire.message.ConsumerGroupDescribeResponse;
+import io.ottla.wire.message.ConsumerGroupDescribeResponse.DescribedGroup;
+import io.ottla.wire.message.ConsumerGroupDescribeResponse.TopicPartitions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * ConsumerGroupDescribe, versions 0 and 1: describes groups of the consumer protocol, and their members (KIP-848). Each
+ * group is described by its coordinator.
+ */
+public final class ConsumerGroupDescribeHandler
+        implements ApiHandler<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> {
+    private final GroupRequests groups;
+    private final ConsumerProtocol protocol;
+
+    public ConsumerGroupDescribeHandler(GroupRequests groups, ConsumerProtocol protocol) {
+        this.groups = groups;
+        this.protocol = protocol;
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.CONSUMER_GROUP_DESCRIBE;
+    }
+
+    @Override
+    public Permit<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> permit(
+            RequestContext context, ConsumerGroupDescribeRequest request) {
+        return Parted.groups(context, Operation.DESCRIBE, request.groupIds(), id -> id)
+                .permit(
+                        request::groupIds,
+                        (response, refused, error) -> response.groups(Parted.joined(
+                                response.groups(),
+                                failure(context, new ConsumerGroupDescribeRequest().groupIds(refused), error)
+                                        .orElseThrow()
+                                        .groups())));
+    }
+
+    @Override
+    public ConsumerGroupDescribeRequest read(WireReader body, int version) {
+        return ConsumerGroupDescribeRequest.read(body, version);
+    }
+
+    @Override
+    public ErrorCode refusal(ConsumerGroupDescribeRequest request) {
+        return protocol.refusal();
+    }
+
+    @Override
+    public void handle(
+            RequestContext context,
+            ConsumerGroupDescribeRequest request,
+            Responder<ConsumerGroupDescribeResponse> responder) {
+        List<DescribedGroup> all = new ArrayList<>();
+        List<GroupRequests.Part<DescribedGroup>> parts = new ArrayList<>();
+        for (String groupId : request.groupIds()) {
+            if (groupId.isEmpty()) {
+                all.add(failed(groupId, ErrorCode.INVALID_GROUP_ID));
+            } else {
+                parts.add(new GroupRequests.Part<>(
+                        groupId,
+                        new ConsumerGroupDescribeRequest().groupIds(List.of(groupId)),
+                        error -> failed(groupId, error)));
+            }
+        }
+        groups.askAll(
+                context,
+                parts,
+                response -> ((ConsumerGroupDescribeResponse) response).groups().getFirst(),
+                described -> {
+                    described.forEach(group -> all.add(withoutHidden(context, group)));
+                    if (request.includeAuthorizedOperations()) {
+                        all.forEach(group -> addOperations(context, group));
+                    }
+                    responder.send(new ConsumerGroupDescribeResponse().groups(all));
+                },
+                responder::fail);
+    }
+
+    /** Returns an error instead of the group if the client has no permission to describe one of its topics. */
+    private static DescribedGroup withoutHidden(RequestContext context, DescribedGroup group) {
+        Access access = context.access();
+        boolean isVisible = access.isUnlimited()
+                || group.members().stream()
+                        .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
+                        .flatMap(assignment -> assignment.topicPartitions().stream())
+                        .map(TopicPartitions::topicName)
+                        .distinct()
+                        .allMatch(topic -> access.may(Operation.DESCRIBE, ResourceKind.TOPIC, topic));
+        return isVisible ? group : failed(group.groupId(), ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+    }
+
+    private static void addOperations(RequestContext context, DescribedGroup group) {
+        if (group.errorCode() == ErrorCode.NONE.code()) {
+            group.authorizedOperations(AuthorizedOperations.ofGroup(context.access(), group.groupId()));
+        }
+    }
+
+    @Override
+    public Optional<ConsumerGroupDescribeResponse> failure(
+            RequestContext context, ConsumerGroupDescribeRequest request, ErrorCode error) {
+        return Optional.of(new ConsumerGroupDescribeResponse()
+                .groups(request.groupIds().stream()
+                        .map(groupId -> failed(groupId, error))
+                        .toList()));
+    }
+
+    @Override
+    public void countErrors(ConsumerGroupDescribeResponse response, ErrorSink errors) {
+        response.groups().forEach(group -> errors.error(group.errorCode()));
+    }
+
+    private static DescribedGroup failed(String groupId, ErrorCode error) {
+        return new DescribedGroup().groupId(groupId).errorCode(error.code());
+    }
+}

@@ -1,0 +1,101 @@
+package io.ottla.broker.api.group;
+
+import io.ottla.broker.api.discovery.AuthorizedOperations;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Parted;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.controller.access.Operation;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.DescribeGroupsRequest;
+import io.ottla.wire.message.DescribeGroupsResponse;
+import io.ottla.wire.message.DescribeGroupsResponse.DescribedGroup;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * DescribeGroups, versions 0 to 6: describes groups of the classic protocol, and their members. Each group is described
+ * by its coordinator.
+ */
+public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, DescribeGroupsResponse> {
+    private static final int FIRST_VERSION_WITH_OPERATIONS = 3;
+
+    private final GroupRequests groups;
+
+    public DescribeGroupsHandler(GroupRequests groups) {
+        this.groups = groups;
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.DESCRIBE_GROUPS;
+    }
+
+    @Override
+    public Permit<DescribeGroupsRequest, DescribeGroupsResponse> permit(
+            RequestContext context, DescribeGroupsRequest request) {
+        return Parted.groups(context, Operation.DESCRIBE, request.groups(), id -> id)
+                .permit(
+                        request::groups,
+                        (response, refused, error) -> response.groups(Parted.joined(
+                                response.groups(),
+                                failure(context, new DescribeGroupsRequest().groups(refused), error)
+                                        .orElseThrow()
+                                        .groups())));
+    }
+
+    @Override
+    public DescribeGroupsRequest read(WireReader body, int version) {
+        return DescribeGroupsRequest.read(body, version);
+    }
+
+    @Override
+    public void handle(
+            RequestContext context, DescribeGroupsRequest request, Responder<DescribeGroupsResponse> responder) {
+        boolean withOperations =
+                context.apiVersion() >= FIRST_VERSION_WITH_OPERATIONS && request.includeAuthorizedOperations();
+        groups.askAll(
+                context,
+                request.groups().stream()
+                        .map(groupId -> new GroupRequests.Part<>(
+                                groupId,
+                                new DescribeGroupsRequest().groups(List.of(groupId)),
+                                error -> failed(groupId, error)))
+                        .toList(),
+                response -> ((DescribeGroupsResponse) response).groups().getFirst(),
+                described -> {
+                    if (withOperations) {
+                        described.forEach(group -> addOperations(context, group));
+                    }
+                    responder.send(new DescribeGroupsResponse().groups(described));
+                },
+                responder::fail);
+    }
+
+    private static void addOperations(RequestContext context, DescribedGroup group) {
+        if (group.errorCode() == ErrorCode.NONE.code()) {
+            group.authorizedOperations(AuthorizedOperations.ofGroup(context.access(), group.groupId()));
+        }
+    }
+
+    @Override
+    public Optional<DescribeGroupsResponse> failure(
+            RequestContext context, DescribeGroupsRequest request, ErrorCode error) {
+        return Optional.of(new DescribeGroupsResponse()
+                .groups(request.groups().stream()
+                        .map(groupId -> failed(groupId, error))
+                        .toList()));
+    }
+
+    @Override
+    public void countErrors(DescribeGroupsResponse response, ErrorSink errors) {
+        response.groups().forEach(group -> errors.error(group.errorCode()));
+    }
+
+    private static DescribedGroup failed(String groupId, ErrorCode error) {
+        return new DescribedGroup().groupId(groupId).errorCode(error.code());
+    }
+}

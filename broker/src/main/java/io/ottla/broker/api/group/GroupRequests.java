@@ -1,0 +1,161 @@
+package io.ottla.broker.api.group;
+
+import io.ottla.broker.coordinator.group.part.GroupCommand;
+import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.runtime.CoordinatorReply;
+import io.ottla.broker.coordinator.runtime.Coordinators;
+import io.ottla.broker.coordinator.runtime.Outcome;
+import io.ottla.broker.coordinator.runtime.TransactionalWrite;
+import io.ottla.broker.dispatch.Access;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.message.TxnOffsetCommitRequest;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Sends requests about groups to their coordinators. Any thread may call it. */
+public final class GroupRequests {
+    private final Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators;
+
+    public GroupRequests(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators) {
+        this.coordinators = coordinators;
+    }
+
+    /**
+     * Receives the outcome of a request about one group.
+     *
+     * @param type the class of the response
+     * @param refused returns the response for an error
+     */
+    public record Answering<R>(Class<R> type, Function<ErrorCode, R> refused, Consumer<R> send)
+            implements CoordinatorReply<ApiMessage> {
+        @Override
+        public void reply(ApiMessage response) {
+            send.accept(type.cast(response));
+        }
+
+        @Override
+        public void reject(ErrorCode error) {
+            send.accept(refused.apply(forClient(error)));
+        }
+    }
+
+    /** Sends a request about one group. An empty group id is refused without asking a coordinator. */
+    public <R> void askNamed(RequestContext context, String groupId, ApiMessage request, Answering<R> answering) {
+        if (groupId.isEmpty()) {
+            answering.reject(ErrorCode.INVALID_GROUP_ID);
+        } else {
+            ask(context, groupId, request, answering);
+        }
+    }
+
+    /** Sends a request about one group, whose id may be empty. */
+    public <R> void ask(RequestContext context, String groupId, ApiMessage request, Answering<R> answering) {
+        coordinators.send(groupId, new GroupCommand.Request<>(caller(context), request), answering);
+    }
+
+    /** The partition that stores the state of a group. */
+    public TopicPartition partitionOf(String groupId) {
+        return new TopicPartition(coordinators.topic(), coordinators.partitionOf(groupId));
+    }
+
+    /** Commits offsets in a transaction. {@code write} proves that the group's partition is part of the transaction. */
+    public <R> void askInTransaction(
+            RequestContext context, TxnOffsetCommitRequest request, TransactionalWrite write, Answering<R> answering) {
+        coordinators.sendTo(
+                coordinators.partitionOf(request.groupId()),
+                new GroupCommand.TransactionalCommit(caller(context), request),
+                write,
+                answering);
+    }
+
+    /**
+     * The part of a request that is about one group.
+     *
+     * @param refused returns the answer for an error
+     */
+    public record Part<A>(String groupId, ApiMessage request, Function<ErrorCode, A> refused) {}
+
+    /**
+     * Sends a request to the coordinators of several groups.
+     *
+     * @param answer takes the answer about one group from a coordinator's response
+     * @param whenAll is given the answers in the order of the parts
+     * @param onFailure called when {@code answer} or {@code whenAll} throws
+     */
+    public <A> void askAll(
+            RequestContext context,
+            List<Part<A>> parts,
+            Function<ApiMessage, A> answer,
+            Consumer<List<A>> whenAll,
+            Consumer<Throwable> onFailure) {
+        GroupCommand.Caller caller = caller(context);
+        List<Coordinators.Question<GroupCommand>> questions = new ArrayList<>();
+        for (Part<A> part : parts) {
+            questions.add(new Coordinators.Question<>(
+                    coordinators.partitionOf(part.groupId()), new GroupCommand.Request<>(caller, part.request())));
+        }
+        coordinators.sendAll(
+                questions,
+                outcomes -> {
+                    List<A> answers = new ArrayList<>();
+                    for (int i = 0; i < outcomes.size(); i++) {
+                        answers.add(
+                                outcomes.get(i) instanceof Outcome.Reply<ApiMessage> reply
+                                        ? answer.apply(reply.response())
+                                        : parts.get(i).refused().apply(forClient(errorOf(outcomes.get(i)))));
+                    }
+                    whenAll.accept(answers);
+                },
+                onFailure);
+    }
+
+    /** Sends the same request to all coordinators on this broker. */
+    public void askEveryone(
+            RequestContext context,
+            ApiMessage request,
+            Consumer<List<Outcome<ApiMessage>>> whenAll,
+            Consumer<Throwable> onFailure) {
+        GroupCommand command = new GroupCommand.Request<>(caller(context), request);
+        List<Coordinators.Question<GroupCommand>> questions = new ArrayList<>();
+        for (int partition : coordinators.ledPartitions()) {
+            questions.add(new Coordinators.Question<>(partition, command));
+        }
+        coordinators.sendAll(questions, whenAll, onFailure);
+    }
+
+    private static ErrorCode errorOf(Outcome<?> outcome) {
+        return outcome instanceof Outcome.Reject<?> reject ? reject.error() : ErrorCode.UNKNOWN_SERVER_ERROR;
+    }
+
+    /** Hides {@code MESSAGE_TOO_LARGE}. That error is about the coordinator's records, not about the client's. */
+    private static ErrorCode forClient(ErrorCode error) {
+        return error == ErrorCode.MESSAGE_TOO_LARGE ? ErrorCode.UNKNOWN_SERVER_ERROR : error;
+    }
+
+    private static GroupCommand.Caller caller(RequestContext context) {
+        InetAddress address = context.connection().remote().getAddress();
+        // As in Kafka: a slash and the address, without a host name.
+        String host = address == null ? context.connection().remote().getHostString() : "/" + address.getHostAddress();
+        return new GroupCommand.Caller(
+                context.clientId(),
+                host,
+                context.apiVersion(),
+                context.access().isUnlimited() ? GroupCommand.Caller.ALL_TOPICS : new VisibleTopics(context.access()));
+    }
+
+    private record VisibleTopics(Access access) implements Predicate<String> {
+        @Override
+        public boolean test(String topic) {
+            return access.sees(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.ottla.broker.api.group;
+
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.controller.access.Operation;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.JoinGroupRequest;
+import io.ottla.wire.message.JoinGroupResponse;
+import java.util.Optional;
+
+/**
+ * JoinGroup, versions 0 to 9: lets a member join a classic group. The answer comes when all members have joined, or
+ * when the rebalance timeout ends.
+ */
+public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, JoinGroupResponse> {
+    /** Since this version, the name of the protocol may be missing. */
+    private static final int FIRST_VERSION_WITHOUT_PROTOCOL = 7;
+
+    private final GroupRequests groups;
+
+    public JoinGroupHandler(GroupRequests groups) {
+        this.groups = groups;
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.JOIN_GROUP;
+    }
+
+    @Override
+    public Permit<JoinGroupRequest, JoinGroupResponse> permit(RequestContext context, JoinGroupRequest request) {
+        return Permit.group(context, Operation.READ, request.groupId());
+    }
+
+    @Override
+    public JoinGroupRequest read(WireReader body, int version) {
+        return JoinGroupRequest.read(body, version);
+    }
+
+    @Override
+    public void handle(RequestContext context, JoinGroupRequest request, Responder<JoinGroupResponse> responder) {
+        groups.askNamed(
+                context,
+                request.groupId(),
+                request,
+                new GroupRequests.Answering<>(
+                        JoinGroupResponse.class,
+                        error -> failed(context, request, error),
+                        answer -> responder.send(forVersion(context, answer))));
+    }
+
+    @Override
+    public Optional<JoinGroupResponse> failure(RequestContext context, JoinGroupRequest request, ErrorCode error) {
+        return Optional.of(failed(context, request, error));
+    }
+
+    @Override
+    public void countErrors(JoinGroupResponse response, ErrorSink errors) {
+        errors.error(response.errorCode());
+    }
+
+    /** Sets the protocol name of a refusal to null. Versions that do not allow null keep the empty name. */
+    private static JoinGroupResponse forVersion(RequestContext context, JoinGroupResponse answer) {
+        boolean isRefusal = answer.errorCode() != ErrorCode.NONE.code();
+        return isRefusal && context.apiVersion() >= FIRST_VERSION_WITHOUT_PROTOCOL ? answer.protocolName(null) : answer;
+    }
+
+    private static JoinGroupResponse failed(RequestContext context, JoinGroupRequest request, ErrorCode error) {
+        return new JoinGroupResponse()
+                .errorCode(error.code())
+                .memberId(request.memberId())
+                .protocolName(context.apiVersion() >= FIRST_VERSION_WITHOUT_PROTOCOL ? null : "");
+    }
+}

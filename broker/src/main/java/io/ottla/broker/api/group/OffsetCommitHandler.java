@@ -1,0 +1,175 @@
+package io.ottla.broker.api.group;
+
+import io.ottla.broker.api.group.CommitAnswer.Topic;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Parted;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.image.TopicsImage;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.OffsetCommitRequest;
+import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
+import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
+import io.ottla.wire.message.OffsetCommitResponse;
+import io.ottla.wire.message.OffsetCommitResponse.OffsetCommitResponsePartition;
+import io.ottla.wire.message.OffsetCommitResponse.OffsetCommitResponseTopic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * OffsetCommit, versions 2 to 10: stores the offsets up to which a group has read. Requests name the topics up to
+ * version 9, and give their ids since version 10. Topics and partitions that do not exist are refused here. The group's
+ * coordinator decides about existing partitions.
+ */
+public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest, OffsetCommitResponse> {
+    private static final int FIRST_VERSION_BY_ID = 10;
+
+    private final GroupRequests groups;
+    private final Supplier<ClusterImage> images;
+
+    public OffsetCommitHandler(GroupRequests groups, Supplier<ClusterImage> images) {
+        this.groups = groups;
+        this.images = images;
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.OFFSET_COMMIT;
+    }
+
+    @Override
+    public Permit<OffsetCommitRequest, OffsetCommitResponse> permit(
+            RequestContext context, OffsetCommitRequest request) {
+        return Permit.<OffsetCommitRequest, OffsetCommitResponse>group(context, Operation.READ, request.groupId())
+                .and(() -> permitTopics(context, request));
+    }
+
+    private Permit<OffsetCommitRequest, OffsetCommitResponse> permitTopics(
+            RequestContext context, OffsetCommitRequest request) {
+        TopicsImage topics = images.get().topics();
+        return Parted.topics(context, Operation.READ, request.topics(), topic -> {
+                    if (context.apiVersion() < FIRST_VERSION_BY_ID) {
+                        return topic.name();
+                    }
+                    TopicImage byId = topics.topic(topic.topicId());
+                    return byId == null ? null : byId.name();
+                })
+                .permit(
+                        request::topics,
+                        (response, refused, error) -> response.topics(Parted.joined(
+                                response.topics(),
+                                failed(new OffsetCommitRequest().topics(refused), error)
+                                        .topics())));
+    }
+
+    @Override
+    public OffsetCommitRequest read(WireReader body, int version) {
+        return OffsetCommitRequest.read(body, version);
+    }
+
+    @Override
+    public void handle(RequestContext context, OffsetCommitRequest request, Responder<OffsetCommitResponse> responder) {
+        CommitAnswer<OffsetCommitResponsePartition> answer = newAnswer();
+        List<OffsetCommitRequestTopic> known = new ArrayList<>();
+        ClusterImage image = images.get();
+        for (OffsetCommitRequestTopic topic : request.topics()) {
+            existing(topic, image, context.apiVersion(), answer).ifPresent(known::add);
+        }
+        if (known.isEmpty()) {
+            responder.send(response(answer));
+            return;
+        }
+        OffsetCommitRequest ofKnown = new OffsetCommitRequest()
+                .groupId(request.groupId())
+                .memberId(request.memberId())
+                .generationIdOrMemberEpoch(request.generationIdOrMemberEpoch())
+                .retentionTimeMs(request.retentionTimeMs())
+                .groupInstanceId(request.groupInstanceId())
+                .topics(known);
+        groups.ask(
+                context,
+                request.groupId(),
+                ofKnown,
+                new GroupRequests.Answering<>(OffsetCommitResponse.class, error -> failed(ofKnown, error), decided -> {
+                    decided.topics()
+                            .forEach(topic -> answer.add(new Topic(topic.name(), topic.topicId()), topic.partitions()));
+                    responder.send(response(answer));
+                }));
+    }
+
+    /**
+     * Returns the topic with its existing partitions, or empty if none exists. Adds an error to {@code answer} for each
+     * missing partition.
+     */
+    private static Optional<OffsetCommitRequestTopic> existing(
+            OffsetCommitRequestTopic topic,
+            ClusterImage image,
+            int version,
+            CommitAnswer<OffsetCommitResponsePartition> answer) {
+        boolean byId = version >= FIRST_VERSION_BY_ID;
+        TopicImage found =
+                byId ? image.topics().topic(topic.topicId()) : image.topics().topic(topic.name());
+        if (found == null) {
+            fail(answer, topic, byId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            return Optional.empty();
+        }
+        List<OffsetCommitRequestPartition> existing =
+                answer.existing(found, topic.partitions(), OffsetCommitRequestPartition::partitionIndex);
+        return existing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new OffsetCommitRequestTopic()
+                        .name(found.name())
+                        .topicId(found.id())
+                        .partitions(existing));
+    }
+
+    @Override
+    public Optional<OffsetCommitResponse> failure(
+            RequestContext context, OffsetCommitRequest request, ErrorCode error) {
+        return Optional.of(failed(request, error));
+    }
+
+    @Override
+    public void countErrors(OffsetCommitResponse response, ErrorSink errors) {
+        for (OffsetCommitResponseTopic topic : response.topics()) {
+            topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
+        }
+    }
+
+    /** Gives each partition the error, since the response has no field for an error of the whole request. */
+    private static OffsetCommitResponse failed(OffsetCommitRequest request, ErrorCode error) {
+        CommitAnswer<OffsetCommitResponsePartition> answer = newAnswer();
+        request.topics().forEach(topic -> fail(answer, topic, error));
+        return response(answer);
+    }
+
+    private static void fail(
+            CommitAnswer<OffsetCommitResponsePartition> answer, OffsetCommitRequestTopic topic, ErrorCode error) {
+        answer.fail(
+                new Topic(topic.name(), topic.topicId()),
+                topic.partitions(),
+                OffsetCommitRequestPartition::partitionIndex,
+                error);
+    }
+
+    private static CommitAnswer<OffsetCommitResponsePartition> newAnswer() {
+        return new CommitAnswer<>((index, errorCode) ->
+                new OffsetCommitResponsePartition().partitionIndex(index).errorCode(errorCode));
+    }
+
+    private static OffsetCommitResponse response(CommitAnswer<OffsetCommitResponsePartition> answer) {
+        return new OffsetCommitResponse()
+                .topics(answer.topics((topic, partitions) -> new OffsetCommitResponseTopic()
+                        .name(topic.name())
+                        .topicId(topic.id())
+                        .partitions(partitions)));
+    }
+}

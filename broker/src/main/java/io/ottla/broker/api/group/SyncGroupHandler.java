@@ -1,0 +1,80 @@
+package io.ottla.broker.api.group;
+
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.controller.access.Operation;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.SyncGroupRequest;
+import io.ottla.wire.message.SyncGroupResponse;
+import java.util.Optional;
+
+/**
+ * SyncGroup, versions 0 to 5: a member of the classic protocol asks for its assignment. In a classic group, the leader
+ * sends the assignments in its own request. The other members wait for that request.
+ */
+public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, SyncGroupResponse> {
+    /** Since this version, a member must name the protocol that it believes was chosen. */
+    private static final int FIRST_VERSION_WITH_PROTOCOL = 5;
+
+    private final GroupRequests groups;
+
+    public SyncGroupHandler(GroupRequests groups) {
+        this.groups = groups;
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.SYNC_GROUP;
+    }
+
+    @Override
+    public Permit<SyncGroupRequest, SyncGroupResponse> permit(RequestContext context, SyncGroupRequest request) {
+        return Permit.group(context, Operation.READ, request.groupId());
+    }
+
+    @Override
+    public SyncGroupRequest read(WireReader body, int version) {
+        return SyncGroupRequest.read(body, version);
+    }
+
+    @Override
+    public void handle(RequestContext context, SyncGroupRequest request, Responder<SyncGroupResponse> responder) {
+        boolean named = request.protocolType() != null && request.protocolName() != null;
+        if (context.apiVersion() >= FIRST_VERSION_WITH_PROTOCOL && !named) {
+            responder.send(failed(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
+            return;
+        }
+        groups.askNamed(
+                context,
+                request.groupId(),
+                request,
+                new GroupRequests.Answering<>(SyncGroupResponse.class, error -> refused(error), responder::send));
+    }
+
+    @Override
+    public Optional<SyncGroupResponse> failure(RequestContext context, SyncGroupRequest request, ErrorCode error) {
+        return Optional.of(failed(error));
+    }
+
+    @Override
+    public void countErrors(SyncGroupResponse response, ErrorSink errors) {
+        errors.error(response.errorCode());
+    }
+
+    /**
+     * Returns the response for an error. While a coordinator loads its groups, the member is told to join again. Its
+     * rebalance is lost, since unfinished rebalances are not stored. The member does not get {@code
+     * COORDINATOR_LOAD_IN_PROGRESS}, since Kafka's consumers fail on this answer to SyncGroup.
+     */
+    private static SyncGroupResponse refused(ErrorCode error) {
+        return failed(error == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS : error);
+    }
+
+    private static SyncGroupResponse failed(ErrorCode error) {
+        return new SyncGroupResponse().errorCode(error.code());
+    }
+}

@@ -1,2 +1,0 @@
-/** JoinGroup: lets a member join a classic group. */
-package io.ottla.broker.api.joingroup;

@@ -1,2 +1,0 @@
-/** LeaveGroup: removes members from a group. */
-package io.ottla.broker.api.leavegroup;

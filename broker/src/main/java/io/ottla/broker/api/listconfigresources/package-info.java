@@ -1,2 +1,0 @@
-/** ListConfigResources: lists topics, brokers, groups and other resources that have configurations. */
-package io.ottla.broker.api.listconfigresources;

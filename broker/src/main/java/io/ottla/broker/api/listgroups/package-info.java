@@ -1,2 +1,0 @@
-/** ListGroups: lists the groups that this broker coordinates. */
-package io.ottla.broker.api.listgroups;

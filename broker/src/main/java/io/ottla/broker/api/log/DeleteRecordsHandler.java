@@ -1,0 +1,185 @@
+package io.ottla.broker.api.log;
+
+import io.ottla.broker.data.logs.LogStarts;
+import io.ottla.broker.data.partition.InternalTopics;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionQuery;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Parted;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.shard.Gather;
+import io.ottla.controller.access.Operation;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.CleanupPolicy;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.DeleteRecordsRequest;
+import io.ottla.wire.message.DeleteRecordsRequest.DeleteRecordsPartition;
+import io.ottla.wire.message.DeleteRecordsRequest.DeleteRecordsTopic;
+import io.ottla.wire.message.DeleteRecordsResponse;
+import io.ottla.wire.message.DeleteRecordsResponse.DeleteRecordsPartitionResult;
+import io.ottla.wire.message.DeleteRecordsResponse.DeleteRecordsTopicResult;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * DeleteRecords, versions 0 to 2: deletes the records of a partition before an offset. The offset -1 stands for the
+ * high watermark.
+ *
+ * <p>The broker first writes the new start of the log to disk. Otherwise, a crash could bring the records back. Only if
+ * the disk is full, the broker goes on without this write. Before it answers, it waits until all live replicas have
+ * deleted the records, but at most for the request's timeout.
+ */
+public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest, DeleteRecordsResponse> {
+    private static final long HIGH_WATERMARK = -1;
+
+    private final PartitionQuery<Item, DeletedRecords> query;
+    private final Partitions partitions;
+    private final LogStarts starts;
+
+    private record Item(TopicPartition partition, long offset) {}
+
+    public DeleteRecordsHandler(Partitions partitions, LogStarts starts) {
+        this.partitions = partitions;
+        this.starts = starts;
+        this.query = new PartitionQuery<>(
+                partitions,
+                Item::partition,
+                (partition, item, turn) -> {
+                    DeletedRecords answer = delete(partition, item.offset());
+                    partitions.tableOf(partition.name()).touch(partition, turn);
+                    starts.note(partition);
+                    return answer;
+                },
+                DeletedRecords::failed);
+    }
+
+    private static DeletedRecords delete(Partition partition, long upTo) {
+        if (InternalTopics.contains(partition.name().topic())) {
+            return DeletedRecords.failed(ErrorCode.INVALID_TOPIC_EXCEPTION);
+        }
+        if (!partition.leadership().leads()) {
+            return DeletedRecords.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        }
+        // An empty cleanup.policy allows the request: nothing else deletes the topic's records then.
+        if (partition.settings().log().cleanup() == CleanupPolicy.COMPACT) {
+            return DeletedRecords.failed(ErrorCode.POLICY_VIOLATION);
+        }
+        long offset = upTo == HIGH_WATERMARK ? partition.highWatermark() : upTo;
+        if (offset < 0 || !partition.log().advanceLogStartOffset(offset)) {
+            return DeletedRecords.failed(ErrorCode.OFFSET_OUT_OF_RANGE);
+        }
+        return new DeletedRecords(ErrorCode.NONE, partition.lowWatermark(), offset);
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.DELETE_RECORDS;
+    }
+
+    @Override
+    public Permit<DeleteRecordsRequest, DeleteRecordsResponse> permit(
+            RequestContext context, DeleteRecordsRequest request) {
+        return Parted.topics(context, Operation.DELETE, request.topics(), DeleteRecordsTopic::name)
+                .permit(
+                        request::topics,
+                        (response, refused, error) -> response.topics(Parted.joined(
+                                response.topics(),
+                                failure(context, new DeleteRecordsRequest().topics(refused), error)
+                                        .orElseThrow()
+                                        .topics())));
+    }
+
+    @Override
+    public DeleteRecordsRequest read(WireReader body, int version) {
+        return DeleteRecordsRequest.read(body, version);
+    }
+
+    @Override
+    public void handle(
+            RequestContext context, DeleteRecordsRequest request, Responder<DeleteRecordsResponse> responder) {
+        List<Item> items = new ArrayList<>();
+        for (DeleteRecordsTopic topic : request.topics()) {
+            for (DeleteRecordsPartition partition : topic.partitions()) {
+                items.add(new Item(new TopicPartition(topic.name(), partition.partitionIndex()), partition.offset()));
+            }
+        }
+        query.start(
+                items,
+                answers -> starts.write(() -> awaitFollowers(
+                        items,
+                        answers,
+                        request.timeoutMs(),
+                        new Gather.Ending<>(
+                                all -> responder.send(response(request, all)),
+                                place -> DeletedRecords.failed(ErrorCode.UNKNOWN_SERVER_ERROR),
+                                responder::fail))),
+                responder::fail);
+    }
+
+    /** Waits until live followers have deleted the records too, but at most {@code timeoutMs}. */
+    private void awaitFollowers(
+            List<Item> items, List<DeletedRecords> deleted, int timeoutMs, Gather.Ending<DeletedRecords> ending) {
+        if (deleted.stream().noneMatch(DeletedRecords::isUnfinished)) {
+            ending.whenAll().accept(deleted);
+            return;
+        }
+        Gather.start(
+                items,
+                item -> partitions.ownerOf(item.partition()),
+                (turn, part) -> {
+                    PartitionTable table = partitions.tableOf(part.shard());
+                    for (int i = 0; i < part.size(); i++) {
+                        int place = part.place(i);
+                        DeletedRecords one = deleted.get(place);
+                        if (one.isUnfinished()) {
+                            TopicPartition name = items.get(place).partition();
+                            new FollowersStarts(table, name, one.requiredOffset(), part, place).begin(timeoutMs, turn);
+                        } else {
+                            part.answer(place, one);
+                        }
+                    }
+                },
+                ending);
+    }
+
+    private static DeleteRecordsResponse response(DeleteRecordsRequest request, List<DeletedRecords> answers) {
+        Iterator<DeletedRecords> next = answers.iterator();
+        List<DeleteRecordsTopicResult> topics = new ArrayList<>();
+        for (DeleteRecordsTopic topic : request.topics()) {
+            List<DeleteRecordsPartitionResult> partitions = new ArrayList<>();
+            for (DeleteRecordsPartition partition : topic.partitions()) {
+                DeletedRecords answer = next.next();
+                partitions.add(new DeleteRecordsPartitionResult()
+                        .partitionIndex(partition.partitionIndex())
+                        .lowWatermark(answer.lowWatermark())
+                        .errorCode(answer.error().code()));
+            }
+            topics.add(new DeleteRecordsTopicResult().name(topic.name()).partitions(partitions));
+        }
+        return new DeleteRecordsResponse().topics(topics);
+    }
+
+    @Override
+    public Optional<DeleteRecordsResponse> failure(
+            RequestContext context, DeleteRecordsRequest request, ErrorCode error) {
+        List<DeletedRecords> answers = new ArrayList<>();
+        request.topics()
+                .forEach(topic -> topic.partitions().forEach(partition -> answers.add(DeletedRecords.failed(error))));
+        return Optional.of(response(request, answers));
+    }
+
+    @Override
+    public void countErrors(DeleteRecordsResponse response, ErrorSink errors) {
+        for (DeleteRecordsTopicResult topic : response.topics()) {
+            topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/** RemoveRaftVoter: an operator removes a voter from the controller quorum. */
-package io.ottla.broker.api.removeraftvoter;

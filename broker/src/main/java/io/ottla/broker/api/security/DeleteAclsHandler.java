@@ -1,0 +1,123 @@
+package io.ottla.broker.api.security;
+
+import io.ottla.broker.api.ControllerAnswer;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.controller.ActiveController;
+import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.AclFilter;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.decide.DeleteAcls;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.DeleteAclsRequest;
+import io.ottla.wire.message.DeleteAclsRequest.DeleteAclsFilter;
+import io.ottla.wire.message.DeleteAclsResponse;
+import io.ottla.wire.message.DeleteAclsResponse.DeleteAclsFilterResult;
+import io.ottla.wire.message.DeleteAclsResponse.DeleteAclsMatchingAcl;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * DeleteAcls, versions 1 to 3: lets the controller remove the access control lists that match a filter. Without an
+ * authorizer, the answer is that security is disabled.
+ */
+public final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, DeleteAclsResponse> {
+    private final ActiveController controller;
+
+    public DeleteAclsHandler(ActiveController controller) {
+        this.controller = controller;
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.DELETE_ACLS;
+    }
+
+    @Override
+    public Permit<DeleteAclsRequest, DeleteAclsResponse> permit(RequestContext context, DeleteAclsRequest request) {
+        return Permit.cluster(context, Operation.ALTER);
+    }
+
+    @Override
+    public DeleteAclsRequest read(WireReader body, int version) {
+        DeleteAclsRequest request = DeleteAclsRequest.read(body, version);
+        request.filters()
+                .forEach(filter -> AccessRules.checkKnown(
+                        filter.resourceTypeFilter(),
+                        filter.patternTypeFilter(),
+                        filter.operation(),
+                        filter.permissionType()));
+        return request;
+    }
+
+    @Override
+    public void handle(RequestContext context, DeleteAclsRequest request, Responder<DeleteAclsResponse> responder) {
+        if (context.access().isUnlimited()) {
+            responder.send(allFailed(request, AccessRules.NONE_IN_FORCE, AccessRules.NONE_IN_FORCE_MESSAGE));
+            return;
+        }
+        List<AclFilter> filters =
+                request.filters().stream().map(DeleteAclsHandler::filter).toList();
+        controller.submit(
+                new DeleteAcls(filters),
+                new ControllerAnswer<>(
+                        responder,
+                        DeleteAclsHandler::response,
+                        error -> allFailed(request, error.code(), error.message())));
+    }
+
+    private static AclFilter filter(DeleteAclsFilter filter) {
+        return new AclFilter(
+                filter.resourceTypeFilter(),
+                filter.resourceNameFilter(),
+                filter.patternTypeFilter(),
+                filter.principalFilter(),
+                filter.hostFilter(),
+                filter.operation(),
+                filter.permissionType());
+    }
+
+    private static DeleteAclsResponse response(List<List<Acl>> removed) {
+        return new DeleteAclsResponse()
+                .filterResults(removed.stream()
+                        .map(acls -> new DeleteAclsFilterResult()
+                                .matchingAcls(acls.stream()
+                                        .map(DeleteAclsHandler::matching)
+                                        .toList()))
+                        .toList());
+    }
+
+    private static DeleteAclsMatchingAcl matching(Acl acl) {
+        return new DeleteAclsMatchingAcl()
+                .resourceType(acl.resourceType())
+                .resourceName(acl.resourceName())
+                .patternType(acl.patternType())
+                .principal(acl.principal())
+                .host(acl.host())
+                .operation(acl.operation())
+                .permissionType(acl.permissionType());
+    }
+
+    @Override
+    public Optional<DeleteAclsResponse> failure(RequestContext context, DeleteAclsRequest request, ErrorCode error) {
+        return Optional.of(allFailed(request, error, null));
+    }
+
+    @Override
+    public void countErrors(DeleteAclsResponse response, ErrorSink errors) {
+        response.filterResults().forEach(result -> errors.error(result.errorCode()));
+    }
+
+    private static DeleteAclsResponse allFailed(DeleteAclsRequest request, ErrorCode error, String message) {
+        return new DeleteAclsResponse()
+                .filterResults(request.filters().stream()
+                        .map(filter -> new DeleteAclsFilterResult()
+                                .errorCode(error.code())
+                                .errorMessage(message))
+                        .toList());
+    }
+}

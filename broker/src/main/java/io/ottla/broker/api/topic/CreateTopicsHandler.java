@@ -1,0 +1,201 @@
+package io.ottla.broker.api.topic;
+
+import io.ottla.broker.api.ControllerAnswer;
+import io.ottla.broker.api.Deadline;
+import io.ottla.broker.api.DuplicateNames;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Parted;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.controller.Controller;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.ConfigDescriptions;
+import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.decide.CreateTopics.Assignment;
+import io.ottla.controller.decide.CreateTopics.NewTopic;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.CreateTopicsRequest;
+import io.ottla.wire.message.CreateTopicsRequest.CreatableTopic;
+import io.ottla.wire.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.ottla.wire.message.CreateTopicsResponse;
+import io.ottla.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
+import io.ottla.wire.message.CreateTopicsResponse.CreatableTopicResult;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * CreateTopics, versions 2 to 7: creates topics. The response is sent when the controller has committed the topics.
+ * Other brokers may learn of the topics later.
+ */
+public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest, CreateTopicsResponse> {
+    private final Controller controller;
+    private final Supplier<BrokerConfigs> configs;
+
+    /** @param configs returns this broker's present configuration, which has the defaults for topics */
+    public CreateTopicsHandler(Controller controller, Supplier<BrokerConfigs> configs) {
+        this.controller = controller;
+        this.configs = configs;
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.CREATE_TOPICS;
+    }
+
+    @Override
+    public Permit<CreateTopicsRequest, CreateTopicsResponse> permit(
+            RequestContext context, CreateTopicsRequest request) {
+        boolean mayAll = context.access().sees(Operation.CREATE);
+        Permit<CreateTopicsRequest, CreateTopicsResponse> permit = mayAll
+                ? Permit.whole()
+                : Parted.topics(context, Operation.CREATE, request.topics(), CreatableTopic::name)
+                        .permit(
+                                request::topics,
+                                (response, refused, error) -> response.topics(Parted.joined(
+                                        response.topics(),
+                                        failure(context, new CreateTopicsRequest().topics(refused), error)
+                                                .orElseThrow()
+                                                .topics())));
+        return switch (permit) {
+            case Permit.Refused<CreateTopicsRequest, CreateTopicsResponse> refused -> refused;
+            case Permit.Whole<CreateTopicsRequest, CreateTopicsResponse> whole ->
+                new Permit.Partial<>(request, response -> withoutHidden(context, response));
+            case Permit.Partial<CreateTopicsRequest, CreateTopicsResponse> some ->
+                new Permit.Partial<>(
+                        some.request(), response -> some.complete().apply(withoutHidden(context, response)));
+        };
+    }
+
+    /**
+     * Hides a topic's configuration if the client lacks {@code DESCRIBE_CONFIGS} on the topic. Also hides how many
+     * partitions and replicas the topic has.
+     */
+    private static CreateTopicsResponse withoutHidden(RequestContext context, CreateTopicsResponse response) {
+        for (CreatableTopicResult topic : response.topics()) {
+            if (topic.errorCode() == ErrorCode.NONE.code()
+                    && !context.access().sees(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, topic.name())) {
+                topic.topicConfigErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code())
+                        .numPartitions(-1)
+                        .replicationFactor((short) -1)
+                        .configs(List.of());
+            }
+        }
+        return response;
+    }
+
+    @Override
+    public CreateTopicsRequest read(WireReader body, int version) {
+        return CreateTopicsRequest.read(body, version);
+    }
+
+    @Override
+    public ErrorCode refusal(CreateTopicsRequest request) {
+        return Deadline.refusal(request.timeoutMs());
+    }
+
+    @Override
+    public void handle(RequestContext context, CreateTopicsRequest request, Responder<CreateTopicsResponse> responder) {
+        List<CreatableTopicResult> refused = new ArrayList<>();
+        List<NewTopic> wanted = new ArrayList<>();
+        DuplicateNames<String> names = new DuplicateNames<>();
+        request.topics().forEach(topic -> names.add(topic.name()));
+        for (CreatableTopic topic : request.topics()) {
+            if (!names.isRepeated(topic.name())) {
+                wanted.add(newTopic(topic));
+            }
+        }
+        names.repeated()
+                .forEach(name ->
+                        refused.add(failed(name, new ApiError(ErrorCode.INVALID_REQUEST, "Duplicate topic name."))));
+        CreateTopics command = new CreateTopics(wanted, request.validateOnly());
+        controller.submit(
+                command,
+                new ControllerAnswer<>(
+                        responder,
+                        outcomes -> response(refused, outcomes),
+                        error -> allRefused(refused, wanted, error)));
+    }
+
+    @Override
+    public Optional<CreateTopicsResponse> failure(
+            RequestContext context, CreateTopicsRequest request, ErrorCode error) {
+        List<CreatableTopicResult> results = new ArrayList<>();
+        request.topics().forEach(topic -> results.add(failed(topic.name(), new ApiError(error, null))));
+        return Optional.of(new CreateTopicsResponse().topics(results));
+    }
+
+    @Override
+    public void countErrors(CreateTopicsResponse response, ErrorSink errors) {
+        response.topics().forEach(topic -> errors.error(topic.errorCode()));
+    }
+
+    private static NewTopic newTopic(CreatableTopic topic) {
+        List<Assignment> assignments = new ArrayList<>();
+        topic.assignments().forEach(each -> assignments.add(new Assignment(each.partitionIndex(), each.brokerIds())));
+        Map<String, String> values = new LinkedHashMap<>();
+        for (CreatableTopicConfig config : topic.configs()) {
+            values.put(config.name(), config.value());
+        }
+        return new NewTopic(topic.name(), topic.numPartitions(), topic.replicationFactor(), assignments, values);
+    }
+
+    private CreateTopicsResponse response(List<CreatableTopicResult> refused, List<CreateTopics.Outcome> outcomes) {
+        List<CreatableTopicResult> results = new ArrayList<>(refused);
+        // A request may create thousands of topics. Topics with equal configurations share one description.
+        Map<Map<String, String>, List<CreatableTopicConfigs>> described = new HashMap<>();
+        for (CreateTopics.Outcome outcome : outcomes) {
+            results.add(
+                    switch (outcome) {
+                        case CreateTopics.Created created ->
+                            created(created).configs(described.computeIfAbsent(created.configs(), this::described));
+                        case CreateTopics.Failed failure -> failed(failure.name(), failure.error());
+                    });
+        }
+        return new CreateTopicsResponse().topics(results);
+    }
+
+    private List<CreatableTopicConfigs> described(Map<String, String> topicConfigs) {
+        return new ConfigDescriptions(configs.get())
+                .ofNewTopic(topicConfigs).stream()
+                        .map(config -> new CreatableTopicConfigs()
+                                .name(config.name())
+                                .value(config.value())
+                                .readOnly(config.readOnly())
+                                .configSource(config.source().id())
+                                .isSensitive(config.sensitive()))
+                        .toList();
+    }
+
+    private static CreatableTopicResult created(CreateTopics.Created topic) {
+        return new CreatableTopicResult()
+                .name(topic.name())
+                .topicId(topic.id())
+                .numPartitions(topic.partitions())
+                .replicationFactor(topic.replicationFactor());
+    }
+
+    private static CreateTopicsResponse allRefused(
+            List<CreatableTopicResult> refused, List<NewTopic> wanted, ApiError error) {
+        List<CreatableTopicResult> results = new ArrayList<>(refused);
+        wanted.forEach(topic -> results.add(failed(topic.name(), error)));
+        return new CreateTopicsResponse().topics(results);
+    }
+
+    private static CreatableTopicResult failed(String name, ApiError error) {
+        return new CreatableTopicResult()
+                .name(name)
+                .errorCode(error.code().code())
+                .errorMessage(error.message());
+    }
+}

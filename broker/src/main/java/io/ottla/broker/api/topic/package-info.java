@@ -1,0 +1,2 @@
+/** The APIs that create and delete topics, elect leaders, and reassign partitions. */
+package io.ottla.broker.api.topic;

@@ -1,0 +1,132 @@
+package io.ottla.broker.api.transaction;
+
+import io.ottla.broker.coordinator.runtime.Outcome;
+import io.ottla.broker.coordinator.transaction.TransactionAnswer;
+import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
+import io.ottla.broker.coordinator.transaction.TransactionFilter;
+import io.ottla.broker.coordinator.transaction.state.TransactionState;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.text.ClientRegex;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.ListTransactionsRequest;
+import io.ottla.wire.message.ListTransactionsResponse;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * ListTransactions, versions 0 to 2: lists the transactional ids that this broker coordinates (KIP-664, KIP-994,
+ * KIP-1152). Filters are states, producer ids, a duration, and a pattern for the whole transactional id.
+ */
+public final class ListTransactionsHandler implements ApiHandler<ListTransactionsRequest, ListTransactionsResponse> {
+    private final TransactionCoordinators transactions;
+
+    public ListTransactionsHandler(TransactionCoordinators transactions) {
+        this.transactions = transactions;
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.LIST_TRANSACTIONS;
+    }
+
+    @Override
+    public Permit<ListTransactionsRequest, ListTransactionsResponse> permit(
+            RequestContext context, ListTransactionsRequest request) {
+        return new Permit.Partial<>(
+                request,
+                response -> response.transactionStates(response.transactionStates().stream()
+                        .filter(state -> context.access()
+                                .sees(Operation.DESCRIBE, ResourceKind.TRANSACTIONAL_ID, state.transactionalId()))
+                        .toList()));
+    }
+
+    @Override
+    public ListTransactionsRequest read(WireReader body, int version) {
+        return ListTransactionsRequest.read(body, version);
+    }
+
+    @Override
+    public void handle(
+            RequestContext context, ListTransactionsRequest request, Responder<ListTransactionsResponse> responder) {
+        Set<TransactionState> states = EnumSet.noneOf(TransactionState.class);
+        List<String> unknown = new ArrayList<>();
+        for (String name : request.stateFilters()) {
+            TransactionState.named(name).ifPresentOrElse(states::add, () -> unknown.add(name));
+        }
+        Optional<Predicate<String>> idFilter;
+        try {
+            idFilter = idFilter(request.transactionalIdPattern());
+        } catch (ClientRegex.Unusable e) {
+            responder.send(failed(ErrorCode.INVALID_REGULAR_EXPRESSION));
+            return;
+        }
+        TransactionFilter filter = new TransactionFilter(
+                new LinkedHashSet<>(request.producerIdFilters()),
+                request.stateFilters().isEmpty() ? Optional.empty() : Optional.of(states),
+                request.durationFilter(),
+                idFilter);
+        transactions.list(filter, outcomes -> responder.send(merge(unknown, outcomes)), responder::fail);
+    }
+
+    private static Optional<Predicate<String>> idFilter(String text) throws ClientRegex.Unusable {
+        if (text == null || text.isEmpty()) {
+            return Optional.empty();
+        }
+        ClientRegex pattern = ClientRegex.of(text);
+        return Optional.of(id -> matches(pattern, id));
+    }
+
+    private static boolean matches(ClientRegex pattern, String id) {
+        try {
+            return pattern.matches(id);
+        } catch (ClientRegex.Unusable tooDeep) {
+            return false;
+        }
+    }
+
+    /**
+     * Joins the lists of all coordinators on this broker. A coordinator that has just moved to another broker is left
+     * out, because that broker lists its transactions. Any other error fails the request. Otherwise, clients would take
+     * an incomplete list for a complete one.
+     */
+    private static ListTransactionsResponse merge(
+            List<String> unknownStates, List<Outcome<TransactionAnswer>> outcomes) {
+        List<ListTransactionsResponse.TransactionState> listed = new ArrayList<>();
+        for (Outcome<TransactionAnswer> outcome : outcomes) {
+            if (outcome instanceof Outcome.Reply<TransactionAnswer> reply) {
+                listed.addAll(((TransactionAnswer.Listed) reply.response()).states());
+            } else if (outcome instanceof Outcome.Reject<TransactionAnswer> reject
+                    && reject.error() != ErrorCode.NOT_COORDINATOR) {
+                return failed(reject.error());
+            }
+        }
+        return new ListTransactionsResponse().unknownStateFilters(unknownStates).transactionStates(listed);
+    }
+
+    @Override
+    public Optional<ListTransactionsResponse> failure(
+            RequestContext context, ListTransactionsRequest request, ErrorCode error) {
+        return Optional.of(failed(error));
+    }
+
+    @Override
+    public void countErrors(ListTransactionsResponse response, ErrorSink errors) {
+        errors.error(response.errorCode());
+    }
+
+    private static ListTransactionsResponse failed(ErrorCode error) {
+        return new ListTransactionsResponse().errorCode(error.code());
+    }
+}

@@ -1,2 +1,0 @@
-/** UnregisterController: an operator removes a stopped controller from the metadata. */
-package io.ottla.broker.api.unregistercontroller;

@@ -1,0 +1,144 @@
+package io.ottla.broker.control.link;
+
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.PeerCall;
+import io.ottla.broker.peer.Peers;
+import io.ottla.controller.CommandReply;
+import io.ottla.controller.Controller;
+import io.ottla.controller.decide.AllocateProducerIds;
+import io.ottla.controller.decide.BrokerHeartbeat;
+import io.ottla.controller.decide.Command;
+import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.decide.RegisterBroker;
+import io.ottla.controller.decide.RegisterController;
+import io.ottla.controller.decide.partition.AlterPartition;
+import io.ottla.controller.decide.partition.AssignReplicasToDirs;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.api.VersionRange;
+import io.ottla.wire.io.ApiMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/**
+ * Sends requests to the active controller, on this node or another one. Retries each request until a controller decides
+ * it or its time is up. The active controller may change meanwhile. Any thread may call this class.
+ */
+public final class ControllerLink implements BrokerCommands, AutoCloseable {
+    /** The timeout of commands for which a client may wait. Clients themselves time out after 30 s by default. */
+    private static final int AWAITED_MS = 15_000;
+
+    private final Controller own;
+    private final Peers peers;
+    private final int heartbeatMs;
+    private final KnownController active;
+    private final ControllerRequests requests;
+
+    /**
+     * @param loop retries open requests and times them out; it may be the event loop of {@code peers}
+     * @param peers connections for this link alone: a request must not wait behind a fetch of the metadata log
+     * @param own this node's controller, which knows the leader, and decides the requests while this node leads
+     * @param nodeId this node
+     * @param addresses returns the address of a controller by its id, if it is known
+     * @param heartbeatMs the timeout of a registration or a heartbeat. Half of the session timeout leaves time for a
+     *     second try
+     */
+    public ControllerLink(
+            ScheduledExecutorService loop,
+            Peers peers,
+            Controller own,
+            int nodeId,
+            IntFunction<Optional<PeerAddress>> addresses,
+            int heartbeatMs) {
+        this.own = own;
+        this.peers = peers;
+        this.heartbeatMs = heartbeatMs;
+        this.active = new KnownController(peers, () -> ActiveNode.of(own.quorum(), nodeId, addresses));
+        this.requests = new ControllerRequests(loop, active::now);
+    }
+
+    @Override
+    public void register(RegisterBroker command, CommandReply<Long> reply) {
+        begin(command, timeoutMs -> CommandMessages.registration(command, timeoutMs), reply, heartbeatMs);
+    }
+
+    @Override
+    public void heartbeat(BrokerHeartbeat command, CommandReply<BrokerHeartbeat.Reply> reply) {
+        begin(command, timeoutMs -> CommandMessages.heartbeat(command, timeoutMs), reply, heartbeatMs);
+    }
+
+    @Override
+    public void allocateProducerIds(AllocateProducerIds command, CommandReply<AllocateProducerIds.Block> reply) {
+        begin(command, timeoutMs -> CommandMessages.producerIds(command, timeoutMs), reply, AWAITED_MS);
+    }
+
+    @Override
+    public void createTopics(CreateTopics command, CommandReply<List<CreateTopics.Outcome>> reply) {
+        begin(command, timeoutMs -> CommandMessages.newTopics(command, timeoutMs), reply, AWAITED_MS);
+    }
+
+    @Override
+    public void alterPartition(AlterPartition command, CommandReply<List<AlterPartition.Outcome>> reply) {
+        begin(command, timeoutMs -> PartitionMessages.inSyncReplicas(command, timeoutMs), reply, AWAITED_MS);
+    }
+
+    @Override
+    public void assignReplicasToDirs(AssignReplicasToDirs command, CommandReply<List<ErrorCode>> reply) {
+        begin(command, timeoutMs -> PartitionMessages.directories(command, timeoutMs), reply, AWAITED_MS);
+    }
+
+    void registerController(RegisterController command, CommandReply<Boolean> reply) {
+        begin(
+                command,
+                timeoutMs -> CommandMessages.controllerRegistration(command.registration(), timeoutMs),
+                reply,
+                RequestTimeout.LONGEST_MS);
+    }
+
+    private <R> void begin(
+            Command<R> command,
+            IntFunction<PeerCall<Consumer<CommandReply<R>>>> message,
+            CommandReply<R> reply,
+            int timeoutMs) {
+        requests.begin(new CommandRequest<>(peers, decided -> own.submit(command, decided), message, reply), timeoutMs);
+    }
+
+    /**
+     * Returns the handlers for the clients' listeners. Requests that only the active controller can decide are
+     * forwarded to it.
+     *
+     * @param handlers the same handlers, but without forwarding
+     */
+    public List<ApiHandler<?, ?>> forwarding(List<ApiHandler<?, ?>> handlers) {
+        List<ApiHandler<?, ?>> forwarding = new ArrayList<>();
+        for (ApiHandler<?, ?> handler : handlers) {
+            forwarding.add(ForwardedApis.isForwarded(handler.key()) ? forwarding(handler) : handler);
+        }
+        return forwarding;
+    }
+
+    private <Q extends ApiMessage, R extends ApiMessage> ApiHandler<Q, R> forwarding(ApiHandler<Q, R> handler) {
+        return new ForwardingHandler<>(handler, peers, requests);
+    }
+
+    /**
+     * Returns the versions of an API that clients may use now. Versions of a forwarded API are left out if
+     * the active controller is known to lack them.
+     *
+     * @param own the versions that this broker has
+     */
+    public VersionRange offered(ApiKey key, VersionRange own) {
+        return ForwardedApis.isForwarded(key) ? active.common(key, own) : own;
+    }
+
+    /** Refuses all open and later requests with REQUEST_TIMED_OUT. Close the link before its connections. */
+    @Override
+    public void close() {
+        requests.close();
+    }
+}

@@ -1,0 +1,39 @@
+package io.ottla.broker.control.membership;
+
+import io.ottla.controller.decide.RegisterBroker;
+import io.ottla.controller.image.FeatureRange;
+import io.ottla.controller.image.ListenerEndpoint;
+import io.ottla.wire.io.Uuid;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+
+/**
+ * The facts that a broker tells the controller about itself when it registers.
+ *
+ * @param incarnationId a random id for this start
+ * @param listeners the addresses at which it can be reached
+ * @param features the feature levels that it supports
+ * @param logDirs the ids of its data folders
+ * @param previousEpoch the broker epoch at its last clean stop, if there was one
+ */
+public record Introduction(
+        int brokerId,
+        Uuid incarnationId,
+        List<ListenerEndpoint> listeners,
+        SortedMap<String, FeatureRange> features,
+        Optional<String> rack,
+        List<Uuid> logDirs,
+        OptionalLong previousEpoch) {
+
+    public Introduction {
+        listeners = List.copyOf(listeners);
+        logDirs = List.copyOf(logDirs);
+    }
+
+    RegisterBroker command(String clusterId) {
+        return new RegisterBroker(
+                brokerId, clusterId, incarnationId, listeners, features, rack, logDirs, previousEpoch);
+    }
+}

@@ -1,0 +1,2 @@
+/** This node and the controllers: its registration, its requests, and the messages of the quorum. */
+package io.ottla.broker.control;

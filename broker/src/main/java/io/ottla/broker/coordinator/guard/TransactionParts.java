@@ -1,0 +1,12 @@
+package io.ottla.broker.coordinator.guard;
+
+import io.ottla.broker.coordinator.transaction.MarkerWriter;
+import io.ottla.broker.coordinator.transaction.ProducerIdSource;
+import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
+
+/** The parts of transaction support that API handlers use. */
+public record TransactionParts(
+        GuardedPartitions guarded,
+        MarkerWriter markers,
+        TransactionCoordinators coordinators,
+        ProducerIdSource producerIds) {}

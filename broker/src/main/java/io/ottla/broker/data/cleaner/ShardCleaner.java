@@ -1,0 +1,220 @@
+package io.ottla.broker.data.cleaner;
+
+import io.ottla.broker.cleaner.CleanerSettings;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.TopicSettings;
+import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.broker.shard.Timers;
+import io.ottla.storage.Moment;
+import io.ottla.storage.compaction.Compaction;
+import io.ottla.storage.compaction.DirtyRange;
+import io.ottla.storage.log.CompactionTask;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Compacts the logs of one shard, one at a time and the dirtiest first. Other threads do the work in steps, and report
+ * each step to the shard by a message. A compaction needs one of the few slots that all shards share. Owned by the
+ * shard.
+ *
+ * <pre>
+ *   IDLE       ──a log is due───────────► ASKING
+ *   ASKING     ──slot granted───────────► COMPACTING
+ *   ASKING     ──no log is due any more─► IDLE
+ *   COMPACTING ──finished───────────────► IDLE
+ * </pre>
+ */
+final class ShardCleaner {
+    private final PartitionTable table;
+    private final Predicate<Partition> paused;
+    private final LogCleaner common;
+    private final Runnable onProgress;
+    private final CleanerFigures figures;
+    private Timers.Timer nextSearch;
+    private long begunMs;
+    private State state = State.IDLE;
+    private boolean stopped;
+    private Partition compacting;
+
+    private enum State {
+        IDLE,
+        ASKING,
+        COMPACTING
+    }
+
+    /** The log to compact next. */
+    private record Choice(Partition partition, DirtyRange range) {
+        boolean comesBefore(Choice other) {
+            int order = Double.compare(other.range.ratio(), range.ratio());
+            return order != 0 ? order < 0 : partition.name().compareTo(other.partition.name()) < 0;
+        }
+    }
+
+    /**
+     * Creates the cleaner of the logs in {@code table}.
+     *
+     * @param common the state that the cleaners of all shards share
+     * @param paused selects partitions that must not be compacted now
+     * @param onProgress called on the shard when a compaction ends, even if it was cancelled. Not called if the
+     *     partition has gone offline or was removed
+     */
+    ShardCleaner(PartitionTable table, LogCleaner common, Predicate<Partition> paused, Runnable onProgress) {
+        this.table = table;
+        this.common = common;
+        this.paused = paused;
+        this.onProgress = onProgress;
+        this.figures = common.figuresOf(table.shard());
+    }
+
+    /** Schedules the next search for dirty logs. Called on the shard's thread. */
+    void start(ShardTurn turn) {
+        if (common.settings().enabled()) {
+            nextSearch = turn.timers()
+                    .at(Moment.later(turn.nowMs(), common.settings().backoffMs()), nowMs -> {
+                        if (!stopped) {
+                            search(turn);
+                            start(turn);
+                        }
+                    });
+        }
+    }
+
+    /** Applies changed settings: with a shorter backoff, the next search comes earlier. */
+    void configured(ShardTurn turn) {
+        if (nextSearch != null && !stopped) {
+            nextSearch.cancel();
+            start(turn);
+        }
+    }
+
+    Shard shard() {
+        return table.shard();
+    }
+
+    /** Starts no more compactions, and cancels the running one. Called on the shard's thread. */
+    void stop() {
+        stopped = true;
+        if (compacting != null) {
+            compacting.log().compactor().cancel();
+        }
+    }
+
+    private void search(ShardTurn turn) {
+        if (state == State.IDLE && !stopped && choose(turn).isPresent()) {
+            state = State.ASKING;
+            common.slots().want(() -> table.shard().sendEvenIfFull(this::granted));
+        }
+    }
+
+    private Optional<Choice> choose(ShardTurn turn) {
+        Choice best = null;
+        CleanerFigures.Search search = new CleanerFigures.Search();
+        for (Partition partition : table.compacted()) {
+            search.add(partition);
+            Optional<DirtyRange> dirty = dirtyRange(partition, turn);
+            dirty.ifPresent(search::add);
+            double minRatio = partition.settings().log().compaction().minCleanableRatio();
+            if (dirty.isPresent() && dirty.get().isDue(minRatio)) {
+                Choice choice = new Choice(partition, dirty.get());
+                best = best == null || choice.comesBefore(best) ? choice : best;
+            }
+        }
+        figures.searched(search, turn.nowMs());
+        return Optional.ofNullable(best);
+    }
+
+    private Optional<DirtyRange> dirtyRange(Partition partition, ShardTurn turn) {
+        return paused.test(partition)
+                ? Optional.empty()
+                : table.failures()
+                        .guarded(
+                                partition,
+                                turn,
+                                () -> partition.log().compactor().dirtyRange(turn.nowMs()),
+                                Optional::empty);
+    }
+
+    private void granted(ShardTurn turn) {
+        Optional<Choice> choice = stopped ? Optional.empty() : choose(turn);
+        if (choice.isEmpty()) {
+            end();
+            return;
+        }
+        Partition partition = choice.get().partition();
+        Optional<CompactionTask> task = table.failures()
+                .guarded(
+                        partition,
+                        turn,
+                        () -> Optional.of(
+                                partition.log().compactor().begin(choice.get().range(), tools(), turn.nowMs())),
+                        Optional::empty);
+        if (task.isPresent()) {
+            state = State.COMPACTING;
+            compacting = partition;
+            begunMs = turn.steadyMs();
+            submit(task.get());
+        } else {
+            end();
+        }
+    }
+
+    private Compaction.Tools tools() {
+        CleanerSettings now = common.settings();
+        return new Compaction.Tools(
+                table.environment().disk(),
+                now.mapBytes(),
+                now.mapLoadFactor(),
+                now.bufferBytes(),
+                TopicSettings.REPACKED_BYTES_MAX,
+                common.work().throttles().apply(() -> common.settings().bytesPerSecondOfOne()));
+    }
+
+    private void submit(CompactionTask task) {
+        CompactionTask.Step[] step = {null};
+        common.work()
+                .threads()
+                .submit(
+                        () -> step[0] = task.next(),
+                        failure -> table.shard().sendEvenIfFull(turn -> stepped(task, step[0], failure, turn)));
+    }
+
+    private void stepped(CompactionTask task, CompactionTask.Step step, Optional<Throwable> failure, ShardTurn turn) {
+        Partition partition = compacting;
+        boolean more = false;
+        if (failure.isPresent()) {
+            table.failures().failed(partition, failure.get(), turn);
+        } else if (table.online(partition.name()) == partition) {
+            more = take(partition, task, step, turn);
+        }
+        if (more && !stopped) {
+            submit(task);
+            return;
+        }
+        end();
+        search(turn);
+    }
+
+    private boolean take(Partition partition, CompactionTask task, CompactionTask.Step step, ShardTurn turn) {
+        boolean more = table.failures()
+                .guarded(
+                        partition, turn, () -> partition.log().compactor().take(task, step, turn.nowMs()), () -> false);
+        if (step instanceof CompactionTask.Step.Done done) {
+            figures.compacted(done.count(), turn.steadyMs() - begunMs);
+        }
+        if (!more && table.online(partition.name()) == partition) {
+            table.dirtyCheckpoints().note(partition);
+            onProgress.run();
+            // Retention was paused during the compaction.
+            table.failures().guarded(partition, turn, () -> table.applyRetention(partition, turn));
+        }
+        return more;
+    }
+
+    private void end() {
+        state = State.IDLE;
+        compacting = null;
+        common.slots().release();
+    }
+}

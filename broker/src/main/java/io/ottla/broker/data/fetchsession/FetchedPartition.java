@@ -1,0 +1,17 @@
+package io.ottla.broker.data.fetchsession;
+
+/** The result of reading one partition. A fetch session uses it to find out if there is news for the client. */
+public interface FetchedPartition {
+    FetchTarget target();
+
+    int recordsSizeInBytes();
+
+    long highWatermark();
+
+    long logStartOffset();
+
+    boolean failed();
+
+    /** True if the client is told where its log diverges, or which replica it should read from. */
+    boolean redirects();
+}

@@ -1,0 +1,103 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.broker.data.partition.Partition;
+import java.util.Optional;
+
+/** A partition that is copied from its leader, with the leader's last answer about it. Owned by a shard. */
+final class CopiedPartition {
+    private static final int FIRST_PAUSE_MS = 10;
+    private static final int DOUBLED_MAX = 16;
+
+    private final Partition partition;
+
+    /** The position in the last request, or null if the leader was not asked yet. */
+    private FetchPosition asked;
+
+    /** The end of the log after the valid batches of the last answer are written. */
+    private long expectedEnd;
+
+    private long leaderHighWatermark;
+    private long leaderLogStart;
+    private int copiedBytes;
+    /** The reason why the rest of the last answer could not be appended. */
+    private Optional<String> fault = Optional.empty();
+
+    private int failures;
+
+    CopiedPartition(Partition partition) {
+        this.partition = partition;
+    }
+
+    Partition partition() {
+        return partition;
+    }
+
+    /** The leader epoch in the last request. */
+    int askedEpoch() {
+        return asked.leaderEpoch();
+    }
+
+    /** Returns the log's position for the next request. */
+    FetchPosition ask() {
+        asked = FetchPosition.of(partition);
+        return asked;
+    }
+
+    /**
+     * True if the {@link FetchPosition} has not changed since the last request. Otherwise, do not use the answer. For
+     * example, the log may have been cut off.
+     */
+    boolean isWhereItAsked() {
+        return FetchPosition.of(partition).equals(asked);
+    }
+
+    /** Notes an answer whose valid batches will now be written. {@link #settle} follows after the write. */
+    void staged(LogCopier.Staged batches, long highWatermark, long logStartOffset) {
+        expectedEnd = batches.endOffset();
+        fault = batches.fault();
+        leaderHighWatermark = highWatermark;
+        leaderLogStart = logStartOffset;
+    }
+
+    /**
+     * Takes over the leader's high watermark and log start, after the batches of its answer were written.
+     *
+     * @return the reason why some batches are not in the log; empty if all are in it
+     */
+    Optional<String> settle() {
+        partition.followedTo(leaderHighWatermark);
+        if (leaderLogStart > partition.log().logStartOffset()) {
+            partition.log().advanceLogStartOffset(Math.min(leaderLogStart, partition.highWatermark()));
+        }
+        boolean written = partition.log().logEndOffset() >= expectedEnd;
+        return written ? fault : Optional.of("the disk has no room for its records");
+    }
+
+    void copied(int bytes) {
+        copiedBytes = bytes;
+    }
+
+    /** The size of the records in the last answer that was staged. */
+    int copiedBytes() {
+        return copiedBytes;
+    }
+
+    /** Tells if the leader has committed records that this log lacks. */
+    boolean isBehind() {
+        return partition.log().logEndOffset() < leaderHighWatermark;
+    }
+
+    void succeeded() {
+        failures = 0;
+    }
+
+    /** Notes a failure. Returns how many there were in a row. */
+    int failed() {
+        return ++failures;
+    }
+
+    /** The pause after the last failure. It doubles with each further failure in a row, up to {@code longestMs}. */
+    long pauseMs(int longestMs) {
+        return Math.min((long) FIRST_PAUSE_MS << Math.min(failures - 1, DOUBLED_MAX), longestMs);
+    }
+}

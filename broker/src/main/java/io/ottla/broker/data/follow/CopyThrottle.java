@@ -1,0 +1,67 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.storage.TopicPartition;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * Limits how fast this broker copies throttled replicas, for example during a reassignment. All shards share the limit
+ * {@code follower.replication.throttled.rate}. The topic's {@code follower.replication.throttled.replicas} names the
+ * replicas.
+ *
+ * <p>Copied bytes are a debt that shrinks at the permitted rate. Throttled replicas pause while there is a debt.
+ */
+public final class CopyThrottle {
+    private static final String REPLICAS_KEY = "follower.replication.throttled.replicas";
+
+    /** The debt is checked again at least this often, so that a changed or removed limit takes effect soon. */
+    private static final long PAUSE_MAX_MS = 500;
+
+    private final Supplier<ClusterView> views;
+    private final AtomicReference<Debt> debt = new AtomicReference<>(new Debt(0, 0));
+
+    /** @param views returns the newest view of the cluster, which has the limits */
+    public CopyThrottle(Supplier<ClusterView> views) {
+        this.views = views;
+    }
+
+    private record Debt(double bytes, long atMs) {
+        Debt after(int copiedBytes, double bytesPerSecond, long nowMs) {
+            long laterMs = Math.max(atMs, nowMs);
+            double paid = bytesPerSecond * (laterMs - atMs) / TimeUnit.SECONDS.toMillis(1);
+            return new Debt(Math.max(0, bytes - paid) + copiedBytes, laterMs);
+        }
+    }
+
+    /**
+     * Notes that a replica has copied {@code bytes}.
+     *
+     * @return the replica's pause, in milliseconds; 0 if it may go on. After a pause, the caller asks again, with 0
+     *     bytes
+     */
+    long pauseMs(TopicPartition replica, int bytes, long nowMs) {
+        ClusterView view = views.get();
+        String throttled = view.image().configs().ofTopic(replica.topic()).get(REPLICAS_KEY);
+        if (throttled == null || !names(throttled, replica.partition() + ":" + view.nodeId())) {
+            return 0;
+        }
+        double bytesPerSecond = Math.max(1, view.copyBytesPerSecond());
+        double owed = debt.updateAndGet(last -> last.after(bytes, bytesPerSecond, nowMs))
+                .bytes();
+        return Math.min(PAUSE_MAX_MS, (long) Math.ceil(owed * TimeUnit.SECONDS.toMillis(1) / bytesPerSecond));
+    }
+
+    private static boolean names(String throttled, String replica) {
+        if (throttled.trim().equals("*")) {
+            return true;
+        }
+        for (String entry : throttled.split(",", -1)) {
+            if (entry.trim().equals(replica)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

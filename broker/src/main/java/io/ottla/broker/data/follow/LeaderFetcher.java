@@ -1,0 +1,336 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.broker.peer.Outcome;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.message.FetchResponse;
+import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
+import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies partitions from one other broker, which leads them. Owned by a shard, and copies only this shard's partitions.
+ * Has one request in flight at a time.
+ */
+final class LeaderFetcher {
+    /** The number of failures in a row after which a warning is logged. Fewer are normal while leaders change. */
+    private static final int FAILURES_TO_TELL = 10;
+
+    private static final int RECONNECT_PAUSE_MS = 50;
+    private static final int SLOW_DISK_PAUSE_MS = 100;
+    private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
+    private static final Optional<String> LOG_FAILED = Optional.of("its log failed");
+    private static final Optional<String> DISK_REFUSED = Optional.of("the disk refused its records");
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
+
+    private final int leader;
+    private final PartitionTable table;
+    private final Leaders leaders;
+    private final FollowSettings settings;
+    private final PendingRecoveryPoints points;
+    private final LogRepair repair;
+    private final LeaderSession session;
+    private final CopyThrottle throttle;
+
+    private final Map<ReplicaId, CopiedPartition> copied = new HashMap<>();
+    /** The partitions without errors in the last answer, until their records are written. */
+    private final List<CopiedPartition> answered = new ArrayList<>();
+
+    /** True if the last answer had records. */
+    private boolean hasRecords;
+
+    /**
+     * True if the memory of the last answer must not be freed. A partition that is no longer copied may still have to
+     * write records from it.
+     */
+    private boolean isAnswerKept;
+
+    private boolean isWaiting;
+    /** True if the leader was asked to answer the open request without waiting for records. */
+    private boolean isHurried;
+
+    private boolean isPaused;
+    private boolean looksForFlush;
+
+    LeaderFetcher(
+            int leader,
+            PartitionTable table,
+            Leaders leaders,
+            FollowSettings settings,
+            PendingRecoveryPoints points,
+            CopyThrottle throttle) {
+        this.leader = leader;
+        this.table = table;
+        this.leaders = leaders;
+        this.settings = settings;
+        this.points = points;
+        this.repair = new LogRepair(leader, table, leaders, points);
+        this.session = new LeaderSession(settings);
+        this.throttle = throttle;
+    }
+
+    /** Begins to copy a partition, or to copy it in a new leader epoch. */
+    void add(Partition partition, ShardTurn turn) {
+        if (copied.isEmpty() && !isWaiting) {
+            // The leader may have restarted since the last request. To find that out would cost a round trip.
+            session.restart();
+        }
+        CopiedPartition fresh = new CopiedPartition(partition);
+        copied.put(partition.id(), fresh);
+        begin(fresh, turn);
+    }
+
+    /**
+     * Names a partition in the next request. This tells the leader that this broker has all records before the fetch
+     * offset. If {@code flush.messages} requires a flush of these records, the partition is named only after the flush.
+     * It also waits until the recovery point of an earlier truncation is stored.
+     */
+    private void begin(CopiedPartition one, ShardTurn turn) {
+        boolean awaitsCheckpoint = points.isPending(one.partition());
+        if (awaitsCheckpoint || one.partition().awaitsFlush()) {
+            int pauseMs = awaitsCheckpoint || table.isFlushPostponed(one.partition()) ? SLOW_DISK_PAUSE_MS : 1;
+            turn.timers().at(turn.nowMs() + pauseMs, nowMs -> {
+                if (isCurrent(one)) {
+                    begin(one, turn);
+                }
+            });
+            return;
+        }
+        session.include(one);
+        turn.atEndOfBurst(this::goOn);
+    }
+
+    void remove(Partition partition) {
+        ReplicaId replica = partition.id();
+        copied.remove(replica);
+        session.exclude(replica);
+    }
+
+    private boolean isCurrent(CopiedPartition one) {
+        return copied.get(one.partition().id()) == one;
+    }
+
+    /**
+     * Sends the next request, or hurries the open one. A request tells the leader that this broker has all records of
+     * the last answer. So these records are first written, and flushed if {@code flush.messages} asks for it.
+     */
+    private void goOn(ShardTurn turn) {
+        answered.removeIf(this::noteIfOver);
+        if (answered.stream().anyMatch(one -> one.partition().log().hasStaged())) {
+            // The table writes the staged records at the end of this burst. This method runs again after that.
+            turn.atEndOfBurst(this::goOn);
+            return;
+        }
+        if (answered.stream().anyMatch(this::isFlushedSoon)) {
+            lookForFlush(turn);
+            return;
+        }
+        answered.forEach(one -> settle(one, turn));
+        answered.clear();
+        if (isWaiting) {
+            hurry();
+        } else if (!isPaused && !session.isEmpty()) {
+            isWaiting = true;
+            if (hasRecords && !isAnswerKept) {
+                leaders.freeRecords(leader);
+            }
+            hasRecords = false;
+            isAnswerKept = false;
+            leaders.fetch(leader, session.next(), this::answered);
+        }
+    }
+
+    /**
+     * Asks the leader to answer the open request now, if more partitions are to be copied. Their producers may be
+     * waiting for this follower.
+     */
+    private void hurry() {
+        if (!isHurried && session.hasNews()) {
+            isHurried = true;
+            leaders.endWait(leader);
+        }
+    }
+
+    /** Tells if a partition is no longer copied. If it still has records to write, the answer's memory is kept. */
+    private boolean noteIfOver(CopiedPartition one) {
+        boolean isOver = !isCurrent(one);
+        isAnswerKept |= isOver && one.partition().log().hasStaged();
+        return isOver;
+    }
+
+    /**
+     * True if the next request must wait for the flush of a partition. If a full disk has postponed the flush, the
+     * other partitions do not wait for it.
+     */
+    private boolean isFlushedSoon(CopiedPartition one) {
+        return one.partition().awaitsFlush() && !table.isFlushPostponed(one.partition());
+    }
+
+    private void lookForFlush(ShardTurn turn) {
+        if (!looksForFlush) {
+            looksForFlush = true;
+            turn.timers().at(turn.nowMs() + 1, nowMs -> {
+                looksForFlush = false;
+                turn.atEndOfBurst(this::goOn);
+            });
+        }
+    }
+
+    private void settle(CopiedPartition one, ShardTurn turn) {
+        long highWatermark = one.partition().highWatermark();
+        Optional<String> fault = table.failures().guarded(one.partition(), turn, one::settle, () -> LOG_FAILED);
+        if (one.partition().highWatermark() > highWatermark) {
+            // Consumers on this broker may wait for the new high watermark.
+            table.waits().changed(one.partition().name(), turn);
+        }
+        if (!isCurrent(one)) {
+            return;
+        }
+        if (fault.isPresent()) {
+            retryLater(one, fault.get(), turn);
+        } else if (one.partition().awaitsFlush()) {
+            session.exclude(one.partition().id());
+            begin(one, turn);
+        } else {
+            one.succeeded();
+            askAgain(one, one.copiedBytes(), turn.nowMs(), turn);
+        }
+    }
+
+    /** Names a partition in the next request, or after a pause if it is behind and throttled. */
+    private void askAgain(CopiedPartition one, int copiedBytes, long nowMs, ShardTurn turn) {
+        long pauseMs = one.isBehind() ? throttle.pauseMs(one.partition().name(), copiedBytes, nowMs) : 0;
+        if (pauseMs == 0) {
+            session.include(one);
+            return;
+        }
+        session.exclude(one.partition().id());
+        turn.timers().at(nowMs + pauseMs, thenMs -> {
+            if (isCurrent(one)) {
+                askAgain(one, 0, thenMs, turn);
+                turn.atEndOfBurst(this::goOn);
+            }
+        });
+    }
+
+    private void answered(Outcome<FetchResponse> outcome, ShardTurn turn) {
+        isWaiting = false;
+        isHurried = false;
+        if (outcome instanceof Outcome.Answered<FetchResponse> answer) {
+            FetchResponse response = answer.response();
+            if (response.errorCode() == ErrorCode.NONE.code()) {
+                session.answered(response.sessionId());
+                response.responses().forEach(topic -> copy(topic, turn));
+            } else {
+                // The leader has dropped the session, for example by a restart, or does not know a topic yet.
+                boolean mayBeSession = session.isOpen();
+                session.restart();
+                if (!mayBeSession) {
+                    pause(RECONNECT_PAUSE_MS, turn);
+                }
+            }
+        } else {
+            session.restart();
+            boolean refused = outcome instanceof Outcome.Refused<FetchResponse>;
+            long pauseMs = refused
+                    ? ((Outcome.Refused<FetchResponse>) outcome).refusal().retryMs()
+                    : 0;
+            pause(Math.max(pauseMs, RECONNECT_PAUSE_MS), turn);
+        }
+        turn.atEndOfBurst(this::goOn);
+    }
+
+    private void pause(long pauseMs, ShardTurn turn) {
+        isPaused = true;
+        turn.timers().at(turn.nowMs() + pauseMs, nowMs -> {
+            isPaused = false;
+            turn.atEndOfBurst(this::goOn);
+        });
+    }
+
+    private void copy(FetchableTopicResponse topic, ShardTurn turn) {
+        for (PartitionData data : topic.partitions()) {
+            CopiedPartition one = session.get(new ReplicaId(topic.topicId(), data.partitionIndex()));
+            if (one != null) {
+                copy(one, data, turn);
+            }
+        }
+    }
+
+    private void copy(CopiedPartition one, PartitionData data, ShardTurn turn) {
+        if (!one.isWhereItAsked()) {
+            session.include(one);
+            return;
+        }
+        ErrorCode error = ErrorCode.forCode(data.errorCode());
+        if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
+            session.exclude(one.partition().id());
+            repair.offsetOutOfRange(one, turn, done -> repaired(one, done, turn));
+        } else if (error != ErrorCode.NONE) {
+            retryLater(one, error.toString(), turn);
+        } else if (data.divergingEpoch().epoch() >= 0) {
+            session.exclude(one.partition().id());
+            repair.diverged(one, data.divergingEpoch(), turn, done -> repaired(one, done, turn));
+        } else {
+            append(one, data, turn);
+        }
+    }
+
+    private void append(CopiedPartition one, PartitionData data, ShardTurn turn) {
+        Partition partition = one.partition();
+        ByteBuffer records = data.records() instanceof BufferRecords inMemory ? inMemory.buffer() : NO_RECORDS;
+        int copiedBytes = records.remaining();
+        hasRecords |= copiedBytes > 0;
+        LogCopier.Staged batches = table.failures()
+                .guarded(
+                        partition,
+                        turn,
+                        () -> LogCopier.stage(partition, records, one.askedEpoch(), turn.nowMs()),
+                        () -> new LogCopier.Staged(partition.log().logEndOffset(), DISK_REFUSED));
+        one.staged(batches, data.highWatermark(), data.logStartOffset());
+        one.copied(copiedBytes);
+        if (isCurrent(one)) {
+            table.touch(partition, turn);
+            answered.add(one);
+        } else {
+            isAnswerKept = true;
+        }
+    }
+
+    private void repaired(CopiedPartition one, boolean done, ShardTurn turn) {
+        if (!isCurrent(one)) {
+            return;
+        }
+        if (done) {
+            session.include(one);
+            turn.atEndOfBurst(this::goOn);
+        } else {
+            retryLater(one, "the leader did not tell where its log begins", turn);
+        }
+    }
+
+    /** Leaves a partition out of the requests for a while, so that it does not hold up the others. */
+    private void retryLater(CopiedPartition one, String why, ShardTurn turn) {
+        if (one.failed() == FAILURES_TO_TELL) {
+            LOG.warn("Cannot copy {} from broker {}, and tries again: {}", one.partition(), leader, why);
+        }
+        leaders.lookAgain(leader);
+        session.exclude(one.partition().id());
+        turn.timers().at(turn.nowMs() + one.pauseMs(settings.backoffMs()), nowMs -> {
+            if (isCurrent(one)) {
+                begin(one, turn);
+            }
+        });
+    }
+}

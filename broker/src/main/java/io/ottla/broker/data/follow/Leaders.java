@@ -1,0 +1,52 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.broker.peer.Outcome;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.message.FetchRequest;
+import io.ottla.wire.message.FetchResponse;
+
+/** Sends a shard's requests to the brokers that lead partitions. Outcomes are reported on the shard. */
+interface Leaders {
+
+    /** Receives the outcome of a request. */
+    interface Receiver<R> {
+        void accept(Outcome<R> outcome, ShardTurn turn);
+    }
+
+    void fetch(int leader, FetchRequest request, Receiver<FetchResponse> then);
+
+    /**
+     * Ends the wait of a fetch: asks the leader to answer now, even without records. Leaders other than Ottla may
+     * ignore this.
+     */
+    default void endWait(int leader) {}
+
+    /**
+     * Frees the memory of all records that {@code leader} has sent. Call this only when nothing reads them any more,
+     * because later records may use the same memory.
+     */
+    default void freeRecords(int leader) {}
+
+    /** The ends of a leader's log. */
+    enum End {
+        EARLIEST(-2),
+        LATEST(-1);
+
+        final long timestamp;
+
+        End(long timestamp) {
+            this.timestamp = timestamp;
+        }
+    }
+
+    /**
+     * Asks a leader where its log begins or ends.
+     *
+     * @param then gets {@link Outcome.Answered} with the offset, or another outcome if the request failed
+     */
+    void offset(int leader, TopicPartition partition, int leaderEpoch, End end, Receiver<Long> then);
+
+    /** Reports a refusal by the leader. Another broker may have taken over its address. */
+    void lookAgain(int leader);
+}

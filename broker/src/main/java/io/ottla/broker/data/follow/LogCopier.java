@@ -1,0 +1,136 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.broker.data.partition.InternalTopics;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.storage.epoch.EpochEndOffset;
+import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.SpaceGauge;
+import io.ottla.storage.log.StageResult;
+import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.wire.batch.BatchCursor;
+import io.ottla.wire.batch.LegacyBatch;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.io.MalformedMessage;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes a follower's log equal to its leader's. Used on the shard that owns the partition. */
+final class LogCopier {
+    private static final Logger LOG = LoggerFactory.getLogger(LogCopier.class);
+
+    private LogCopier() {}
+
+    /**
+     * The result of {@link #stage}.
+     *
+     * @param endOffset the log's end offset once the staged batches are written
+     * @param fault why the next batch could not be staged; empty if none was refused
+     */
+    record Staged(long endOffset, Optional<String> fault) {}
+
+    /**
+     * Stages the batches that a leader sent: checks them, and leaves writing them to {@link PartitionLog#write}.
+     *
+     * <p>Batches of an epoch after {@code leaderEpoch} are left out. A newer leader has appended them, and this log was
+     * not compared with the log of that leader yet.
+     *
+     * @param leaderEpoch the leader epoch in the fetch request
+     */
+    static Staged stage(Partition partition, ByteBuffer records, int leaderEpoch, long nowMs) {
+        PartitionLog log = partition.log();
+        long end = log.logEndOffset();
+        BatchCursor batches = new BatchCursor(records);
+        try {
+            while (batches.advance()) {
+                RecordBatch batch = LegacyBatch.upgraded(batches.batch());
+                if (!batch.isCrcValid()) {
+                    String fault = "the batch at offset " + batch.baseOffset() + " is damaged: its CRC is wrong";
+                    return new Staged(end, Optional.of(fault));
+                }
+                if (batch.partitionLeaderEpoch() > leaderEpoch) {
+                    break;
+                }
+                // The first batch may begin before the offset that was asked for.
+                if (batch.nextOffset() > end) {
+                    if (!hasRoom(partition, batch, nowMs)) {
+                        return new Staged(end, Optional.of("this broker's data folder has too little room"));
+                    }
+                    if (batch.baseOffset() < end && log.logStartOffset() == end) {
+                        // This log is empty, and the leader's log begins within this batch. A log has whole batches
+                        // only, so this log starts again at the batch's first offset.
+                        log.truncateFullyAndStartAt(batch.baseOffset(), nowMs);
+                    }
+                    long next = batch.nextOffset();
+                    if (log.stage(batch.bytes(), AppendOrigin.REPLICATION, leaderEpoch, nowMs)
+                            instanceof StageResult.Rejected rejected) {
+                        return new Staged(end, Optional.of(rejected.message()));
+                    }
+                    end = next;
+                }
+            }
+        } catch (MalformedMessage malformed) {
+            return new Staged(end, Optional.of(malformed.getMessage()));
+        }
+        return new Staged(end, Optional.empty());
+    }
+
+    /**
+     * Tells if the disk has room for a batch. On a leader, the records of coordinators, including transaction markers,
+     * may use most of the reserve. A follower must do the same, or these records may never be committed.
+     */
+    private static boolean hasRoom(Partition partition, RecordBatch batch, long nowMs) {
+        SpaceGauge space = partition.log().space();
+        boolean isOfCoordinator =
+                batch.isControl() || InternalTopics.contains(partition.name().topic());
+        return isOfCoordinator
+                ? space.admitsCoordinators(batch.sizeInBytes(), nowMs)
+                : space.admits(batch.sizeInBytes(), nowMs);
+    }
+
+    /**
+     * Cuts off the records that the leader does not have.
+     *
+     * @param leaders the newest epoch that both logs may have, and the offset where it ends in the leader's log
+     * @return whether records were removed
+     */
+    static boolean cutOff(Partition partition, EpochEndOffset leaders, long nowMs) {
+        PartitionLog log = partition.log();
+        EpochEndOffset own = log.endOffsetForEpoch(leaders.epoch());
+        long end = own.isDefined() ? Math.min(own.endOffset(), leaders.endOffset()) : leaders.endOffset();
+        return cutOffAt(partition, end, nowMs);
+    }
+
+    /** Removes the records from {@code end} on; returns whether there were any. */
+    static boolean cutOffAt(Partition partition, long end, long nowMs) {
+        PartitionLog log = partition.log();
+        boolean shortens = end < log.logEndOffset();
+        if (end < log.highWatermark()) {
+            LOG.warn(
+                    "{} loses committed records from offset {} to {}, since its new leader does not have them",
+                    partition,
+                    end,
+                    log.highWatermark());
+        }
+        // This call is needed even if no record is removed. It also forgets an epoch in which this broker led but
+        // appended nothing. Perhaps the new leader has never heard of that epoch.
+        log.truncateTo(Math.min(end, log.logEndOffset()), nowMs);
+        return shortens;
+    }
+
+    /**
+     * Drops all records. The log continues at {@code offset}, where the leader's log begins.
+     *
+     * @return always true, so that callers can use it like {@link #cutOff}
+     */
+    static boolean restartAt(Partition partition, long offset, long nowMs) {
+        LOG.info(
+                "{} continues at offset {}, since its leader has deleted the records from offset {} up to there",
+                partition,
+                offset,
+                partition.log().logEndOffset());
+        partition.log().truncateFullyAndStartAt(offset, nowMs);
+        return true;
+    }
+}

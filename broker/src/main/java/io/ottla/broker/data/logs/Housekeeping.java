@@ -1,0 +1,152 @@
+package io.ottla.broker.data.logs;
+
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.logs.HousekeepingIntervals;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.Moment;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.dirs.OffsetCheckpoint;
+import io.ottla.storage.log.PendingDeletions;
+import io.ottla.storage.producer.ProducerSettings;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Runs the periodic tasks of a shard's partitions: retention, flushes that are due by time, checkpoints, the expiry of
+ * producers, and the deletion of old files. Long rounds are split into steps, so that requests are served in between.
+ * Owned by the shard.
+ */
+final class Housekeeping {
+    private static final int PARTITIONS_PER_STEP = 64;
+    /** Reading an offset is much cheaper than a pass over a log. */
+    private static final int OFFSETS_PER_STEP = 1_024;
+    /** The interval at which due files are deleted. No setting turns this task off, since it frees disk space. */
+    private static final long DELETIONS_MS = 5_000;
+
+    private final PartitionTable table;
+    private final HousekeepingIntervals intervals;
+    private final Supplier<ProducerSettings> producerSettings;
+    private final Checkpoints checkpoints;
+    private final Consumer<PendingDeletions.Deletion> deletions;
+    private boolean stopped;
+
+    /** Receives changed offsets for the checkpoint files. Called on the shard. */
+    interface Checkpoints {
+        /**
+         * @param offsets the changed offsets only
+         * @param complete true if no further changed offsets follow. The file is then written
+         */
+        void report(OffsetCheckpoint checkpoint, Map<TopicPartition, Long> offsets, boolean complete);
+    }
+
+    /**
+     * @param producerSettings the current settings; a change applies from the next check for expired producers
+     * @param deletions gets the files to delete once their delay is over
+     */
+    Housekeeping(
+            PartitionTable table,
+            HousekeepingIntervals intervals,
+            Supplier<ProducerSettings> producerSettings,
+            Checkpoints checkpoints,
+            Consumer<PendingDeletions.Deletion> deletions) {
+        this.table = table;
+        this.intervals = intervals;
+        this.producerSettings = producerSettings;
+        this.checkpoints = checkpoints;
+        this.deletions = deletions;
+    }
+
+    /** Schedules the tasks. Called on the shard's thread. */
+    void start(ShardTurn turn) {
+        every(intervals.retentionMs(), turn, () -> inSteps(turn, table::applyRetention));
+        every(intervals.flushMs(), turn, () -> inSteps(turn, table::flushIfDue));
+        every(intervals.producerExpiryMs(), turn, () -> inSteps(turn, this::forgetProducers));
+        every(intervals.recoveryPointMs(), turn, () -> {
+            report(OffsetCheckpoint.RECOVERY_POINT, turn);
+            report(OffsetCheckpoint.CLEANER, turn);
+        });
+        every(DELETIONS_MS, turn, () -> takeDueDeletions(turn.nowMs()));
+        every(intervals.logStartMs(), turn, () -> report(OffsetCheckpoint.LOG_START_OFFSET, turn));
+        every(intervals.highWatermarkMs(), turn, () -> report(OffsetCheckpoint.HIGH_WATERMARK, turn));
+    }
+
+    /** Ends the tasks. Called on the shard's thread. */
+    void stop() {
+        stopped = true;
+    }
+
+    /** Reports the changed offsets for all checkpoints, in one step. */
+    void checkpointAll() {
+        for (OffsetCheckpoint checkpoint : OffsetCheckpoint.values()) {
+            reportAll(checkpoint);
+        }
+    }
+
+    /** Reports how far logs are compacted. */
+    void checkpointCleaner() {
+        reportAll(OffsetCheckpoint.CLEANER);
+    }
+
+    private void every(long intervalMs, ShardTurn turn, Runnable task) {
+        if (intervalMs <= 0) {
+            // Without an interval, Kafka runs a task once, soon after the start. Here it never runs.
+            return;
+        }
+        turn.timers().at(Moment.later(turn.nowMs(), intervalMs), nowMs -> {
+            if (!stopped) {
+                task.run();
+                every(intervalMs, turn, task);
+            }
+        });
+    }
+
+    private interface Step {
+        void on(Partition partition, ShardTurn turn);
+    }
+
+    private void inSteps(ShardTurn turn, Step step) {
+        inSteps(table.allUnsorted(), turn, step);
+    }
+
+    private void inSteps(Queue<Partition> left, ShardTurn turn, Step step) {
+        for (int i = 0; i < PARTITIONS_PER_STEP && !left.isEmpty(); i++) {
+            Partition partition = left.remove();
+            if (table.online(partition.name()) == partition) {
+                table.failures().guarded(partition, turn, () -> step.on(partition, turn));
+            }
+        }
+        if (!left.isEmpty() && !stopped) {
+            turn.timers().at(turn.nowMs() + 1, nowMs -> inSteps(left, turn, step));
+        }
+    }
+
+    private void forgetProducers(Partition partition, ShardTurn turn) {
+        partition.log().producers().configure(producerSettings.get());
+        partition.log().producers().removeExpired(turn.nowMs());
+    }
+
+    private void report(OffsetCheckpoint checkpoint, ShardTurn turn) {
+        report(checkpoint, OFFSETS_PER_STEP);
+        if (!table.dirtyCheckpoints().isEmpty(checkpoint) && !stopped) {
+            turn.timers().at(turn.nowMs() + 1, nowMs -> report(checkpoint, turn));
+        }
+    }
+
+    private void reportAll(OffsetCheckpoint checkpoint) {
+        report(checkpoint, Integer.MAX_VALUE);
+    }
+
+    /** Reports even without changes, because the last attempt to write the file may have failed. */
+    private void report(OffsetCheckpoint checkpoint, int max) {
+        Map<TopicPartition, Long> offsets = table.dirtyCheckpoints()
+                .take(checkpoint, max, partition -> table.online(partition.name()) == partition);
+        checkpoints.report(checkpoint, offsets, table.dirtyCheckpoints().isEmpty(checkpoint));
+    }
+
+    private void takeDueDeletions(long nowMs) {
+        table.environment().deletions().takeDue(nowMs).forEach(deletions);
+    }
+}

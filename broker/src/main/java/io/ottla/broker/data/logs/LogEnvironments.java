@@ -1,0 +1,51 @@
+package io.ottla.broker.data.logs;
+
+import io.ottla.storage.dirs.LogDirs;
+import io.ottla.storage.log.LogEnvironment;
+import io.ottla.storage.log.PendingDeletions;
+import io.ottla.storage.segment.FilePool;
+import java.util.random.RandomGenerator;
+
+/**
+ * Creates log environments. An environment holds what several logs share, such as open files. Each shard may use an
+ * equal part of the broker's open files and of the page cache. Any thread may call this class.
+ */
+public final class LogEnvironments {
+    private static final int OPEN_FILES_OF_A_COPY = 4;
+
+    private final LogDirs dirs;
+    private final RandomGenerator random;
+    private final int openFilesOfShard;
+    private final long pageCacheOfShard;
+
+    /**
+     * @param random the source of random numbers for logs, safe for many threads
+     * @param openFilesMax how many segment files all shards together keep open
+     * @param pageCacheBytes how much of the logs the kernel can keep in memory
+     */
+    public LogEnvironments(LogDirs dirs, RandomGenerator random, int shards, int openFilesMax, long pageCacheBytes) {
+        this.dirs = dirs;
+        this.random = random;
+        this.openFilesOfShard = Math.max(1, openFilesMax / shards);
+        this.pageCacheOfShard = pageCacheBytes / shards;
+    }
+
+    /** An environment for all logs of a shard. */
+    LogEnvironment ofShard() {
+        return create(openFilesOfShard);
+    }
+
+    /** An environment for the copy of a log that moves to another data folder. */
+    LogEnvironment ofCopy() {
+        return create(OPEN_FILES_OF_A_COPY);
+    }
+
+    private LogEnvironment create(int openFilesMax) {
+        return new LogEnvironment(
+                new FilePool(dirs.disk(), openFilesMax),
+                new PendingDeletions(),
+                random,
+                dirs.reserve(),
+                pageCacheOfShard);
+    }
+}

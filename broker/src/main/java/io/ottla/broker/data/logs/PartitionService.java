@@ -1,0 +1,224 @@
+package io.ottla.broker.data.logs;
+
+import io.ottla.broker.cleaner.CleanerSettings;
+import io.ottla.broker.data.cleaner.LogCleaner;
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.DiskWork;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionLifecycle;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.logs.HousekeepingIntervals;
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.TopicsImage;
+import io.ottla.storage.dirs.LogDir;
+import io.ottla.storage.dirs.OffsetCheckpoint;
+import io.ottla.wire.io.Uuid;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Starts, maintains and stops the partitions of a {@link PartitionStore}.
+ *
+ * <p>{@link PartitionHost} starts this service on the controller's thread. After the last request, it stops the service
+ * in several steps, on the thread that stops the broker.
+ */
+public final class PartitionService {
+    private final PartitionStore store;
+    private final KeeperThread keeper;
+    private final DiskWork closers;
+    private final HousekeepingIntervals intervals;
+    private final LogCleaner cleaner;
+    private final ImageFollower imageFollower;
+    private final List<Housekeeping> housekeepings = new ArrayList<>();
+    private final List<ShardMoves> shardMoves = new ArrayList<>();
+
+    public PartitionService(
+            PartitionStore store, DiskThreads threads, HousekeepingIntervals intervals, CleanerSettings cleaner) {
+        this.store = store;
+        this.keeper = threads.keeper();
+        this.closers = threads.closers();
+        this.intervals = intervals;
+        this.cleaner = new LogCleaner(
+                cleaner, threads.cleaners(), keeper, store.partitions().shards().size());
+        this.imageFollower = new ImageFollower(
+                store.views(), store.partitions(), store.logs(), store.moves(), this::configure, keeper);
+    }
+
+    private void configure(ClusterView view) {
+        store.logs().dirs().cordon(cordonedDirs());
+        cleaner.configure(view.brokerConfigs());
+    }
+
+    /** The ids of the data folders that get no new replicas. Safe from any thread. */
+    public List<Uuid> cordonedDirs() {
+        return store.cordonedDirs();
+    }
+
+    /** Registers the metrics of compaction. */
+    public void register(Metrics metrics) {
+        List<Path> dirs =
+                store.logs().dirs().online().stream().map(LogDir::path).toList();
+        cleaner.register(metrics, dirs, keeper::nowMs);
+    }
+
+    public Partitions partitions() {
+        return store.partitions();
+    }
+
+    public ClusterViews views() {
+        return store.views();
+    }
+
+    /**
+     * Reports the replicas whose data folder is not the one in the cluster's metadata. The first report has all that
+     * there are now. Later reports name a replica that has moved, or one whose log has failed, so that another replica
+     * can lead. All reports are made on the {@link KeeperThread}.
+     *
+     * @return completes after the first report
+     */
+    public CompletionStage<Void> reportMisplaced(Consumer<List<Assignment>> reports) {
+        CompletableFuture<Void> reported = new CompletableFuture<>();
+        keeper.execute(() -> {
+            store.logs().reportMisplaced(reports);
+            reported.complete(null);
+        });
+        return reported;
+    }
+
+    /** Applies changes of the cluster's image. */
+    public ImageFollower imageFollower() {
+        return imageFollower;
+    }
+
+    public LogDirReports reports() {
+        return new LogDirReports(store.partitions(), store.views(), store.logs().dirs(), keeper, shardMoves);
+    }
+
+    public LogStarts logStarts() {
+        return new LogStarts(store.logs(), keeper);
+    }
+
+    /** Moves replicas between data folders. */
+    public ReplicaMoves moves() {
+        return store.moves();
+    }
+
+    /**
+     * Starts with the first image. Completes when all logs are open. Clients' requests may come earlier, and then wait
+     * for their log.
+     *
+     * @param beforeStop the topics that the broker knew when it last stopped
+     */
+    CompletableFuture<Void> start(ClusterImage image, TopicsImage beforeStop, Supplier<Set<Uuid>> deletedTopics) {
+        Partitions partitions = store.partitions();
+        LogFolderOwner logs = store.logs();
+        for (Shard shard : partitions.shards()) {
+            shardMoves.add(store.moves().on(shard));
+        }
+        for (Shard shard : partitions.shards()) {
+            Housekeeping housekeeping = new Housekeeping(
+                    partitions.tableOf(shard),
+                    intervals,
+                    () -> store.views().current().producers(),
+                    (checkpoint, offsets, complete) ->
+                            keeper.execute(() -> logs.checkpoints().note(checkpoint, offsets, complete)),
+                    deletion -> keeper.execute(() -> logs.run(deletion)));
+            housekeepings.add(housekeeping);
+            shard.send(housekeeping::start);
+            cleaner.start(
+                    partitions.tableOf(shard),
+                    shardMoves.get(shard.index())::isMoving,
+                    housekeeping::checkpointCleaner);
+        }
+        return imageFollower.start(image, beforeStop, deletedTopics);
+    }
+
+    /**
+     * Ends the waits of all requests. Later requests do not wait either. So a stopping broker need not wait for their
+     * deadlines. Completes when all shards have been told.
+     */
+    public CompletableFuture<Void> endWaits() {
+        return onEachShard((table, housekeeping, turn, done) -> {
+            table.lifecycle().endWaits(turn);
+            done.run();
+        });
+    }
+
+    /** Stops the shards from starting flushes, compactions and copies. Completes when all shards have been told. */
+    CompletableFuture<Void> stopFlushing() {
+        return onEachShard((table, housekeeping, turn, done) -> {
+            housekeeping.stop();
+            cleaner.stop(table.shard());
+            shardMoves.get(table.shard().index()).stop();
+            table.lifecycle().stopFlushing(turn);
+            done.run();
+        });
+    }
+
+    /** Ends the retries of failed recoveries. Completes when the {@link KeeperThread} has been told. */
+    CompletableFuture<Void> stopRecovering() {
+        return CompletableFuture.runAsync(store.logs()::stopRecovering, keeper);
+    }
+
+    /** Closes all logs, each on its shard, and completes when that is done. No flush may be running. */
+    CompletableFuture<Void> closeLogs() {
+        return onEachShard((table, housekeeping, turn, done) -> {
+            shardMoves.get(table.shard().index()).abandonAll();
+            PartitionLifecycle lifecycle = table.lifecycle();
+            Runnable whenClosed = () -> {
+                housekeeping.checkpointAll();
+                Set<Path> unclosed = lifecycle.leave(turn);
+                keeper.execute(() -> store.logs().noteUnclosed(unclosed));
+                done.run();
+            };
+            lifecycle.closeAll(closers, whenClosed, turn);
+        });
+    }
+
+    private interface ShardStep {
+        /** @param done to be called on the shard when the step is done */
+        void run(PartitionTable table, Housekeeping housekeeping, ShardTurn turn, Runnable done);
+    }
+
+    private CompletableFuture<Void> onEachShard(ShardStep step) {
+        Partitions partitions = store.partitions();
+        List<CompletableFuture<Void>> all = new ArrayList<>();
+        for (int i = 0; i < housekeepings.size(); i++) {
+            Housekeeping housekeeping = housekeepings.get(i);
+            PartitionTable table = partitions.tableOf(partitions.shards().get(i));
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            all.add(done);
+            table.shard().sendEvenIfFull(turn -> step.run(table, housekeeping, turn, () -> done.complete(null)));
+        }
+        return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
+    }
+
+    /**
+     * Stores the partition's recovery point, up to which its log is on disk. Then calls {@code stored} on the
+     * partition's shard. Called on that shard, after the log was truncated.
+     */
+    public void storeRecoveryPoint(Partition partition, Runnable stored) {
+        Shard shard = store.partitions().tableOf(partition.name()).shard();
+        long offset = partition.log().recoveryPoint();
+        Runnable told = () -> shard.sendEvenIfFull(turn -> stored.run());
+        keeper.execute(() ->
+                store.logs().checkpoints().store(OffsetCheckpoint.RECOVERY_POINT, partition.name(), offset, told));
+    }
+
+    /** Runs {@link PartitionStore#closeDirs} on the {@link KeeperThread}. */
+    void closeDirs(long brokerEpoch, boolean clean) {
+        keeper.execute(() -> store.closeDirs(brokerEpoch, clean));
+    }
+}

@@ -1,0 +1,203 @@
+package io.ottla.broker.data.logs;
+
+import io.ottla.broker.data.cleaner.CleanerWork;
+import io.ottla.broker.data.partition.DiskWork;
+import io.ottla.storage.compaction.IoBudget;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The threads that may block on disks. One thread, the keeper, owns the data folders. Pools of threads run flushes,
+ * reads, compactions, copies, recoveries and the final close. Any thread may submit work. {@link PartitionHost} ends
+ * the threads.
+ */
+public final class PartitionThreads implements DiskThreads {
+    private static final int FLUSH_THREADS = 4;
+    private static final int READ_THREADS = 4;
+    /** Used only when the broker stops. With many threads, the file system can write many fsyncs together. */
+    private static final int CLOSE_THREADS = 16;
+
+    private static final long END_PATIENCE_S = 60;
+    /** A log cannot be closed during a flush, and a slow disk may need minutes for a flush of large segments. */
+    private static final long FLUSH_PATIENCE_S = 1_800;
+    /** The longest pause of a throttled compaction. A cancelled compaction ends only after its pause. */
+    private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
+
+    private static final long RECOVERY_THREAD_IDLE_S = 5;
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionThreads.class);
+
+    private final LongSupplier clockMs;
+    private final ScheduledThreadPoolExecutor keeper = scheduled(1, "ottla-keeper");
+    private final ExecutorService flushers = Executors.newFixedThreadPool(FLUSH_THREADS, named("ottla-flusher"));
+    private final ExecutorService readers = Executors.newFixedThreadPool(READ_THREADS, named("ottla-reader"));
+    private final ExecutorService closers = Executors.newFixedThreadPool(CLOSE_THREADS, named("ottla-closer"));
+    private final ThreadPoolExecutor cleaners;
+    private final ExecutorService copiers;
+    private final ScheduledThreadPoolExecutor recoverers;
+
+    /** @param clockMs the clock of the keeper's thread */
+    public PartitionThreads(int recoveryThreads, int cleanerThreads, int moveThreads, LongSupplier clockMs) {
+        this.clockMs = clockMs;
+        this.cleaners = new ThreadPoolExecutor(
+                cleanerThreads,
+                cleanerThreads,
+                0,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                named("ottla-cleaner"));
+        this.copiers = Executors.newFixedThreadPool(moveThreads, named("ottla-mover"));
+        this.recoverers = scheduled(recoveryThreads, "ottla-recovery");
+        recoverers.setKeepAliveTime(RECOVERY_THREAD_IDLE_S, TimeUnit.SECONDS);
+        recoverers.allowCoreThreadTimeOut(true);
+    }
+
+    private static ScheduledThreadPoolExecutor scheduled(int threads, String name) {
+        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(threads, named(name));
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        return executor;
+    }
+
+    private static ThreadFactory named(String name) {
+        AtomicInteger count = new AtomicInteger();
+        return task -> new Thread(task, name + "-" + count.getAndIncrement());
+    }
+
+    @Override
+    public KeeperThread keeper() {
+        return new KeeperThread() {
+            @Override
+            public void execute(Runnable task) {
+                keeper.execute(() -> logged(task));
+            }
+
+            @Override
+            public void later(long delayMs, Runnable task) {
+                var unused = keeper.schedule(() -> logged(task), delayMs, TimeUnit.MILLISECONDS);
+            }
+
+            @Override
+            public long nowMs() {
+                return clockMs.getAsLong();
+            }
+        };
+    }
+
+    /** Logs exceptions, so that a failed task does not stop the tasks after it. */
+    private static void logged(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException broken) {
+            LOG.error("A task on the data folders failed", broken);
+        }
+    }
+
+    @Override
+    public Executor recoverers() {
+        return recoverers;
+    }
+
+    @Override
+    public DiskWork flushers() {
+        return on(flushers);
+    }
+
+    @Override
+    public DiskWork readers() {
+        return on(readers);
+    }
+
+    @Override
+    public DiskWork closers() {
+        return on(closers);
+    }
+
+    @Override
+    public CopyWork copiers() {
+        return new CopyWork(on(copiers), bytesPerSecond -> throttle(() -> bytesPerSecond));
+    }
+
+    @Override
+    public CleanerWork cleaners() {
+        return new CleanerWork(on(cleaners), this::resizeCleaners, PartitionThreads::throttle);
+    }
+
+    private void resizeCleaners(int threads) {
+        if (threads > cleaners.getMaximumPoolSize()) {
+            cleaners.setMaximumPoolSize(threads);
+            cleaners.setCorePoolSize(threads);
+        } else {
+            cleaners.setCorePoolSize(threads);
+            cleaners.setMaximumPoolSize(threads);
+        }
+    }
+
+    private static DiskWork on(ExecutorService threads) {
+        return (task, done) -> threads.execute(() -> DiskWork.run(task, done));
+    }
+
+    /**
+     * Creates a throttle for one compaction or copy. The working thread must call the throttle after each read and
+     * write. The call sleeps if the thread exceeds the limit.
+     */
+    private static LongConsumer throttle(DoubleSupplier bytesPerSecond) {
+        IoBudget budget = new IoBudget();
+        return bytes -> {
+            long pauseNanos = budget.pauseNanos(bytes, bytesPerSecond.getAsDouble(), System.nanoTime());
+            if (pauseNanos > 0) {
+                pause(Math.min(pauseNanos, LONGEST_PAUSE_NANOS));
+            }
+        };
+    }
+
+    /** Returns early when the thread is interrupted. */
+    private static void pause(long nanos) {
+        try {
+            TimeUnit.NANOSECONDS.sleep(nanos);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Waits for running recoveries. No new ones may be submitted. */
+    void endRecoveries() throws InterruptedException {
+        end(recoverers);
+    }
+
+    /** Waits for all submitted flushes, reads, compactions and copies. No new ones may be submitted. */
+    void endFlushes() throws InterruptedException {
+        end(flushers, FLUSH_PATIENCE_S);
+        end(readers);
+        end(cleaners);
+        end(copiers);
+    }
+
+    /** Ends all threads that still run. Waits for their running tasks, but drops delayed tasks of the keeper. */
+    void endRest() throws InterruptedException {
+        end(closers);
+        end(recoverers);
+        end(keeper);
+    }
+
+    private static void end(ExecutorService executor) throws InterruptedException {
+        end(executor, END_PATIENCE_S);
+    }
+
+    private static void end(ExecutorService executor, long patienceS) throws InterruptedException {
+        executor.shutdown();
+        if (!executor.awaitTermination(patienceS, TimeUnit.SECONDS)) {
+            LOG.error("Threads did not finish within {} s: {}", patienceS, executor);
+        }
+    }
+}

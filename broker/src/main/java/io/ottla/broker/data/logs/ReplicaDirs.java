@@ -1,0 +1,168 @@
+package io.ottla.broker.data.logs;
+
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
+import io.ottla.controller.image.DirectoryIds;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.ReplicaList;
+import io.ottla.controller.image.TopicImage;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.dirs.LogDir;
+import io.ottla.storage.dirs.LogDirs;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the replicas of this broker whose data folders must be reported to the controller. A replica whose log has
+ * failed counts as being in the folder {@link DirectoryIds#LOST}, so that it cannot lead. Owned by the
+ * {@link KeeperThread}.
+ */
+final class ReplicaDirs {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaDirs.class);
+
+    private final LogDirs dirs;
+    /** The ids of the data folders at the start, including those that have failed since. */
+    private final Set<Uuid> own = new HashSet<>();
+
+    private final Set<ReplicaId> failed = new HashSet<>();
+
+    ReplicaDirs(LogDirs dirs) {
+        this.dirs = dirs;
+        for (LogDir dir : dirs.online()) {
+            own.add(dir.id());
+        }
+    }
+
+    /** Notes that a log has failed although its data folder works, and returns the report of that. */
+    Assignment markFailed(Uuid topicId, int partition) {
+        failed.add(new ReplicaId(topicId, partition));
+        return new Assignment(DirectoryIds.LOST, topicId, partition);
+    }
+
+    /** Notes that a log is deleted. The replica may come back to this broker with a new log. */
+    void deleted(Uuid topicId, int partition) {
+        failed.remove(new ReplicaId(topicId, partition));
+    }
+
+    /**
+     * Finds the replicas for which the cluster's metadata names a wrong folder, for example after a disk was replaced.
+     * Such a replica cannot become leader until the controller knows the right folder.
+     *
+     * <p>Also finds the replicas for which the metadata names no folder. Such a replica could lead while its folder is
+     * offline. After the loss of the folder, its new, empty log could lead, and other replicas would delete their
+     * records.
+     *
+     * @param deleting partitions whose logs are being deleted. New partitions may have the same names
+     */
+    List<Assignment> misplaced(ClusterView view, Set<TopicPartition> deleting) {
+        List<Assignment> found = new ArrayList<>();
+        for (TopicImage topic : view.image().topics().all()) {
+            for (int id : topic.partitions().keySet()) {
+                if (!deleting.contains(new TopicPartition(topic.name(), id))) {
+                    found.addAll(misplaced(view, topic, id));
+                }
+            }
+        }
+        // A request holds one report for each replica. In this order, few requests are needed.
+        found.sort(Comparator.comparing(report -> own.contains(report.directory())));
+        return found;
+    }
+
+    /** Like {@link #misplaced(ClusterView, Set)}, for one partition of {@code topic}. */
+    List<Assignment> misplaced(ClusterView view, TopicImage topic, int id) {
+        PartitionRegistration partition = topic.partition(id);
+        if (!view.hosts(partition)) {
+            return List.of();
+        }
+        Uuid recorded = partition.directoryOf(view.nodeId());
+        boolean isRecordedAsLost = recorded.equals(DirectoryIds.LOST);
+        if (hasFailed(topic, id)) {
+            return isRecordedAsLost ? List.of() : List.of(new Assignment(DirectoryIds.LOST, topic.id(), id));
+        }
+        TopicPartition name = new TopicPartition(topic.name(), id);
+        Optional<LogDir> dir = dirs.dirOf(name);
+        if (dir.isEmpty() || dir.get().id().equals(recorded)) {
+            return List.of();
+        }
+        Assignment actual = new Assignment(dir.get().id(), topic.id(), id);
+        boolean wasOffline =
+                isRecordedAsLost || (isFormer(recorded) && partition.replicas().size() > 1);
+        return wasOffline ? tellIfBlank(actual, isRecordedAsLost, dir.get(), name) : List.of(actual);
+    }
+
+    /**
+     * True if the metadata has this broker's replica in {@code LOST} or a former folder, and the partition has other
+     * replicas. The only target of a reassignment is left out, since it may be empty.
+     */
+    boolean isLostReplica(ClusterView view, TopicPartition name) {
+        TopicImage topic = view.image().topics().topic(name.topic());
+        PartitionRegistration partition = topic == null ? null : topic.partition(name.partition());
+        if (!view.hosts(partition)) {
+            return false;
+        }
+        ReplicaList others = partition.replicas().filter(id -> id != view.nodeId() && !partition.isOnlyTarget(id));
+        Uuid recorded = partition.directoryOf(view.nodeId());
+        return !others.isEmpty() && (recorded.equals(DirectoryIds.LOST) || isFormer(recorded));
+    }
+
+    private boolean isFormer(Uuid directory) {
+        return !DirectoryIds.isReserved(directory) && !own.contains(directory);
+    }
+
+    /**
+     * The reports for a replica that was offline. An empty log must not lead, because the other replicas would delete
+     * their records. The request has no field for this, so the controller goes by the folder that the replica leaves.
+     *
+     * <ul>
+     *   <li>{@code LOST} means a repaired log. A log that an operator has moved out of a former data folder is first
+     *       reported there.
+     *   <li>A folder that does not exist means a new log on a replaced disk. An empty log in place of a failed one is
+     *       first reported in such a folder.
+     * </ul>
+     */
+    private List<Assignment> tellIfBlank(Assignment actual, boolean isRecordedAsLost, LogDir dir, TopicPartition name) {
+        try {
+            boolean isBlank = dir.hasBlankLog(name);
+            if (isBlank && isRecordedAsLost) {
+                return byWayOf(dirs.newId(), actual);
+            }
+            if (!isBlank && !isRecordedAsLost) {
+                return byWayOf(DirectoryIds.LOST, actual);
+            }
+            return List.of(actual);
+        } catch (IOException unreadable) {
+            LOG.error("Could not read the folder of {} in {}, so the replica stays offline", name, dir, unreadable);
+            return List.of();
+        }
+    }
+
+    private static List<Assignment> byWayOf(Uuid directory, Assignment actual) {
+        return List.of(new Assignment(directory, actual.topicId(), actual.partitionId()), actual);
+    }
+
+    private boolean hasFailed(TopicImage topic, int id) {
+        // The first test spares a start the hash code of a record, for which Java has to generate code.
+        return !failed.isEmpty() && failed.contains(new ReplicaId(topic.id(), id));
+    }
+
+    /** The replicas in a data folder that has failed, except those of deleted topics and those that failed before. */
+    List<Assignment> lost(ClusterView view, LogDir dir, List<TopicPartition> partitions) {
+        List<Assignment> lost = new ArrayList<>();
+        for (TopicPartition partition : partitions) {
+            TopicImage topic = view.image().topics().topic(partition.topic());
+            if (topic != null && !hasFailed(topic, partition.partition())) {
+                lost.add(new Assignment(dir.id(), topic.id(), partition.partition()));
+            }
+        }
+        return lost;
+    }
+}

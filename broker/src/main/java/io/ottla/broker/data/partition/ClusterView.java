@@ -1,0 +1,194 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.image.BrokerRegistration;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.controller.image.ImageDelta;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.TopicImage;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.dirs.LogDir;
+import io.ottla.storage.producer.ProducerSettings;
+import io.ottla.wire.io.Uuid;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
+
+/**
+ * The cluster's metadata image, and the topic settings that are computed from it. Immutable.
+ *
+ * @param nodeId this broker
+ * @param incarnationId a random id for this start of the broker
+ * @param fileConfigs this broker's configuration file, without the dynamic configurations in the image
+ * @param ofTopics the settings of topics with configurations of their own
+ * @param byDefault the settings of all other topics
+ * @param producers the settings for the state of producers
+ */
+public record ClusterView(
+        int nodeId,
+        Uuid incarnationId,
+        BrokerConfigs fileConfigs,
+        ClusterImage image,
+        PMap<String, TopicSettings> ofTopics,
+        TopicSettings byDefault,
+        ProducerSettings producers) {
+
+    /** The view before the first change of the image. */
+    public static ClusterView empty(
+            int nodeId, Uuid incarnationId, BrokerConfigs fileConfigs, ProducerSettings producers, ClusterImage image) {
+        return new ClusterView(
+                nodeId,
+                incarnationId,
+                fileConfigs,
+                image,
+                HashTreePMap.empty(),
+                TopicSettings.of(fileConfigs.topicValues(Map.of())),
+                with(producers, fileConfigs));
+    }
+
+    private static ProducerSettings with(ProducerSettings producers, BrokerConfigs configs) {
+        return producers.withExpiration((Integer) configs.get("producer.id.expiration.ms"));
+    }
+
+    /** The view that follows this one after a change of the image. */
+    public ClusterView follow(ClusterImage changed, ImageDelta delta) {
+        BrokerConfigs configs = configs(changed);
+        if (brokerChanges(delta)) {
+            return recomputed(changed, configs);
+        }
+        PMap<String, TopicSettings> settings = ofTopics;
+        for (ConfigResource resource : delta.configs()) {
+            if (resource.type() == ConfigResource.Type.TOPIC) {
+                settings = with(settings, resource.name(), changed, configs);
+            }
+        }
+        return new ClusterView(nodeId, incarnationId, fileConfigs, changed, settings, byDefault, producers);
+    }
+
+    /**
+     * True if a change concerns the configuration of this broker, or that of all brokers. Topics take their defaults
+     * from both.
+     */
+    public boolean brokerChanges(ImageDelta delta) {
+        return delta.configuresBroker(nodeId);
+    }
+
+    private ClusterView recomputed(ClusterImage changed, BrokerConfigs configs) {
+        PMap<String, TopicSettings> settings = HashTreePMap.empty();
+        for (ConfigResource resource : changed.configs().byResource().keySet()) {
+            if (resource.type() == ConfigResource.Type.TOPIC) {
+                settings = with(settings, resource.name(), changed, configs);
+            }
+        }
+        return new ClusterView(
+                nodeId,
+                incarnationId,
+                fileConfigs,
+                changed,
+                settings,
+                TopicSettings.of(configs.topicValues(Map.of())),
+                with(producers, configs));
+    }
+
+    /**
+     * {@code replica.alter.log.dirs.io.max.bytes.per.second}: the limit for each replica that moves between data
+     * folders.
+     */
+    public double moveBytesPerSecond() {
+        String given = configs(image).given().get("replica.alter.log.dirs.io.max.bytes.per.second");
+        return given == null ? Long.MAX_VALUE : Double.parseDouble(given);
+    }
+
+    /** {@code follower.replication.throttled.rate}: the limit for all throttled replicas together. */
+    public double copyBytesPerSecond() {
+        String given = configs(image).given().get("follower.replication.throttled.rate");
+        return given == null ? Long.MAX_VALUE : Double.parseDouble(given);
+    }
+
+    /** True if {@code cordoned.log.dirs} bars a data folder from getting new replicas. */
+    public boolean cordons(LogDir dir) {
+        List<?> cordoned = (List<?>) brokerConfigs().get("cordoned.log.dirs");
+        return cordoned.contains("*")
+                || cordoned.stream()
+                        .anyMatch(text -> parsePath((String) text)
+                                .filter(path ->
+                                        path.toAbsolutePath().normalize().equals(dir.path()))
+                                .isPresent());
+    }
+
+    /** The path of a data folder as a client or a configuration gives it; empty when the text is not a valid path. */
+    public static Optional<Path> parsePath(String text) {
+        try {
+            return Optional.of(Path.of(text));
+        } catch (InvalidPathException notAPath) {
+            return Optional.empty();
+        }
+    }
+
+    /** This broker's configuration, with the dynamic values of the current image. */
+    public BrokerConfigs brokerConfigs() {
+        return configs(image);
+    }
+
+    private BrokerConfigs configs(ClusterImage changed) {
+        return fileConfigs
+                .withDynamicOfAll(changed.configs().ofCluster())
+                .withDynamicOfThis(changed.configs().ofBroker(nodeId));
+    }
+
+    private static PMap<String, TopicSettings> with(
+            PMap<String, TopicSettings> settings, String topic, ClusterImage image, BrokerConfigs configs) {
+        Map<String, String> overrides = image.configs().ofTopic(topic);
+        return overrides.isEmpty()
+                ? settings.minus(topic)
+                : settings.plus(topic, TopicSettings.of(configs.topicValues(overrides)));
+    }
+
+    /**
+     * True if the image shows that this broker has registered since its start. Before that, the in-sync replicas in the
+     * image may be outdated, so this broker leads no partition with several replicas.
+     */
+    boolean isRegistered() {
+        BrokerRegistration known = image.nodes().broker(nodeId);
+        return known != null && known.incarnationId().equals(incarnationId);
+    }
+
+    /** True if the controller has begun the controlled shutdown of this broker, since the broker's start. */
+    public boolean isStopping() {
+        return isRegistered() && image.nodes().broker(nodeId).inControlledShutdown();
+    }
+
+    /** Tells if this broker has a replica of {@code partition}, which is null if it does not exist. */
+    public boolean hosts(PartitionRegistration partition) {
+        return partition != null && partition.replicas().contains(nodeId);
+    }
+
+    public TopicSettings settingsOf(String topic) {
+        return ofTopics.getOrDefault(topic, byDefault);
+    }
+
+    /** The topic's name, or null when there is no such topic. */
+    public String nameOf(Uuid topicId) {
+        TopicImage topic = image.topics().topic(topicId);
+        return topic == null ? null : topic.name();
+    }
+
+    public boolean has(String topic, int partition) {
+        return image.topics().partition(topic, partition) != null;
+    }
+
+    PartitionKnowledge.ReplicaLocation replicaLocation(TopicPartition name) {
+        PartitionRegistration partition = image.topics().partition(name.topic(), name.partition());
+        if (partition == null) {
+            return PartitionKnowledge.ReplicaLocation.NOWHERE;
+        }
+        return partition.replicas().contains(nodeId)
+                ? PartitionKnowledge.ReplicaLocation.HERE
+                : PartitionKnowledge.ReplicaLocation.ELSEWHERE;
+    }
+}

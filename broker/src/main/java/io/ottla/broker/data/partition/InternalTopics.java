@@ -1,0 +1,18 @@
+package io.ottla.broker.data.partition;
+
+import java.util.Set;
+
+/**
+ * The topics in which coordinators store their state. Clients may read them, but not delete their records. Only clients
+ * with the client id of Kafka's administration tools may write to them. A request for their metadata does not create
+ * them.
+ */
+public final class InternalTopics {
+    private static final Set<String> NAMES = Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
+    private InternalTopics() {}
+
+    public static boolean contains(String topic) {
+        return NAMES.contains(topic);
+    }
+}

@@ -1,0 +1,18 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.RecoveredLog;
+import io.ottla.wire.io.Uuid;
+
+/**
+ * A log that was just recovered or created, with the partition's settings, leadership and checkpointed high watermark.
+ * An {@link Installation} brings it to the shard that will own the partition.
+ */
+public record OpenedLog(
+        RecoveredLog log, Uuid topicId, TopicSettings settings, Leadership leadership, long highWatermark) {
+    /** Builds the partition. Called on its shard. */
+    Partition on(PartitionTable table, long steadyMs) {
+        PartitionLog opened = new PartitionLog(log, settings.log(), table.environment());
+        return new Partition(topicId, opened, settings, leadership, highWatermark, steadyMs);
+    }
+}

@@ -1,0 +1,479 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.broker.data.replica.FlushGate;
+import io.ottla.broker.data.replica.FollowerId;
+import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.broker.data.replica.Replication;
+import io.ottla.storage.Invariant;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.AppendRequest;
+import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.StageResult;
+import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.storage.producer.Verification;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.Admission;
+import io.ottla.wire.io.Uuid;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A partition with a replica on this broker, which leads it or follows another broker. Owned by a shard.
+ *
+ * <p>When an append arrives, it is staged: its records get offsets, but are not written yet. A shard handles messages
+ * that arrive together as one burst. At the end of the burst, {@link #writeStaged} writes all staged batches in one
+ * call, and {@link #settle} moves the high watermark and answers the producers. Until then readers do not see the
+ * records.
+ */
+public final class Partition {
+    static final short ACKS_ALL = -1;
+    private static final Logger LOG = LoggerFactory.getLogger(Partition.class);
+
+    /** Clients renew their metadata at least this often: the default of {@code metadata.max.age.ms}. */
+    private static final int CLIENT_METADATA_MS = 300_000;
+
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    private final TopicPartition name;
+    private final Uuid topicId;
+    private PartitionLog log;
+    private final PendingAcks waitingForLeader = new PendingAcks();
+    private final PendingAcks waitingForReplicas = new PendingAcks();
+    private TopicSettings settings;
+    private Leadership leadership;
+    /**
+     * The followers of this broker; null while it has none. This saves memory for the many partitions with a single
+     * replica.
+     */
+    private Replication replication;
+    /** The time at which another broker took over the leadership. */
+    private long ledUntilMs = NEVER;
+
+    private long epochStartOffset;
+    /** The offset below which {@link FlushGate} allows acknowledgements. */
+    private long passedOffset;
+    /** The log's count of truncations when {@link #passedOffset} was last computed. */
+    private long truncations;
+
+    private boolean inBurst;
+    private int queuedCheckpoints;
+
+    /**
+     * Brings a partition online.
+     *
+     * @param checkpointedHighWatermark the high watermark from before the last stop; 0 when it is unknown
+     * @param steadyMs the current time in milliseconds, by a clock that never jumps
+     */
+    public Partition(
+            Uuid topicId,
+            PartitionLog log,
+            TopicSettings settings,
+            Leadership leadership,
+            long checkpointedHighWatermark,
+            long steadyMs) {
+        this.name = log.partition();
+        this.topicId = topicId;
+        this.log = log;
+        // After a kill, the newest records may be in the page cache only.
+        this.passedOffset = FlushGate.passed(
+                0,
+                log.logEndOffset(),
+                log.recoveryPoint(),
+                settings.log().flushes().messages());
+        this.truncations = log.truncations();
+        this.settings = settings;
+        log.updateHighWatermark(checkpointedHighWatermark);
+        lead(leadership, steadyMs);
+    }
+
+    public TopicPartition name() {
+        return name;
+    }
+
+    public Uuid topicId() {
+        return topicId;
+    }
+
+    public ReplicaId id() {
+        return new ReplicaId(topicId, name.partition());
+    }
+
+    /**
+     * Tells if this partition belongs to the topic. After a topic was deleted and created again, the old partition
+     * stays for a moment.
+     */
+    public boolean isOf(Uuid wanted) {
+        return wanted.equals(topicId);
+    }
+
+    public PartitionLog log() {
+        return log;
+    }
+
+    public TopicSettings settings() {
+        return settings;
+    }
+
+    public Leadership leadership() {
+        return leadership;
+    }
+
+    public long highWatermark() {
+        return log.highWatermark();
+    }
+
+    /**
+     * The followers from which a consumer can read on at {@code offset}, those with the most records first. None if
+     * another broker leads.
+     */
+    public List<Integer> followersWith(long offset) {
+        return replication == null ? List.of() : replication.followersWith(offset);
+    }
+
+    /** The offset below which no live replica has records. */
+    public long lowWatermark() {
+        return replication == null ? log.logStartOffset() : replication.lowWatermark(log.logStartOffset());
+    }
+
+    /** The log's end when the current leader epoch began. Valid only while this broker leads. */
+    public long epochStartOffset() {
+        return epochStartOffset;
+    }
+
+    /** The offset below which a reader may read. */
+    public long bound(Isolation isolation) {
+        return switch (isolation) {
+            case LOG_END -> log.logEndOffset();
+            case HIGH_WATERMARK -> log.highWatermark();
+            case LAST_STABLE -> log.lastStableOffset();
+        };
+    }
+
+    /**
+     * Compares the leader epoch in a request with the current one. Returns {@link ErrorCode#NONE} when this broker may
+     * answer the request.
+     *
+     * @param believedEpoch the leader epoch in the request, or -1 if it has none
+     */
+    public ErrorCode checkLeader(int believedEpoch) {
+        ErrorCode error = checkEpoch(believedEpoch);
+        return error != ErrorCode.NONE || leadership.leads() ? error : ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    }
+
+    /** Does the same as {@link #checkLeader}, but allows that this broker is a follower. */
+    public ErrorCode checkEpoch(int believedEpoch) {
+        if (believedEpoch >= 0 && believedEpoch < leadership.epoch()) {
+            return ErrorCode.FENCED_LEADER_EPOCH;
+        }
+        return believedEpoch > leadership.epoch() ? ErrorCode.UNKNOWN_LEADER_EPOCH : ErrorCode.NONE;
+    }
+
+    /**
+     * Tells if this broker was probably just elected as the leader, and does not know it yet. Call this when a producer
+     * sends records: the producer may have learned of the election first. The result is false if this broker led in the
+     * last five minutes. The producer has then probably not learned yet that another broker leads now.
+     */
+    public boolean mayLeadSoon(long steadyMs) {
+        return !leadership.leads() && steadyMs - ledUntilMs > CLIENT_METADATA_MS;
+    }
+
+    /**
+     * The error for a follower's fetch; {@link ErrorCode#NONE} when the follower may read. Call {@link #checkLeader}
+     * first.
+     */
+    public ErrorCode checkFollower(FollowerId follower, int believedEpoch) {
+        ErrorCode error = replication == null ? ErrorCode.UNKNOWN_LEADER_EPOCH : replication.refusal(follower);
+        // A follower that has sent no epoch cannot be told that its epoch is unknown.
+        return error == ErrorCode.UNKNOWN_LEADER_EPOCH && believedEpoch < 0 ? ErrorCode.NOT_LEADER_OR_FOLLOWER : error;
+    }
+
+    /** Applies a decision of the controller: a new leader, or a change of the in-sync replicas. */
+    void lead(Leadership decided, long steadyMs) {
+        if (leadership != null && decided.epoch() < leadership.epoch()) {
+            // The partition was opened with newer metadata than this decision.
+            return;
+        }
+        boolean newEpoch = leadership == null || decided.epoch() > leadership.epoch();
+        if (newEpoch && leadership != null && leadership.leads()) {
+            ledUntilMs = steadyMs;
+        }
+        leadership = decided;
+        if (newEpoch) {
+            if (decided.leads()) {
+                epochStartOffset = log.logEndOffset();
+                log.epochs().assign(decided.epoch(), epochStartOffset);
+            } else {
+                fail(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            }
+        }
+        follow(decided.followed(), steadyMs);
+        settle(steadyMs);
+    }
+
+    private void follow(Leadership.Followed followed, long steadyMs) {
+        if (followed == null) {
+            replication = null;
+            return;
+        }
+        if (replication == null) {
+            replication = new Replication(followed.brokers(), followed.lagMaxMs());
+        }
+        replication.changed(followed.registration(), epochStartOffset, steadyMs);
+    }
+
+    /** The followers of a partition that this broker leads; null when it has none. */
+    Replication replication() {
+        return replication;
+    }
+
+    /** Continues the partition in {@code moved}, a complete copy of its log in another data folder. */
+    public void moveTo(PartitionLog moved) {
+        long highWatermark = log.highWatermark();
+        log = moved;
+        log.updateHighWatermark(highWatermark);
+        lowerPassedOffset();
+    }
+
+    void configure(TopicSettings changed) {
+        settings = changed;
+        log.configure(changed.log());
+    }
+
+    /**
+     * Appends an admitted batch of a client. A refusal comes at once. An acknowledgement comes when the batch is as
+     * durable as {@code acks} asks. Do not change {@code batch} before the reply.
+     *
+     * @param ticket from the verification of the batch's transaction; {@link Verification#NO_TICKET} without one
+     */
+    public void append(ByteBuffer batch, long ticket, short acks, long nowMs, Consumer<AppendReply> to) {
+        append(batch, verified(AppendOrigin.CLIENT, nowMs, ticket), acks, to);
+    }
+
+    /**
+     * Appends a coordinator's batch to the partition that stores the coordinator's state. The reply comes when the
+     * batch is committed or refused.
+     */
+    public void appendAsCoordinator(ByteBuffer batch, long nowMs, Consumer<AppendReply> to) {
+        append(batch, request(AppendOrigin.COORDINATOR, nowMs), ACKS_ALL, to);
+    }
+
+    /** Appends a coordinator's batch that is part of a client's transaction, with the ticket from its verification. */
+    public void appendAsCoordinator(ByteBuffer batch, long ticket, long nowMs, Consumer<AppendReply> to) {
+        append(batch, verified(AppendOrigin.COORDINATOR, nowMs, ticket), ACKS_ALL, to);
+    }
+
+    /** Appends the marker that ends a transaction. The reply comes when the marker is committed or refused. */
+    public void appendMarker(ByteBuffer marker, short transactionVersion, long nowMs, Consumer<AppendReply> to) {
+        AppendRequest request = new AppendRequest(
+                AppendOrigin.COORDINATOR, leadership.epoch(), nowMs, Verification.NO_TICKET, transactionVersion);
+        append(marker, request, ACKS_ALL, to);
+    }
+
+    /** Calls {@code to} when all records that are in the log now are committed, or the partition has another leader. */
+    public void awaitCommit(Consumer<AppendReply> to) {
+        long endOffset = log.logEndOffset();
+        waitingForReplicas.add(
+                endOffset, new AppendReply.Acknowledged(endOffset, AppendReply.NONE, log.logStartOffset()), to);
+    }
+
+    /**
+     * The error that refuses a coordinator's append now, or {@link ErrorCode#NONE}. Coordinators call this before they
+     * append, because the append itself does not check the disk's free space. The call counts {@code bytes} as used.
+     */
+    public ErrorCode refusalOfCoordinator(long bytes, long nowMs) {
+        if (!leadership.leads()) {
+            return ErrorCode.NOT_LEADER_OR_FOLLOWER;
+        }
+        if (!isInSyncEnough()) {
+            return ErrorCode.NOT_ENOUGH_REPLICAS;
+        }
+        return log.space().admitsCoordinators(bytes, nowMs) ? ErrorCode.NONE : ErrorCode.KAFKA_STORAGE_ERROR;
+    }
+
+    private boolean isInSyncEnough() {
+        return replication == null || replication.isInSyncEnough(settings.minInSyncReplicas());
+    }
+
+    private AppendRequest request(AppendOrigin origin, long nowMs) {
+        return new AppendRequest(origin, leadership.epoch(), nowMs);
+    }
+
+    private AppendRequest verified(AppendOrigin origin, long nowMs, long ticket) {
+        return new AppendRequest(origin, leadership.epoch(), nowMs, ticket, (short) 0);
+    }
+
+    private void append(ByteBuffer batch, AppendRequest request, short acks, Consumer<AppendReply> to) {
+        if (!leadership.leads()) {
+            to.accept(AppendReply.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+            return;
+        }
+        if (acks == ACKS_ALL && !isInSyncEnough()) {
+            to.accept(refuse(ErrorCode.NOT_ENOUGH_REPLICAS));
+            return;
+        }
+        if (request.origin() == AppendOrigin.CLIENT && !log.space().admits(batch.remaining(), request.nowMs())) {
+            to.accept(refuse(ErrorCode.KAFKA_STORAGE_ERROR));
+            return;
+        }
+        PendingAcks waiting = acks == ACKS_ALL ? waitingForReplicas : waitingForLeader;
+        StageResult staged;
+        try {
+            staged = log.stage(batch, request);
+        } catch (Shortage shortage) {
+            failUnwritten(shortage);
+            to.accept(refuse(ErrorCode.KAFKA_STORAGE_ERROR));
+            return;
+        }
+        if (staged instanceof StageResult.Appended appended) {
+            waiting.add(
+                    appended.lastOffset() + 1,
+                    new AppendReply.Acknowledged(
+                            appended.firstOffset(), appended.logAppendTimeMs(), appended.logStartOffset()),
+                    to);
+        } else if (staged instanceof StageResult.Duplicate earlier) {
+            waiting.add(
+                    earlier.lastOffset() + 1,
+                    new AppendReply.Acknowledged(
+                            earlier.firstOffset(), earlier.timestampMs(), earlier.logStartOffset()),
+                    to);
+        } else {
+            to.accept(refuse(((StageResult.Rejected) staged).error()));
+        }
+    }
+
+    /** The reply to a batch that failed admission. It has a reason in words only if it lists faulty records. */
+    AppendReply refuse(Admission.Refused refused) {
+        if (!leadership.leads()) {
+            // The client has to find the leader first; only the leader's verdict on the batch counts.
+            return AppendReply.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        }
+        String reason = refused.faults().isEmpty() ? null : refused.reason();
+        return new AppendReply.Refused(refused.error(), startToTell(refused.error()), reason, refused.faults());
+    }
+
+    private AppendReply refuse(ErrorCode error) {
+        return new AppendReply.Refused(error, startToTell(error));
+    }
+
+    private long startToTell(ErrorCode error) {
+        return AppendReply.tellsLogStart(error) ? log.logStartOffset() : AppendReply.NONE;
+    }
+
+    /** Writes the staged batches. Their acknowledgements may have to wait for a flush. */
+    void writeStaged() {
+        try {
+            log.write();
+        } catch (Shortage shortage) {
+            failUnwritten(shortage);
+        }
+    }
+
+    /** Refuses the batches that could not be written. The partition stays online. */
+    private void failUnwritten(Shortage shortage) {
+        LOG.warn("Refused records for {}: {}", name, shortage.getMessage());
+        waitingForLeader.failBeyond(log.logEndOffset(), AppendReply.refused(ErrorCode.KAFKA_STORAGE_ERROR));
+        waitingForReplicas.failBeyond(log.logEndOffset(), AppendReply.refused(ErrorCode.KAFKA_STORAGE_ERROR));
+    }
+
+    /** True if the topic's {@code flush.messages} makes acknowledgements wait for an fsync. */
+    boolean flushesBeforeAcks() {
+        return settings.log().flushes().messages() < Long.MAX_VALUE;
+    }
+
+    /**
+     * True if the log has as many unflushed records as the topic's {@code flush.messages} allows. A follower reports
+     * these records to the leader only after a flush.
+     */
+    public boolean awaitsFlush() {
+        return log.logEndOffset() - log.recoveryPoint()
+                >= settings.log().flushes().messages();
+    }
+
+    /**
+     * Moves the high watermark as far as possible, and answers the producers whose records are below it. Does nothing
+     * while the partition follows.
+     */
+    void settle(long steadyMs) {
+        if (leadership.leads()) {
+            advance(steadyMs);
+            waitingForLeader.reached(passedOffset);
+            if (isInSyncEnough()) {
+                waitingForReplicas.reached(log.highWatermark());
+            } else {
+                waitingForReplicas.reached(log.highWatermark(), refuse(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
+            }
+        }
+    }
+
+    /** Moves the high watermark as far as possible. Returns whether it has moved. */
+    boolean advance(long steadyMs) {
+        if (log.truncations() != truncations) {
+            lowerPassedOffset();
+        }
+        passedOffset = FlushGate.passed(
+                passedOffset,
+                log.logEndOffset(),
+                log.recoveryPoint(),
+                settings.log().flushes().messages());
+        long before = log.highWatermark();
+        long reached = replication == null
+                ? Math.max(before, passedOffset)
+                : replication.highWatermark(before, passedOffset, settings.minInSyncReplicas(), steadyMs);
+        return log.updateHighWatermark(reached) > before;
+    }
+
+    /**
+     * Lowers {@link #passedOffset} to the recovery point after a truncation. Above this point, new records may have the
+     * offsets of removed ones, and may not be on disk yet.
+     */
+    private void lowerPassedOffset() {
+        truncations = log.truncations();
+        passedOffset = Math.min(passedOffset, log.recoveryPoint());
+    }
+
+    /**
+     * Raises a follower's high watermark to the leader's, but not above the end of the follower's log. Ignores a lower
+     * value, since a new leader may not know the latest high watermark yet.
+     */
+    public void followedTo(long leaderHighWatermark) {
+        Invariant.check(!leadership.leads(), "a leader follows no other broker");
+        if (leaderHighWatermark > log.highWatermark()) {
+            log.updateHighWatermark(leaderHighWatermark);
+        }
+    }
+
+    /** Refuses all pending appends with {@code error}. Their records may still be in the log. */
+    void fail(ErrorCode error) {
+        waitingForLeader.fail(AppendReply.refused(error));
+        waitingForReplicas.fail(AppendReply.refused(error));
+    }
+
+    /** Adds the partition to the current burst. Returns false if it was added before. */
+    boolean joinBurst() {
+        boolean first = !inBurst;
+        inBurst = true;
+        return first;
+    }
+
+    void leaveBurst() {
+        inBurst = false;
+    }
+
+    /** Used by {@link DirtyCheckpoints}: one bit for each checkpoint that the partition is queued for. */
+    int queuedCheckpoints() {
+        return queuedCheckpoints;
+    }
+
+    void setQueuedCheckpoints(int bits) {
+        queuedCheckpoints = bits;
+    }
+
+    @Override
+    public String toString() {
+        return name.toString();
+    }
+}

@@ -1,0 +1,163 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.BrokenInvariantException;
+import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.wire.api.ErrorCode;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles failures of work on the logs of one shard. A failure can take a partition or its whole data folder offline.
+ * Owned by the shard.
+ */
+public final class PartitionFailures {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionFailures.class);
+
+    private final PartitionTable table;
+    private final PartitionKnowledge knowledge;
+    private final Set<Path> unclosedDirs = new HashSet<>();
+
+    PartitionFailures(PartitionTable table, PartitionKnowledge knowledge) {
+        this.table = table;
+        this.knowledge = knowledge;
+    }
+
+    /**
+     * Reads from a partition's log. If the disk refuses the read, {@link #failed} decides what goes offline. If the
+     * records are damaged, only this read fails, because the rest of the partition can still be used.
+     *
+     * @param otherwise computes the result from {@code KAFKA_STORAGE_ERROR} or {@code CORRUPT_MESSAGE}
+     */
+    public <T> T guardedRead(
+            Partition partition, ShardTurn turn, Supplier<T> reading, Function<ErrorCode, T> otherwise) {
+        try {
+            return reading.get();
+        } catch (StorageFailure | CorruptLogException failure) {
+            return otherwise.apply(readFailed(partition, failure, turn));
+        }
+    }
+
+    /** Handles a failed read, and returns the error for the client. */
+    ErrorCode readFailed(Partition partition, RuntimeException failure, ShardTurn turn) {
+        if (failure instanceof StorageFailure refused) {
+            failed(partition, refused, turn);
+            return ErrorCode.KAFKA_STORAGE_ERROR;
+        }
+        LOG.error("A read found damaged records in {}; the rest of it stays available", partition, failure);
+        return ErrorCode.CORRUPT_MESSAGE;
+    }
+
+    /**
+     * Runs {@code work} on a partition's log, and returns its result. If the disk refuses the work, {@link #failed}
+     * decides what goes offline. If the log is damaged, only this partition goes offline. In both cases the result
+     * comes from {@code otherwise}.
+     */
+    public <T> T guarded(Partition partition, ShardTurn turn, Supplier<T> work, Supplier<T> otherwise) {
+        try {
+            return work.get();
+        } catch (StorageFailure | CorruptLogException | BrokenInvariantException failure) {
+            workFailed(partition, failure, turn);
+        }
+        return otherwise.get();
+    }
+
+    /** Runs {@code work} on a partition's log. A failure can take the partition or its data folder offline. */
+    public void guarded(Partition partition, ShardTurn turn, Runnable work) {
+        guarded(
+                partition,
+                turn,
+                () -> {
+                    work.run();
+                    return null;
+                },
+                () -> null);
+    }
+
+    /** Handles a failure of work that the shard's thread did on a partition's log. */
+    void workFailed(Partition partition, RuntimeException failure, ShardTurn turn) {
+        if (failure instanceof StorageFailure refused) {
+            failed(partition, refused, turn);
+        } else {
+            LOG.error("Took {} offline: its log is damaged", partition, failure);
+            takeOfflineAlone(partition, failure, turn);
+        }
+    }
+
+    /**
+     * Handles a failure of work that another thread did on a partition's log, such as a flush. This class also calls it
+     * when the disk refuses work of the shard's thread. If the data folder failed, the folder goes offline. Otherwise
+     * the partition goes offline, unless its log can still be used.
+     */
+    public void failed(Partition partition, Throwable failure, ShardTurn turn) {
+        if (failure instanceof StorageFailure refused && refused.concernsLogDir()) {
+            storageFailed(refused, turn);
+        } else if (failure instanceof Shortage && !partition.log().hasFailed()) {
+            LOG.warn("Could not complete work on {}, which stays online: {}", partition, failure.getMessage());
+        } else if (table.online(partition.name()) == partition) {
+            if (failure instanceof StorageFailure) {
+                LOG.error("Took {} offline, but no other partition: {}", partition, failure.getMessage());
+            } else {
+                LOG.error("Took {} offline: work on its files failed", partition, failure);
+            }
+            takeOfflineAlone(partition, failure, turn);
+        }
+    }
+
+    /**
+     * Takes one partition of a working data folder offline, and reports the failure. Another replica can then lead. A
+     * broken invariant is not reported. Otherwise clients could repeat the same request at the new leader, and break
+     * that replica, too.
+     */
+    private void takeOfflineAlone(Partition partition, Throwable failure, ShardTurn turn) {
+        takeOffline(partition, turn);
+        if (!(failure instanceof BrokenInvariantException)) {
+            knowledge.logFailed(partition.topicId(), partition.name().partition());
+        }
+    }
+
+    /** Takes a partition offline because its topic is tiered now, and reports it. Another replica can then lead. */
+    void becameTiered(Partition partition, ShardTurn turn) {
+        LOG.error("Took {} offline: {}", partition, TopicSettings.WHY_TIERED_IS_OFFLINE);
+        takeOffline(partition, turn);
+        knowledge.logFailed(partition.topicId(), partition.name().partition());
+    }
+
+    /** Takes a failed data folder offline, with all its partitions, and reports the failure. */
+    public void storageFailed(StorageFailure failure, ShardTurn turn) {
+        takeOffline(failure.logDir(), turn);
+        knowledge.logDirFailed(failure);
+    }
+
+    /** Takes all partitions of a failed data folder offline until the broker restarts. */
+    void takeOffline(Path logDir, ShardTurn turn) {
+        for (Partition partition : table.allOnline()) {
+            if (partition.log().folder().getParent().equals(logDir)) {
+                takeOffline(partition, turn);
+            }
+        }
+    }
+
+    private void takeOffline(Partition partition, ShardTurn turn) {
+        noteUnclosed(partition);
+        table.takeOffline(partition, turn);
+        partition.log().abandon();
+    }
+
+    /** Remembers that the data folder of this log was not closed cleanly, so that the next start recovers it. */
+    void noteUnclosed(Partition partition) {
+        unclosedDirs.add(partition.log().folder().getParent());
+    }
+
+    /** The data folders with logs that were not closed cleanly. */
+    Set<Path> unclosedDirs() {
+        return Set.copyOf(unclosedDirs);
+    }
+}

@@ -1,0 +1,127 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.FlushTask;
+import io.ottla.storage.log.Shortage;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Flushes the logs of one shard in the background. A running flush keeps files open, in addition to those of the file
+ * pool. So only a few flushes run at once. The other partitions wait here. Owned by the shard.
+ */
+final class PartitionFlushes {
+    /** Enough to keep the disk threads busy. */
+    static final int AT_A_TIME = 16;
+
+    /** The pause before a flush is tried again after a shortage, such as a full disk. */
+    private static final long PAUSE_MS = 1_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionFlushes.class);
+
+    private final PartitionTable table;
+    private final DiskWork threads;
+    /** Partitions that may need a flush, first come, first served. */
+    private final Set<Partition> waiting = new LinkedHashSet<>();
+
+    /**
+     * Partitions in their pause after a shortage. Without this set, every append during the pause would start retries
+     * of its own.
+     */
+    private final Set<Partition> pausing = new HashSet<>();
+
+    private int running;
+    private boolean stopped;
+
+    PartitionFlushes(PartitionTable table, DiskWork threads) {
+        this.table = table;
+        this.threads = threads;
+    }
+
+    /**
+     * Flushes a partition if a flush is due. The flush may have to wait for its turn. The shard gets a message when a
+     * flush in the background has ended. After {@link #stop}, the flush ends before this method returns.
+     */
+    void flushIfDue(Partition partition, ShardTurn turn) {
+        if (!pausing.isEmpty() && pausing.contains(partition)) {
+            return;
+        }
+        if (stopped || (running < AT_A_TIME && waiting.isEmpty())) {
+            begin(partition, turn);
+        } else {
+            waiting.add(partition);
+        }
+    }
+
+    /** True if the last flush of a partition met a shortage, and is tried again after a pause. */
+    boolean isPostponed(Partition partition) {
+        return pausing.contains(partition);
+    }
+
+    /** Begins no more flushes in the background, and drops those that wait. Closing the logs flushes the rest. */
+    void stop() {
+        stopped = true;
+        waiting.clear();
+    }
+
+    private void begin(Partition partition, ShardTurn turn) {
+        try {
+            partition.log().dueFlush(turn.nowMs()).ifPresent(task -> run(partition, task));
+        } catch (Shortage shortage) {
+            LOG.warn("Postponed the flush of {}: {}", partition, shortage.getMessage());
+            tryLater(partition, turn);
+        }
+    }
+
+    private void tryLater(Partition partition, ShardTurn turn) {
+        pausing.add(partition);
+        turn.timers().at(turn.nowMs() + PAUSE_MS, nowMs -> {
+            pausing.remove(partition);
+            table.touch(partition, turn);
+        });
+    }
+
+    private void run(Partition partition, FlushTask task) {
+        if (stopped) {
+            // The log can be closed only after this flush.
+            task.run();
+            partition.log().completeFlush(task);
+            return;
+        }
+        running++;
+        threads.submit(
+                task::run, outcome -> table.shard().sendEvenIfFull(turn -> ended(partition, task, outcome, turn)));
+    }
+
+    private void ended(Partition partition, FlushTask task, Optional<Throwable> failure, ShardTurn turn) {
+        running--;
+        if (failure.isPresent()) {
+            table.failures().failed(partition, failure.get(), turn);
+        } else if (table.online(partition.name()) == partition) {
+            partition.log().completeFlush(task);
+            if (task.isPostponed()) {
+                tryLater(partition, turn);
+            } else {
+                // Answers the producers that waited for this flush, and starts the next one if it is due.
+                table.touch(partition, turn);
+            }
+        }
+        beginWaiting(turn);
+    }
+
+    private void beginWaiting(ShardTurn turn) {
+        while (running < AT_A_TIME && !waiting.isEmpty()) {
+            Iterator<Partition> first = waiting.iterator();
+            Partition partition = first.next();
+            first.remove();
+            if (table.online(partition.name()) == partition) {
+                table.failures().guarded(partition, turn, () -> begin(partition, turn));
+            }
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.wire.api.ErrorCode;
+
+/**
+ * Reads one partition when its records are in memory. If they are not, other threads first load them from disk.
+ * Meanwhile, the partition's shard can serve other clients. {@link PartitionTable#read} calls the methods, on the
+ * shard's thread.
+ */
+public interface PartitionReader {
+    /**
+     * Reads the partition. {@link #failed} is called if this throws because of the disk or a damaged log.
+     *
+     * @param maxBytes the maximum number of bytes to read. It may be lower than the reader's own limit, so that the
+     *     read ends before damaged records
+     */
+    void read(Partition partition, int maxBytes);
+
+    /**
+     * Tells if the reader waits for a log that is still being opened. If it does not wait, {@link #failed} is called
+     * for such a log.
+     */
+    boolean waitsForLog();
+
+    /** The partition is missing, or cannot be read. */
+    void failed(ErrorCode error);
+
+    /**
+     * Called when the records are not in memory. Returns true to wait until {@code maxBytes} are read from disk, or
+     * false to skip the partition.
+     */
+    boolean waitsFor(int maxBytes);
+
+    /** Skips the partition, because {@link #waitsFor} has returned false. */
+    void passOver(Partition partition);
+}

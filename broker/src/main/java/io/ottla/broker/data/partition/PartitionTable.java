@@ -1,0 +1,421 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.broker.data.wait.EarlyRequests;
+import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.BrokenInvariantException;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.LogEnvironment;
+import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.producer.Verification;
+import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.Admission;
+import io.ottla.wire.io.Uuid;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The partitions of one shard. One thread at a time handles the shard's messages, in groups called bursts. An append
+ * only stages its batch in memory. At the end of the burst, the table writes the staged batches, moves the high
+ * watermarks, answers producers, and wakes requests that wait for records. Owned by the shard.
+ */
+public final class PartitionTable {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionTable.class);
+
+    private final Shard shard;
+    private final PartitionKnowledge knowledge;
+    private final DiskWork disk;
+    private final PartitionFailures failures;
+    private final ColdReadGate coldReads;
+    private final PartitionFlushes flushes;
+    /** The flushes that producers may wait for. They do not queue behind other flushes. */
+    private final PartitionFlushes awaitedFlushes;
+
+    private final LogEnvironment environment;
+    private final Map<TopicPartition, Hosted> hosted = new HashMap<>();
+    private final List<Partition> burst = new ArrayList<>();
+    private final Set<Partition> compacted = new LinkedHashSet<>();
+    private final DirtyCheckpoints dirtyCheckpoints = new DirtyCheckpoints();
+    private final ProgressWaits waits = new ProgressWaits();
+    private final EarlyRequests early = new EarlyRequests();
+    private final Watchers watchers = new Watchers();
+    private final ReplicatedPartitions replicated = new ReplicatedPartitions(this);
+    private final PartitionLifecycle lifecycle = new TableLifecycle(this, hosted);
+    private boolean burstEndDue;
+    private boolean closing;
+    private boolean closed;
+
+    /**
+     * @param readers run reads from the disk; {@code disk} runs all other work on it
+     * @param environment the resources that the logs of this shard share
+     */
+    public PartitionTable(
+            Shard shard, PartitionKnowledge knowledge, DiskWork disk, DiskWork readers, LogEnvironment environment) {
+        this.environment = environment;
+        this.shard = shard;
+        this.knowledge = knowledge;
+        this.disk = disk;
+        this.failures = new PartitionFailures(this, knowledge);
+        this.coldReads = new ColdReadGate(this, readers);
+        this.flushes = new PartitionFlushes(this, disk);
+        this.awaitedFlushes = new PartitionFlushes(this, disk);
+    }
+
+    public Shard shard() {
+        return shard;
+    }
+
+    /** Runs tasks that block on a disk, away from the shard. */
+    public DiskWork disk() {
+        return disk;
+    }
+
+    /** Opens and closes partitions. For the package {@code logs} only. */
+    public PartitionLifecycle lifecycle() {
+        return lifecycle;
+    }
+
+    /** Runs work on the logs. If the work fails, the partition is taken offline. */
+    public PartitionFailures failures() {
+        return failures;
+    }
+
+    /**
+     * Tells {@code watcher} about the partitions that it watches: those that are online now, and all changes from now
+     * on.
+     */
+    public void watch(PartitionWatcher watcher, ShardTurn turn) {
+        watchers.add(watcher, allOnline(), turn);
+    }
+
+    Watchers watchers() {
+        return watchers;
+    }
+
+    /** The resources that the logs of this shard share. */
+    public LogEnvironment environment() {
+        return environment;
+    }
+
+    /** The partitions with offsets that the checkpoint files do not have yet. */
+    public DirtyCheckpoints dirtyCheckpoints() {
+        return dirtyCheckpoints;
+    }
+
+    /** The partitions that this broker leads and other brokers copy. */
+    public ReplicatedPartitions replicated() {
+        return replicated;
+    }
+
+    /** The requests that wait for records, or for another change of a partition. */
+    public ProgressWaits waits() {
+        return waits;
+    }
+
+    /** The requests that came before this broker knew that it leads their partition. */
+    public EarlyRequests early() {
+        return early;
+    }
+
+    /** The partition, or null when it is missing, offline or not open yet. */
+    public Partition online(TopicPartition name) {
+        return !closed && hosted.get(name) instanceof Hosted.Online online ? online.partition() : null;
+    }
+
+    /** All partitions that are online, sorted by name. */
+    public Collection<Partition> allOnline() {
+        Map<TopicPartition, Partition> sorted = new TreeMap<>();
+        hosted.forEach((name, entry) -> {
+            if (entry instanceof Hosted.Online online) {
+                sorted.put(name, online.partition());
+            }
+        });
+        return sorted.values();
+    }
+
+    /**
+     * All partitions that are online, unsorted. Cheaper than {@link #allOnline} for frequent work on very many
+     * partitions.
+     */
+    public Queue<Partition> allUnsorted() {
+        Queue<Partition> found = new ArrayDeque<>(hosted.size());
+        for (Hosted entry : hosted.values()) {
+            if (entry instanceof Hosted.Online online) {
+                found.add(online.partition());
+            }
+        }
+        return found;
+    }
+
+    /** The partitions of compacted topics. */
+    public List<Partition> compacted() {
+        return List.copyOf(compacted);
+    }
+
+    void noteCompacted(Partition partition) {
+        if (partition.settings().log().cleanup().compacts()) {
+            compacted.add(partition);
+        } else {
+            compacted.remove(partition);
+        }
+    }
+
+    /** Finds a partition. If its log is still being opened, {@code receiver} is called when that is done. */
+    public void find(TopicPartition name, PartitionReceiver receiver) {
+        if (closing || closed) {
+            receiver.missing(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            return;
+        }
+        switch (hosted.get(name)) {
+            case Hosted.Online online -> receiver.found(online.partition());
+            case Hosted.Offline offline -> receiver.missing(ErrorCode.KAFKA_STORAGE_ERROR);
+            case Hosted.Opening opening -> opening.waiting().add(receiver);
+            case null -> findUnopened(name, receiver);
+        }
+    }
+
+    /**
+     * Finds a partition that is open. If its log is still being opened, this fails at once with an error that makes the
+     * client retry.
+     */
+    public void findOpen(TopicPartition name, PartitionReceiver receiver) {
+        boolean toBeOpened = hosted.containsKey(name)
+                ? hosted.get(name) instanceof Hosted.Opening
+                : knowledge.replicaLocation(name) == PartitionKnowledge.ReplicaLocation.HERE;
+        if (toBeOpened) {
+            receiver.missing(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        } else {
+            find(name, receiver);
+        }
+    }
+
+    private void findUnopened(TopicPartition name, PartitionReceiver receiver) {
+        switch (knowledge.replicaLocation(name)) {
+            case HERE -> {
+                Hosted.Opening opening = new Hosted.Opening();
+                opening.waiting().add(receiver);
+                hosted.put(name, opening);
+            }
+            case ELSEWHERE -> receiver.missing(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            case NOWHERE -> receiver.missing(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        }
+    }
+
+    /**
+     * Appends a client's batch to a partition. If the log is still being opened, the batch waits. The batch must not
+     * change until there is a reply.
+     */
+    public void append(
+            TopicPartition name, Uuid topicId, ByteBuffer batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
+        Partition partition = closing ? null : online(name);
+        if (partition != null && partition.isOf(topicId)) {
+            append(partition, batch, Verification.NO_TICKET, acks, turn, to);
+            return;
+        }
+        Consumer<Partition> append = found -> {
+            if (!found.isOf(topicId)) {
+                to.accept(AppendReply.refused(ErrorCode.UNKNOWN_TOPIC_ID));
+            } else if (!to.isAnswered()) {
+                append(found, batch, Verification.NO_TICKET, acks, turn, to);
+            }
+        };
+        find(name, PartitionReceiver.of(append, error -> to.accept(AppendReply.refused(error))));
+    }
+
+    /**
+     * Appends a batch to a partition that was found before, with the ticket from the verification of its transaction.
+     */
+    public void append(
+            Partition partition, ByteBuffer batch, long ticket, short acks, ShardTurn turn, Consumer<AppendReply> to) {
+        try {
+            partition.append(batch, ticket, acks, turn.nowMs(), to);
+            touch(partition, turn);
+            if (partition.replication() != null && acks == Partition.ACKS_ALL) {
+                replicated.staged(partition, to, turn);
+            }
+        } catch (StorageFailure | CorruptLogException | BrokenInvariantException failure) {
+            failures.workFailed(partition, failure, turn);
+            to.accept(AppendReply.refused(ErrorCode.KAFKA_STORAGE_ERROR));
+        }
+    }
+
+    /** Appends the marker that ends a transaction. The reply comes when the marker is committed or refused. */
+    public void appendMarker(
+            Partition partition,
+            ByteBuffer marker,
+            short transactionVersion,
+            ShardTurn turn,
+            Consumer<AppendReply> to) {
+        try {
+            partition.appendMarker(marker, transactionVersion, turn.nowMs(), to);
+            touch(partition, turn);
+        } catch (StorageFailure | CorruptLogException | BrokenInvariantException failure) {
+            failures.workFailed(partition, failure, turn);
+            to.accept(AppendReply.refused(ErrorCode.KAFKA_STORAGE_ERROR));
+        }
+    }
+
+    /**
+     * Refuses an invalid batch of a client. If the partition is missing or cannot be used, the client gets that error
+     * instead.
+     */
+    public void refuse(TopicPartition name, Admission.Refused refused, Consumer<AppendReply> to) {
+        find(
+                name,
+                PartitionReceiver.of(
+                        partition -> to.accept(partition.refuse(refused)),
+                        error -> to.accept(AppendReply.refused(error))));
+    }
+
+    /**
+     * Lets {@code reader} read as soon as {@code maxBytes} from {@code startOffset} on can be read without blocking on
+     * the disk. A reader that does not wait for the disk skips the partition instead.
+     */
+    public void read(TopicPartition name, long startOffset, int maxBytes, ShardTurn turn, PartitionReader reader) {
+        Partition partition = closing ? null : online(name);
+        if (partition == null) {
+            readWhenFound(name, maxBytes, turn, reader);
+        } else if (coldReads.admits(partition, startOffset, maxBytes, reader)) {
+            read(partition, maxBytes, turn, reader);
+        }
+    }
+
+    /**
+     * Calls {@code reader} without checking whether its records are in the page cache. For records that were just read
+     * from disk, and for partitions that are not open yet.
+     */
+    void readWhenFound(TopicPartition name, int maxBytes, ShardTurn turn, PartitionReader reader) {
+        PartitionReceiver receiver =
+                PartitionReceiver.of(partition -> read(partition, maxBytes, turn, reader), reader::failed);
+        if (reader.waitsForLog()) {
+            find(name, receiver);
+        } else {
+            findOpen(name, receiver);
+        }
+    }
+
+    private void read(Partition partition, int maxBytes, ShardTurn turn, PartitionReader reader) {
+        try {
+            reader.read(partition, maxBytes);
+        } catch (StorageFailure | CorruptLogException failure) {
+            reader.failed(failures.readFailed(partition, failure, turn));
+        }
+    }
+
+    /** Marks a partition offline because its log cannot be opened. */
+    void openingFailed(TopicPartition name) {
+        if (hosted.get(name) instanceof Hosted.Online) {
+            // The partition has moved to another data folder. Only its old folder has failed.
+            return;
+        }
+        if (hosted.put(name, new Hosted.Offline()) instanceof Hosted.Opening opening) {
+            opening.waiting().forEach(receiver -> receiver.missing(ErrorCode.KAFKA_STORAGE_ERROR));
+        }
+    }
+
+    /** Stops passing flushes and reads to background threads. */
+    void stopFlushing() {
+        flushes.stop();
+        awaitedFlushes.stop();
+        coldReads.open();
+    }
+
+    /** Makes {@link #find} fail from now on, while the logs can still be used. */
+    void beginClosing() {
+        closing = true;
+    }
+
+    /** Makes {@link #online} and {@link #find} find no partition from now on. */
+    void endClosing() {
+        closed = true;
+    }
+
+    /** Makes a partition unavailable until the broker restarts. The caller owns its log from now on. */
+    void takeOffline(Partition partition, ShardTurn turn) {
+        hosted.put(partition.name(), new Hosted.Offline());
+        detach(partition, ErrorCode.KAFKA_STORAGE_ERROR, turn);
+    }
+
+    /** Ends all work on a partition that leaves the table, and refuses its waiting requests with {@code error}. */
+    void detach(Partition partition, ErrorCode error, ShardTurn turn) {
+        burst.remove(partition);
+        compacted.remove(partition);
+        replicated.forget(partition);
+        partition.fail(error);
+        watchers.gone(partition.name());
+        waits.changed(partition.name(), turn);
+    }
+
+    // Bursts.
+
+    /** Marks a partition as changed: at the end of the burst its staged batches are written, and its readers woken. */
+    public void touch(Partition partition, ShardTurn turn) {
+        if (partition.joinBurst()) {
+            burst.add(partition);
+        }
+        if (!burstEndDue) {
+            burstEndDue = true;
+            turn.atEndOfBurst(this::endBurst);
+        }
+    }
+
+    private void endBurst(ShardTurn turn) {
+        burstEndDue = false;
+        List<Partition> touched = List.copyOf(burst);
+        burst.clear();
+        for (Partition partition : touched) {
+            partition.leaveBurst();
+            if (online(partition.name()) == partition) {
+                failures.guarded(partition, turn, () -> finish(partition, turn));
+            }
+        }
+    }
+
+    void finish(Partition partition, ShardTurn turn) {
+        partition.writeStaged();
+        flushIfDue(partition, turn);
+        partition.settle(turn.steadyMs());
+        dirtyCheckpoints.note(partition);
+        waits.changed(partition.name(), turn);
+    }
+
+    /** Flushes a log in the background if a segment was closed, or if the topic's settings ask for it. */
+    public void flushIfDue(Partition partition, ShardTurn turn) {
+        (partition.flushesBeforeAcks() ? awaitedFlushes : flushes).flushIfDue(partition, turn);
+    }
+
+    /** True if a full disk, for example, has postponed the flush of a partition. */
+    public boolean isFlushPostponed(Partition partition) {
+        return awaitedFlushes.isPostponed(partition) || flushes.isPostponed(partition);
+    }
+
+    /** Deletes the segments that a log need not keep. */
+    public void applyRetention(Partition partition, ShardTurn turn) {
+        // PartitionLog.applyRetention also writes the staged batches. But if they cannot be written, for example to a
+        // full disk, only writeStaged sends an error to their producers.
+        partition.writeStaged();
+        flushIfDue(partition, turn);
+        try {
+            if (partition.log().applyRetention(turn.nowMs()) > 0) {
+                touch(partition, turn);
+            }
+        } catch (Shortage shortage) {
+            // The log is unchanged, and the next round tries again.
+            LOG.warn("Could not delete old segments of {}; trying again later: {}", partition, shortage.getMessage());
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.broker.data.replica.InSyncChanges;
+import io.ottla.broker.metrics.TopicTraffic;
+import io.ottla.broker.shard.SendBurst;
+import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.Shards;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.LogEnvironment;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * All partitions of the broker. Each belongs to a {@link Shard}, and each shard has one {@link PartitionTable}. Any
+ * thread may use this class, but only the shard's own thread may use its table.
+ */
+public final class Partitions {
+    private final Shards shards;
+    private final List<PartitionTable> tables;
+    /** Counts what clients write and read. Null unless the metrics are served. */
+    private volatile TopicTraffic traffic;
+
+    /**
+     * @param disk runs all work on the disk except reads
+     * @param readers runs the reads
+     * @param environments creates the environment that the logs of one shard share
+     */
+    public Partitions(
+            Shards shards,
+            PartitionKnowledge knowledge,
+            DiskWork disk,
+            DiskWork readers,
+            Supplier<LogEnvironment> environments) {
+        this.shards = shards;
+        this.tables = shards.all().stream()
+                .map(shard -> new PartitionTable(shard, knowledge, disk, readers, environments.get()))
+                .toList();
+    }
+
+    /** The shard that owns the name, even if no such partition exists. */
+    public Shard ownerOf(TopicPartition name) {
+        return shards.ownerOf(name.topic(), name.partition());
+    }
+
+    /** The table of {@code shard}. Use it only on that shard's thread. */
+    public PartitionTable tableOf(Shard shard) {
+        return tables.get(shard.index());
+    }
+
+    /** The table that owns the name, even if no such partition exists. Use it only on its shard's thread. */
+    public PartitionTable tableOf(TopicPartition name) {
+        return tableOf(ownerOf(name));
+    }
+
+    /** Lets leaders ask {@code controller} for changes of their in-sync replicas from now on. */
+    public void changeInSyncThrough(InSyncChanges.ToController controller) {
+        InSyncChanges changes = new InSyncChanges(shards().getFirst(), controller);
+        for (Shard shard : shards()) {
+            shard.send(turn -> tableOf(shard).replicated().askThrough(changes));
+        }
+    }
+
+    /** Counts the traffic of topics from now on. */
+    public void countTraffic() {
+        traffic = new TopicTraffic();
+    }
+
+    /** Counts what clients write and read; null unless the metrics are served. */
+    public TopicTraffic traffic() {
+        return traffic;
+    }
+
+    /** The calling thread's own {@link SendBurst}. */
+    public SendBurst burst() {
+        return shards.burst();
+    }
+
+    /**
+     * The highest lag of each follower, in records, among the partitions of {@code shard} that this broker leads. The
+     * lags are measured at intervals. Any thread may read them, unlike the rest of a table.
+     */
+    public Map<Integer, Long> lagsOn(Shard shard) {
+        return tableOf(shard).replicated().lags();
+    }
+
+    public List<Shard> shards() {
+        return shards.all();
+    }
+}

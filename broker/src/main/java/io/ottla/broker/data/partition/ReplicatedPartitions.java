@@ -1,0 +1,179 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.broker.data.replica.FollowerId;
+import io.ottla.broker.data.replica.InSyncAnswer;
+import io.ottla.broker.data.replica.InSyncChange;
+import io.ottla.broker.data.replica.InSyncChanges;
+import io.ottla.broker.data.replica.Replication;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.wire.api.ErrorCode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Tracks the followers of a shard's partitions. This broker leads these partitions, and other brokers copy them. Asks
+ * the controller to change the in-sync replicas when a follower catches up or lags. Owned by the shard.
+ */
+public final class ReplicatedPartitions {
+    private final PartitionTable table;
+    private final Set<Partition> led = new LinkedHashSet<>();
+    /** Null until the broker can reach the controller. */
+    private InSyncChanges changes;
+
+    private boolean looksForLag;
+    /** True once the broker stops: followers get no more records from it. */
+    private boolean isOver;
+    /** The highest lag of each follower at the last look, in records, by broker id. Any thread may read it. */
+    private volatile Map<Integer, Long> lags = Map.of();
+
+    /** Batches with acks=all that are not written yet. They will wait for followers. */
+    private final List<Staged> staged = new ArrayList<>();
+
+    private record Staged(Partition partition, AppendReply.Receiver receiver) {}
+
+    ReplicatedPartitions(PartitionTable table) {
+        this.table = table;
+    }
+
+    void askThrough(InSyncChanges way) {
+        changes = way;
+    }
+
+    /** Notes whether a partition has followers now. */
+    void note(Partition partition, ShardTurn turn) {
+        if (partition.replication() == null) {
+            led.remove(partition);
+        } else if (led.add(partition) && !looksForLag) {
+            looksForLag = true;
+            lookForLagLater(partition, turn);
+        }
+    }
+
+    void forget(Partition partition) {
+        led.remove(partition);
+    }
+
+    /**
+     * Notes a follower's fetch, which shows that the follower has the records from {@code startOffset} to {@code
+     * endOffset}. Some of them may be committed now. The caller has checked the fetch with {@link
+     * Partition#checkFollower}.
+     */
+    public void fetched(Partition partition, FollowerId follower, long startOffset, long endOffset, ShardTurn turn) {
+        Replication replication = partition.replication();
+        long logEndOffset = partition.log().logEndOffset();
+        replication.fetched(follower, endOffset, logEndOffset, turn.steadyMs());
+        replication
+                .joins(follower.brokerId(), partition.highWatermark())
+                .ifPresent(change -> ask(partition, change, turn));
+        boolean startChanges = replication.noteLogStart(follower, startOffset);
+        if (partition.advance(turn.steadyMs()) || startChanges) {
+            table.touch(partition, turn);
+        }
+    }
+
+    /** Notes a batch with acks=all. Its receiver is told when the batch is written. */
+    void staged(Partition partition, Consumer<AppendReply> to, ShardTurn turn) {
+        if (to instanceof AppendReply.Receiver receiver) {
+            note(new Staged(partition, receiver), turn);
+        }
+    }
+
+    /**
+     * Refuses all batches that wait for followers. From now on, refuses every batch that would have to wait for them.
+     * The producers then look for another leader.
+     */
+    void endWaits(ShardTurn turn) {
+        isOver = true;
+        for (Partition partition : List.copyOf(led)) {
+            table.failures().guarded(partition, turn, () -> {
+                table.finish(partition, turn);
+                partition.fail(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            });
+        }
+    }
+
+    private void note(Staged batch, ShardTurn turn) {
+        if (staged.isEmpty()) {
+            turn.atEndOfBurst(this::tellWritten);
+        }
+        staged.add(batch);
+    }
+
+    private void tellWritten(ShardTurn turn) {
+        List<Staged> all = List.copyOf(staged);
+        staged.clear();
+        for (Staged batch : all) {
+            if (batch.receiver().isAnswered()) {
+                continue;
+            }
+            if (batch.partition().log().hasStaged()) {
+                // The answer to an earlier batch led to another append to the same log. This batch is answered when
+                // that append is written.
+                note(batch, turn);
+            } else if (isOver) {
+                batch.partition().fail(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            } else {
+                batch.receiver().written();
+            }
+        }
+    }
+
+    private void ask(Partition partition, InSyncChange change, ShardTurn turn) {
+        if (changes == null) {
+            answered(partition, change, new InSyncAnswer.Unsent(), turn);
+        } else {
+            changes.ask(new InSyncChanges.Asked(
+                    partition.topicId(),
+                    partition.name().partition(),
+                    change,
+                    answer -> table.shard().sendEvenIfFull(later -> answered(partition, change, answer, later))));
+        }
+    }
+
+    private void answered(Partition partition, InSyncChange change, InSyncAnswer answer, ShardTurn turn) {
+        if (led.contains(partition)) {
+            partition.replication().answered(change, answer);
+            table.touch(partition, turn);
+        }
+    }
+
+    /**
+     * Looks for lagging followers again after half of {@code replica.lag.time.max.ms}. With the usual 30 s, a follower
+     * that falls behind is found after 30 to 45 s.
+     */
+    private void lookForLagLater(Partition any, ShardTurn turn) {
+        long pauseMs = Math.max(1, any.leadership().followed().lagMaxMs() / 2);
+        turn.timers().at(turn.nowMs() + pauseMs, nowMs -> lookForLag(turn));
+    }
+
+    private void lookForLag(ShardTurn turn) {
+        List<Partition> all = List.copyOf(led);
+        looksForLag = !all.isEmpty();
+        Map<Integer, Long> found = new HashMap<>();
+        for (Partition partition : all) {
+            partition
+                    .replication()
+                    .addLags(partition.log().logStartOffset(), partition.log().logEndOffset(), found);
+            partition
+                    .replication()
+                    .lag(partition.log().logEndOffset(), turn.steadyMs())
+                    .ifPresent(change -> ask(partition, change, turn));
+            // The high watermark may have waited for a follower that had nearly caught up. If this follower lags now,
+            // the high watermark rises without it.
+            table.touch(partition, turn);
+        }
+        lags = Map.copyOf(found);
+        if (looksForLag) {
+            lookForLagLater(all.getFirst(), turn);
+        }
+    }
+
+    Map<Integer, Long> lags() {
+        return lags;
+    }
+}

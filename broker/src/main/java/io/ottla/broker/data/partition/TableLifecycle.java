@@ -1,0 +1,138 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.Uuid;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens, configures and closes the partitions of one {@link PartitionTable}. Owned by the shard. */
+final class TableLifecycle implements PartitionLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(TableLifecycle.class);
+
+    private final PartitionTable table;
+    private final Map<TopicPartition, Hosted> hosted;
+
+    /** @param hosted the table's own map, which this class changes */
+    TableLifecycle(PartitionTable table, Map<TopicPartition, Hosted> hosted) {
+        this.table = table;
+        this.hosted = hosted;
+    }
+
+    @Override
+    public void opened(OpenedLog log, ShardTurn turn) {
+        try {
+            opened(log.on(table, turn.steadyMs()), turn);
+        } catch (RuntimeException broken) {
+            LOG.error("Could not bring {} online", log.log().partition(), broken);
+            table.openingFailed(log.log().partition());
+        }
+    }
+
+    private void opened(Partition partition, ShardTurn turn) {
+        if (partition.settings().isTiered()) {
+            // The setting was turned on while the log was being opened.
+            table.openingFailed(partition.name());
+            table.failures().becameTiered(partition, turn);
+            return;
+        }
+        Hosted before = hosted.put(partition.name(), new Hosted.Online(partition));
+        if (before instanceof Hosted.Opening opening) {
+            opening.waiting().forEach(receiver -> receiver.found(partition));
+        }
+        table.noteCompacted(partition);
+        table.replicated().note(partition, turn);
+        table.watchers().led(partition, turn);
+        table.touch(partition, turn);
+    }
+
+    @Override
+    public void openingFailed(TopicPartition name, ShardTurn turn) {
+        table.openingFailed(name);
+    }
+
+    @Override
+    public Optional<Partition> remove(TopicPartition name, Uuid topicId, ShardTurn turn) {
+        Hosted before = hosted.get(name);
+        if (before instanceof Hosted.Online online
+                && !online.partition().topicId().equals(topicId)) {
+            return Optional.empty();
+        }
+        hosted.remove(name);
+        if (before instanceof Hosted.Opening opening) {
+            opening.waiting().forEach(receiver -> receiver.missing(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
+        }
+        if (before instanceof Hosted.Online online) {
+            table.detach(online.partition(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, turn);
+            return Optional.of(online.partition());
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void lead(TopicPartition name, Uuid topicId, TopicSettings settings, Leadership leadership, ShardTurn turn) {
+        Partition partition = table.online(name);
+        if (partition == null || !partition.topicId().equals(topicId)) {
+            return;
+        }
+        if (settings.isTiered()) {
+            table.failures().becameTiered(partition, turn);
+            return;
+        }
+        // The batches of the old leader epoch are written first. If this broker no longer leads, partition.lead() below
+        // sends an error to the producers that still wait for an answer.
+        table.failures().guarded(partition, turn, () -> table.finish(partition, turn));
+        if (table.online(name) == partition) {
+            partition.configure(settings);
+            table.noteCompacted(partition);
+            partition.lead(leadership, turn.steadyMs());
+            table.replicated().note(partition, turn);
+            table.watchers().led(partition, turn);
+            table.early().led(name, partition.leadership().epoch());
+            table.waits().changed(partition.name(), turn);
+            table.touch(partition, turn);
+        }
+    }
+
+    @Override
+    public void takeOffline(Path logDir, ShardTurn turn) {
+        table.failures().takeOffline(logDir, turn);
+    }
+
+    @Override
+    public void endWaits(ShardTurn turn) {
+        table.waits().close(turn);
+        table.replicated().endWaits(turn);
+    }
+
+    @Override
+    public void stopFlushing(ShardTurn turn) {
+        table.stopFlushing();
+    }
+
+    @Override
+    public void closeAll(DiskWork threads, Runnable whenClosed, ShardTurn turn) {
+        table.beginClosing();
+        new LogCloser(table, threads, table.allOnline(), whenClosed).closeNext(turn);
+    }
+
+    @Override
+    public Set<Path> leave(ShardTurn turn) {
+        table.endClosing();
+        hosted.forEach((name, entry) -> {
+            if (entry instanceof Hosted.Online online) {
+                online.partition().fail(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+                table.watchers().gone(name);
+            } else if (entry instanceof Hosted.Opening opening) {
+                opening.waiting().forEach(receiver -> receiver.missing(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+            }
+            table.waits().changed(name, turn);
+        });
+        return table.failures().unclosedDirs();
+    }
+}

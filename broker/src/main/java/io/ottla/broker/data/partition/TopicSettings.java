@@ -1,0 +1,116 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.controller.configdef.ConfigValues;
+import io.ottla.storage.compaction.CompactionConfig;
+import io.ottla.storage.log.CleanupPolicy;
+import io.ottla.storage.log.FlushConfig;
+import io.ottla.storage.log.LogConfig;
+import io.ottla.storage.log.SegmentConfig;
+import io.ottla.storage.retention.Retention;
+import io.ottla.wire.batch.BatchRules;
+import io.ottla.wire.batch.Compression;
+import io.ottla.wire.batch.TimestampType;
+import java.util.Optional;
+
+/**
+ * A topic's configuration in the form that its partitions use. Immutable.
+ *
+ * @param log the settings of the partitions' logs
+ * @param batches the rules for batches that clients send
+ * @param minInSyncReplicas {@code min.insync.replicas}
+ * @param isTiered {@code remote.storage.enable}, which only a controller of Kafka turns on. This broker keeps its
+ *     replicas of such a topic offline. As a leader, it would take its first local record for the log's start. Kafka's
+ *     brokers would adopt that start, and delete the older records from the remote storage
+ */
+public record TopicSettings(LogConfig log, BatchRules batches, int minInSyncReplicas, boolean isTiered) {
+    /** The reason why a replica of a tiered topic is offline, and the remedy. For the broker's log. */
+    public static final String WHY_TIERED_IS_OFFLINE = "its topic has remote.storage.enable=true, and Ottla has no"
+            + " tiered storage. Reassign the partition to brokers of Kafka, or turn the setting off and then restart"
+            + " this broker";
+
+    private static final int REPACKED_SHARE_OF_HEAP = 16;
+
+    /**
+     * The largest size that a batch may unpack to when the broker has to compress it again. Compressing needs about
+     * three times as much memory, and several threads may do it at once. Without this limit, a batch of a few KB could
+     * fill the heap.
+     */
+    public static final int REPACKED_BYTES_MAX =
+            (int) Math.min(Integer.MAX_VALUE / 4, Runtime.getRuntime().maxMemory() / REPACKED_SHARE_OF_HEAP);
+
+    /** @param values all configurations of a topic, by their topic-level names */
+    public static TopicSettings of(ConfigValues values) {
+        return new TopicSettings(
+                log(values),
+                batches(values),
+                values.intValue("min.insync.replicas"),
+                values.booleanValue("remote.storage.enable"));
+    }
+
+    private static LogConfig log(ConfigValues values) {
+        return new LogConfig(
+                new SegmentConfig(
+                        segmentBytes(values),
+                        values.longValue("segment.ms"),
+                        values.longValue("segment.jitter.ms"),
+                        values.intValue("segment.index.bytes"),
+                        values.intValue("index.interval.bytes")),
+                new FlushConfig(values.longValue("flush.messages"), values.longValue("flush.ms")),
+                CleanupPolicy.of(values.list("cleanup.policy")),
+                new Retention(values.longValue("retention.ms"), values.longValue("retention.bytes")),
+                new CompactionConfig(
+                        values.doubleValue("min.cleanable.dirty.ratio"),
+                        values.longValue("min.compaction.lag.ms"),
+                        values.longValue("max.compaction.lag.ms"),
+                        values.longValue("delete.retention.ms")),
+                stampsAppendTime(values),
+                values.longValue("file.delete.delay.ms"));
+    }
+
+    /** Kafka's tests set {@code internal.segment.bytes} to get smaller segments than {@code segment.bytes} allows. */
+    private static int segmentBytes(ConfigValues values) {
+        String smaller = "internal.segment.bytes";
+        return values.intValue(values.get(smaller) == null ? "segment.bytes" : smaller);
+    }
+
+    private static BatchRules batches(ConfigValues values) {
+        return new BatchRules(
+                values.intValue("max.message.bytes"),
+                values.list("cleanup.policy").contains("compact"),
+                new BatchRules.Timestamps(
+                        stampsAppendTime(values) ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME,
+                        values.longValue("message.timestamp.before.max.ms"),
+                        values.longValue("message.timestamp.after.max.ms")),
+                packing(values),
+                new BatchRules.Unpacking(
+                        BatchRules.DEFAULT_UNPACKED_BYTES_MAX,
+                        REPACKED_BYTES_MAX,
+                        values.intValue("max.decompressed.message.bytes"),
+                        BatchRules.Unpack.IF_NEEDED));
+    }
+
+    private static boolean stampsAppendTime(ConfigValues values) {
+        return values.text("message.timestamp.type").equals("LogAppendTime");
+    }
+
+    /**
+     * The compression that the broker applies to batches; empty for {@code producer}, which keeps them as they arrive.
+     */
+    private static Optional<BatchRules.Packing> packing(ConfigValues values) {
+        String type = values.text("compression.type");
+        if (type.equals("uncompressed")) {
+            return Optional.of(new BatchRules.Packing(Compression.NONE, Compression.NONE.defaultLevel()));
+        }
+        return Compression.forName(type)
+                .map(compression -> new BatchRules.Packing(compression, level(compression, values)));
+    }
+
+    private static int level(Compression compression, ConfigValues values) {
+        return switch (compression) {
+            case GZIP -> values.intValue("compression.gzip.level");
+            case LZ4 -> values.intValue("compression.lz4.level");
+            case ZSTD -> values.intValue("compression.zstd.level");
+            case NONE, SNAPPY -> compression.defaultLevel();
+        };
+    }
+}

@@ -1,0 +1,176 @@
+package io.ottla.broker.dispatch.quota;
+
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.RequestQuota;
+import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.ShardMessage;
+import io.ottla.broker.shard.ShardOverloadedException;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.ImageListener;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ImageDelta;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+
+/**
+ * Applies the quotas of clients on produced bytes, fetched bytes and request time. Any thread may call this class.
+ *
+ * <p>The callback {@code throttleTimeMs} gets the time for which a client is throttled. If the client has a limit, one
+ * {@link Shard} keeps the client's rate, and calls back on the shard's thread. If the shard's inbox is full, the client
+ * is not throttled.
+ */
+public final class ClientQuotas implements ImageListener, RequestQuota {
+    private static final double PERCENT = 100;
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final List<Shard> shards;
+    private final List<QuotaLedger> ledgers;
+    private final QuotaWindow window;
+    private volatile QuotaBook book = QuotaBook.EMPTY;
+
+    public ClientQuotas(List<Shard> shards, QuotaWindow window) {
+        this.shards = shards;
+        this.ledgers = shards.stream().map(any -> new QuotaLedger(window)).toList();
+        this.window = window;
+    }
+
+    @Override
+    public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+        if (delta.quotas()) {
+            book = QuotaBook.of(after.quotas());
+        }
+    }
+
+    /** Charges a Produce request, and passes on how long the client is throttled. */
+    public void produced(RequestContext client, IntConsumer throttleTimeMs) {
+        Optional<Limit> limit = limit(book.produced(), client);
+        if (limit.isEmpty()) {
+            throttleTimeMs.accept(0);
+            return;
+        }
+        send(
+                limit.get(),
+                (ledger, nowMs) -> ledger.charge(QuotaLedger.Kind.PRODUCED, limit.get(), client.requestBytes(), nowMs),
+                throttleTimeMs);
+    }
+
+    /** The account that the fetches of a client are charged to; empty if the client has no limit. */
+    public Optional<Account> ofReader(RequestContext client) {
+        return limit(book.fetched(), client).map(limit -> new Account(this, limit));
+    }
+
+    /** Charges the fetches of a client that has a limit on fetched bytes. */
+    public static final class Account {
+        private final ClientQuotas quotas;
+        private final Limit limit;
+
+        private Account(ClientQuotas quotas, Limit limit) {
+            this.quotas = quotas;
+            this.limit = limit;
+        }
+
+        /**
+         * The highest number of bytes that one fetch may return. More would exceed the limit even for a client that was
+         * idle.
+         */
+        public int burstBytes() {
+            return (int) quotas.window.burst(limit.perSecond());
+        }
+
+        /**
+         * Charges the records of a response before they are sent. If the client is throttled, nothing is charged, and
+         * the response must contain no records.
+         */
+        public void charge(long bytes, IntConsumer throttleTimeMs) {
+            quotas.send(
+                    limit,
+                    (ledger, nowMs) -> ledger.chargeIfWithin(QuotaLedger.Kind.FETCHED, limit, (double) bytes, nowMs),
+                    throttleTimeMs);
+        }
+    }
+
+    @Override
+    public boolean isSet() {
+        return !book.requestTime().isEmpty();
+    }
+
+    @Override
+    public void spent(RequestContext client, long durationNs) {
+        chargeTime(client, durationNs, unused -> {});
+    }
+
+    @Override
+    public void throttled(RequestContext client, IntConsumer throttleTimeMs) {
+        chargeTime(client, 0, throttleTimeMs);
+    }
+
+    /**
+     * Charges request time. A client above its limit is throttled for {@code quota.window.size.seconds} at most. Its
+     * next request checks the rate again.
+     */
+    private void chargeTime(RequestContext client, long durationNs, IntConsumer throttleTimeMs) {
+        Optional<Limit> limit = limit(book.requestTime(), client);
+        if (limit.isEmpty()) {
+            throttleTimeMs.accept(0);
+            return;
+        }
+        double percent = PERCENT * durationNs / SECOND_NS;
+        send(
+                limit.get(),
+                (ledger, nowMs) -> Math.min(
+                        window.sampleMs(), ledger.charge(QuotaLedger.Kind.REQUEST_TIME, limit.get(), percent, nowMs)),
+                throttleTimeMs);
+    }
+
+    private static Optional<Limit> limit(Limits limits, RequestContext client) {
+        return limits.isEmpty()
+                ? Optional.empty()
+                : limits.of(client.principal().name(), client.clientId());
+    }
+
+    /** Charges a client in a ledger. */
+    @FunctionalInterface
+    private interface Entry {
+        /** Returns how long the client is throttled, in milliseconds. */
+        long make(QuotaLedger ledger, long nowMs);
+    }
+
+    private void send(Limit limit, Entry entry, IntConsumer throttleTimeMs) {
+        int index = Math.floorMod(limit.holder().hashCode(), shards.size());
+        try {
+            shards.get(index).send(new Charge(ledgers.get(index), entry, throttleTimeMs));
+        } catch (ShardOverloadedException overloaded) {
+            throttleTimeMs.accept(0);
+        }
+    }
+
+    /** Carries an entry to the shard that owns the ledger. */
+    private static final class Charge implements ShardMessage {
+        private final QuotaLedger ledger;
+        private final Entry entry;
+        private final IntConsumer throttleTimeMs;
+        private boolean delivered;
+
+        private Charge(QuotaLedger ledger, Entry entry, IntConsumer throttleTimeMs) {
+            this.ledger = ledger;
+            this.entry = entry;
+            this.throttleTimeMs = throttleTimeMs;
+        }
+
+        @Override
+        public void deliver(ShardTurn turn) {
+            long ms = entry.make(ledger, turn.steadyMs());
+            delivered = true;
+            throttleTimeMs.accept((int) Math.min(Integer.MAX_VALUE, ms));
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            if (!delivered) {
+                throttleTimeMs.accept(0);
+            }
+        }
+    }
+}

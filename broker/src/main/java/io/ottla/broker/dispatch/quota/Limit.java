@@ -1,0 +1,7 @@
+package io.ottla.broker.dispatch.quota;
+
+/**
+ * How much {@code holder} may use in a second. The {@link QuotaLedger.Kind} of the use determines the unit, such as
+ * bytes for Produce requests.
+ */
+record Limit(Holder holder, double perSecond) {}

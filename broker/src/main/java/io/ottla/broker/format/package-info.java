@@ -1,8 +1,0 @@
-/**
- * Formats data folders before a node's first start, as Kafka's {@code kafka-storage.sh format} does. A single node
- * needs none of this: its first start founds a cluster of its own.
- *
- * <p>{@link io.ottla.broker.format.FolderFormat} writes {@code meta.properties} to each folder. On a controller, it
- * also writes the first metadata snapshot.
- */
-package io.ottla.broker.format;

@@ -1,0 +1,89 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.config.Settings;
+import io.ottla.controller.decide.Ids;
+import io.ottla.controller.driver.MetadataCheck;
+import io.ottla.controller.driver.TieredTopics;
+import io.ottla.storage.dirs.DataFolderException;
+import io.ottla.storage.dirs.FoundFolders;
+import io.ottla.storage.dirs.LogDirs;
+import io.ottla.storage.dirs.OpenRequest;
+import io.ottla.storage.disk.Disk;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * Checks the data folders and opens them. A failed check changes no folder. However, an empty metadata folder is
+ * formatted before the checks if the settings of the metadata quorum name another node, or if a new cluster gets users.
+ */
+final class DataFolderOpening {
+    private DataFolderOpening() {}
+
+    static LogDirs open(Node node) throws DataFolderException, IOException {
+        Settings settings = node.settings();
+        Disk disk = node.disk();
+        RandomGenerator random = node.random();
+        int nodeId = node.id();
+        Path metadataFolder = settings.storage().metadataLogDir();
+        if (settings.controller().quorum().hasOthers() && FoundFolders.isEmpty(disk, metadataFolder)) {
+            ClusterFolder.format(node);
+        } else if (!settings.node().newUsers().isEmpty()) {
+            ClusterFolder.formatForUsers(node);
+        }
+        OpenRequest request = new OpenRequest(
+                settings.storage().logDirs(),
+                metadataFolder,
+                nodeId,
+                Optional.empty(),
+                settings.node()
+                        .newClusterId()
+                        .orElseGet(() -> Ids.random(random).toString()),
+                () -> Ids.random(random),
+                folder -> MetadataCheck.directoryIds(disk, folder, nodeId),
+                settings.storage().reserve());
+        try (FoundFolders found = FoundFolders.find(disk, request)) {
+            refuseTieredLogs(TieredTopics.in(disk, metadataFolder), found);
+            MetadataCheck.run(
+                    disk,
+                    metadataFolder,
+                    new MetadataCheck.Traces(found.cleanStopEpochs(), found::topicIds),
+                    others(settings),
+                    settings.controller().log().acceptedEndOffset());
+            return found.open();
+        }
+    }
+
+    /** The older records of a tiered topic may be in the remote storage only, so its local logs are incomplete. */
+    private static void refuseTieredLogs(Map<Uuid, String> tiered, FoundFolders found) throws DataFolderException {
+        if (tiered.isEmpty()) {
+            return;
+        }
+        List<String> topics = found.topicIds().values().stream()
+                .filter(tiered::containsKey)
+                .map(tiered::get)
+                .distinct()
+                .sorted()
+                .toList();
+        if (!topics.isEmpty()) {
+            throw new DataFolderException("The data folders hold logs of topics with remote.storage.enable=true: "
+                    + String.join(", ", topics) + ". Ottla has no tiered storage, and cannot serve their remote"
+                    + " records. Nothing was changed. Keep this node on Kafka until these topics are deleted, on other"
+                    + " brokers, or no longer tiered. To start without their replicas, move their partitions' folders"
+                    + " out of the data folders");
+        }
+    }
+
+    private static MetadataCheck.Others others(Settings settings) {
+        if (!settings.node().isController()) {
+            return MetadataCheck.Others.CONTROLLERS;
+        }
+        return settings.controller().quorum().hasOthers()
+                ? MetadataCheck.Others.FELLOW_CONTROLLERS
+                : MetadataCheck.Others.NONE;
+    }
+}

@@ -1,0 +1,53 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.api.fetch.FetchHandler;
+import io.ottla.broker.api.log.AlterReplicaLogDirsHandler;
+import io.ottla.broker.api.log.DeleteRecordsHandler;
+import io.ottla.broker.api.log.DescribeLogDirsHandler;
+import io.ottla.broker.api.log.DescribeProducersHandler;
+import io.ottla.broker.api.log.ListOffsetsHandler;
+import io.ottla.broker.api.log.OffsetForLeaderEpochHandler;
+import io.ottla.broker.api.produce.ProduceHandler;
+import io.ottla.broker.api.transaction.WriteTxnMarkersHandler;
+import io.ottla.broker.config.BrokerSettings;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.guard.TransactionParts;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.quota.ClientQuotas;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** The handlers of the APIs that work on this broker's copies of partitions. */
+final class DataHandlers {
+    private DataHandlers() {}
+
+    /**
+     * Creates the handlers.
+     *
+     * @param random draws the ids of fetch sessions; must be safe for use by several threads
+     */
+    static List<ApiHandler<?, ?>> of(
+            PartitionService service,
+            TransactionParts transactions,
+            ClientQuotas quotas,
+            Settings settings,
+            RandomGenerator random) {
+        Partitions partitions = service.partitions();
+        ClusterViews views = service.views();
+        BrokerSettings broker = settings.broker();
+        return List.of(
+                new ProduceHandler(
+                        partitions, views, transactions.guarded().guards(), quotas, settings.compressionCheck()),
+                new FetchHandler(partitions, views, quotas, broker.fetchMaxBytes(), broker.fetchSessionSlots(), random),
+                new ListOffsetsHandler(partitions),
+                new OffsetForLeaderEpochHandler(partitions),
+                new DeleteRecordsHandler(partitions, service.logStarts()),
+                new DescribeLogDirsHandler(service.reports()),
+                new AlterReplicaLogDirsHandler(service.moves()),
+                new DescribeProducersHandler(partitions),
+                new WriteTxnMarkersHandler(transactions.markers()));
+    }
+}

@@ -1,0 +1,43 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.storage.disk.Disk;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * The objects that a node's roles, broker and controller, share from the start of the node to its end.
+ *
+ * @param clockMs the time, in milliseconds since the epoch
+ * @param random the source of ids and secrets; safe for use by several threads
+ * @param onFatal called on any thread when a running node cannot go on
+ * @param parts the started parts. Owned by the thread that starts the node, and then by the one that stops it
+ * @param progress the progress of the start; safe for use by several threads
+ */
+record Node(
+        Settings settings,
+        Disk disk,
+        LongSupplier clockMs,
+        RandomGenerator random,
+        Consumer<Throwable> onFatal,
+        MetricsRegistry metrics,
+        StartedParts parts,
+        StartProgress progress) {
+
+    int id() {
+        return settings.node().nodeId();
+    }
+
+    /**
+     * Reports that the node cannot go on. If the node is still starting, the start fails with this error. If it runs
+     * already, {@link #onFatal} gets the error. Any thread may call this method.
+     */
+    void fail(BrokerStartException cause) {
+        if (!progress.fail(cause)) {
+            onFatal.accept(cause);
+        }
+    }
+}

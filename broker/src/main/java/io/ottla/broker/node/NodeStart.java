@@ -1,0 +1,317 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.Listener;
+import io.ottla.broker.config.NetworkSettings;
+import io.ottla.broker.config.Security;
+import io.ottla.broker.config.SecurityProtocol;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.control.membership.Membership;
+import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.net.tls.TlsEndpoints;
+import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.observe.console.ConsoleEndpoint;
+import io.ottla.broker.observe.health.ClusterEvents;
+import io.ottla.broker.observe.health.ClusterHealth;
+import io.ottla.broker.observe.health.Readiness;
+import io.ottla.broker.observe.prometheus.MetricsEndpoint;
+import io.ottla.broker.observe.scrape.ScrapedValues;
+import io.ottla.controller.Controller;
+import io.ottla.controller.ControllerEnvironment;
+import io.ottla.controller.ControllerSettings;
+import io.ottla.controller.decide.Ids;
+import io.ottla.controller.driver.ControllerStart;
+import io.ottla.controller.image.TopicsImage;
+import io.ottla.controller.raft.ReplicaKey;
+import io.ottla.storage.dirs.DataFolderException;
+import io.ottla.storage.dirs.LogDir;
+import io.ottla.storage.dirs.LogDirs;
+import io.ottla.storage.disk.FileDisk;
+import io.ottla.storage.log.StorageFailure;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts a node: its listeners, data folders and controller, and the broker if it has that role. Serves for one start,
+ * on the caller's thread.
+ */
+public final class NodeStart {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
+
+    private final Node node;
+    private final Settings settings;
+
+    /** The topics that this node knew when it last stopped. */
+    private TopicsImage beforeStop;
+
+    /** Empty if the metrics endpoint is off. */
+    private Optional<Readiness> readiness = Optional.empty();
+
+    /** Empty if the metrics endpoint is off. */
+    private Optional<ScrapedValues> scraped = Optional.empty();
+
+    private NodeStart(Node node) {
+        this.node = node;
+        this.settings = node.settings();
+    }
+
+    public static RunningBroker start(Settings settings, Consumer<Throwable> onFatal) {
+        NodeStart start = new NodeStart(new Node(
+                settings,
+                new FileDisk(),
+                System::currentTimeMillis,
+                new SecureRandom(),
+                onFatal,
+                new MetricsRegistry(),
+                new StartedParts(),
+                new StartProgress()));
+        try {
+            return start.run();
+        } catch (DataFolderException | StorageFailure | IOException | TimeoutException e) {
+            start.giveUp();
+            throw new BrokerStartException(e.getMessage(), e);
+        } catch (InterruptedException e) {
+            start.giveUp();
+            Thread.currentThread().interrupt();
+            throw new BrokerStartException("interrupted", e);
+        } catch (RuntimeException | Error e) {
+            // The usual cause: a program that embeds the broker lacks a library, or has another version of it.
+            start.giveUp();
+            throw e;
+        }
+    }
+
+    private void giveUp() {
+        node.parts().stopAll();
+        if (settings.storage().deleteOnClose()) {
+            // The folder may be in use by another broker, if this start failed before locking it. Then it is not empty.
+            TemporaryFolders.deleteEmpty(settings.storage().logDirs());
+        }
+    }
+
+    private RunningBroker run() throws DataFolderException, IOException, TimeoutException, InterruptedException {
+        Optional<Endpoint> metricsEndpoint = openMetrics();
+        Optional<TlsEndpoints> tls = openTls();
+        Optional<ConsoleEndpoint> console = openConsole(tls);
+        // The ports are bound before anything is written. If a port is taken, the start changes nothing.
+        // The broker reaches the active controller over the quorum's I/O loop. So this loop starts before the broker,
+        // and ends after it.
+        Optional<QuorumEndpoint> quorum = openQuorumEndpoint(tls);
+        Optional<BrokerRole> broker =
+                settings.node().isBroker() ? Optional.of(BrokerRole.bind(node, tls)) : Optional.empty();
+        LogDirs dirs = DataFolderOpening.open(node);
+        // The folders are locked now. Before, they might have belonged to another broker with the same settings.
+        if (settings.storage().deleteOnClose()) {
+            node.parts()
+                    .add(
+                            "The temporary folder",
+                            () -> TemporaryFolders.delete(settings.storage().logDirs()));
+        }
+        if (broker.isPresent()) {
+            broker.get().host(dirs);
+        } else {
+            node.parts().add("The data folders", dirs::close);
+        }
+        // A program that embeds the broker may lack the class TopicsImage. This line then fails, and start() cleans up.
+        // After a failure in the constructor, start() would not clean up.
+        beforeStop = TopicsImage.EMPTY;
+        Controller controller = openController(dirs, quorum);
+        if (tls.isPresent()) {
+            controller.addListener(new OwnConfigsFollower(
+                    settings.configs(),
+                    node.id(),
+                    configs -> tls.get().follow(listener -> settings.tls(listener, configs))));
+        }
+        if (broker.isPresent()) {
+            broker.get().serve(controller, beforeStop, quorum);
+            ClusterFolder.warnOfMissingUsers(settings, controller.image().security());
+        } else {
+            node.progress().complete();
+        }
+        if (readiness.isPresent()) {
+            tellOfReadiness(readiness.get(), controller, broker);
+        }
+        if (scraped.isPresent()) {
+            serve(scraped.get(), dirs.metadataDir(), broker);
+        }
+        Optional<Endpoint> consoleEndpoint = Optional.empty();
+        // A lambda here would load the console's classes at each start.
+        if (console.isPresent() && broker.isPresent()) {
+            consoleEndpoint = Optional.of(serve(console.get(), broker.get(), controller));
+        }
+        return new RunningBroker(
+                broker.map(BrokerRole::endpoints).orElse(List.of()),
+                node.metrics(),
+                metricsEndpoint,
+                consoleEndpoint,
+                node.parts());
+    }
+
+    /**
+     * Opens the metrics endpoint before all other parts. The parts are closed in reverse order, so it is also the last
+     * to close. Metrics are most useful during a long recovery or a slow stop.
+     */
+    private Optional<Endpoint> openMetrics() throws IOException {
+        if (settings.metricsListener().isEmpty()) {
+            return Optional.empty();
+        }
+        Endpoint wanted = settings.metricsListener().get();
+        Readiness asked = new Readiness(node.progress()::step);
+        readiness = Optional.of(asked);
+        MetricsEndpoint opened = MetricsEndpoint.open(wanted.host(), wanted.port(), node.metrics(), asked::lacking);
+        node.parts().add("The metrics endpoint", opened::close);
+        ScrapedValues values = new ScrapedValues(settings.metricsSeriesMax(), node.clockMs());
+        node.parts().add("The reading of metrics", values::close);
+        opened.serveAlso(values::samples);
+        scraped = Optional.of(values);
+        Endpoint reachable = new Endpoint(wanted.host().isEmpty() ? "localhost" : wanted.host(), opened.port());
+        LOG.info("Metrics are at http://{}{}", reachable, MetricsEndpoint.PATH);
+        return Optional.of(reachable);
+    }
+
+    private void serve(ScrapedValues values, LogDir metadataDir, Optional<BrokerRole> broker) {
+        if (broker.isEmpty() || !settings.storage().logDirs().contains(metadataDir.path())) {
+            values.add(metadataDir);
+        }
+        if (broker.isPresent()) {
+            serve(values, broker.get());
+        }
+    }
+
+    private void serve(ScrapedValues values, BrokerRole broker) {
+        values.add(broker.partitions());
+        NetworkSettings network = settings.network();
+        // The metrics ask this listener how far consumer groups lag. They cannot use TLS or log in.
+        if (network.listener(network.interBrokerListenerName()).orElseThrow().securityProtocol()
+                == SecurityProtocol.PLAINTEXT) {
+            values.addGroups(node.id(), broker.ownAddress(network.interBrokerListenerName()));
+        }
+    }
+
+    /** The metrics endpoint tells if the node is ready, from now until the node begins to stop. */
+    private void tellOfReadiness(Readiness asked, Controller controller, Optional<BrokerRole> broker) {
+        if (broker.isPresent()) {
+            Membership member = broker.get().membership();
+            asked.serves(
+                    member::isFenced,
+                    () -> node.clockMs().getAsLong() - member.heardMs(),
+                    settings.controller().brokerSessionTimeoutMs());
+        } else {
+            asked.votes(() -> controller.quorum().leaderId().isPresent());
+        }
+        node.parts().add("The readiness", asked::stops);
+    }
+
+    private Optional<ConsoleEndpoint> openConsole(Optional<TlsEndpoints> tls) throws IOException {
+        if (settings.consoleListener().isEmpty()) {
+            return Optional.empty();
+        }
+        Endpoint wanted = settings.consoleListener().get();
+        Set<String> names = new HashSet<>();
+        names.add(wanted.host().toLowerCase(Locale.ROOT));
+        for (Listener listener : settings.network().listeners()) {
+            names.add(listener.advertised()
+                    .map(Endpoint::host)
+                    .orElse(listener.host())
+                    .toLowerCase(Locale.ROOT));
+        }
+        Listener source = settings.consoleSource();
+        ConsoleEndpoint opened = ConsoleEndpoint.open(
+                new InetSocketAddress(wanted.host(), wanted.port()),
+                names,
+                node.metrics(),
+                node.clockMs(),
+                tls.isPresent() ? tls.get().of(source.name()) : Optional.empty(),
+                source.security() instanceof Security.Sasl sasl ? Optional.of(sasl.logins()) : Optional.empty());
+        node.parts().add("The console", opened::close);
+        return Optional.of(opened);
+    }
+
+    private Endpoint serve(ConsoleEndpoint console, BrokerRole broker, Controller controller) {
+        console.serve(
+                node.id(),
+                broker.ownAddress(settings.consoleSource().name()),
+                () -> controller.image().security());
+        InetSocketAddress bound = console.address();
+        String host = bound.getAddress().isAnyLocalAddress()
+                ? "localhost"
+                : settings.consoleListener().orElseThrow().host();
+        return new Endpoint(host, bound.getPort());
+    }
+
+    /** Reads the keys and certificates of all listeners with TLS. */
+    private Optional<TlsEndpoints> openTls() throws IOException {
+        List<TlsSettings> used = settings.tls(settings.configs());
+        if (used.isEmpty()) {
+            return Optional.empty();
+        }
+        TlsEndpoints opened = TlsEndpoints.open(used);
+        node.parts().add("The certificates", opened::close);
+        opened.follow(listener -> settings.tls(listener, settings.configs()));
+        return Optional.of(opened);
+    }
+
+    /** Empty for a node whose controller is for its own broker alone. */
+    private Optional<QuorumEndpoint> openQuorumEndpoint(Optional<TlsEndpoints> tls) throws IOException {
+        if (!settings.controller().quorum().isOpen()) {
+            return Optional.empty();
+        }
+        node.parts().add("The logins at other nodes", settings.network().ownLogins()::stop);
+        QuorumEndpoint opened = QuorumEndpoint.bind(settings, tls, node.random(), node.metrics());
+        node.parts().add("The controller listener", opened::close);
+        return Optional.of(opened);
+    }
+
+    private Controller openController(LogDirs dirs, Optional<QuorumEndpoint> quorum) throws IOException {
+        ExecutorService snapshots =
+                Executors.newSingleThreadExecutor(task -> new Thread(task, "ottla-metadata-snapshots"));
+        node.parts().add("The writer of metadata snapshots", snapshots::shutdown);
+        ControllerSettings controller = ControllerSetup.settings(
+                settings, dirs, quorum.map(QuorumEndpoint::listeners).orElse(List.of()));
+        ControllerEnvironment environment = new ControllerEnvironment(
+                node.disk(), node.clockMs(), node.random(), snapshots, ControllerSetup.rules(settings), node.onFatal());
+        if (quorum.isEmpty()) {
+            Controller opened = asPartOfNode(ControllerStart.open(controller, environment));
+            beforeStop = opened.image().topics();
+            return opened;
+        }
+        // Ends the connections once the controller has stopped. Otherwise, the other nodes would wait in vain for its
+        // answers.
+        node.parts().add("The connections of the quorum", quorum.get()::disconnect);
+        ReplicaKey self = new ReplicaKey(node.id(), controller.directoryId());
+        Controller opened = asPartOfNode(ControllerStart.open(
+                controller, environment, quorum.get().network(controller.clusterId(), self), copy -> {
+                    beforeStop = copy.topics();
+                    quorum.get().begin(copy);
+                }));
+        quorum.get().serve(opened);
+        if (settings.node().isController()) {
+            quorum.get().register(controller, Ids.random(node.random()));
+            opened.addListener(
+                    new ClusterEvents(() -> opened.quorum().leaderId().orElse(-1) == node.id()));
+        }
+        return opened;
+    }
+
+    /** Adds the controller's health to the metrics, and closes it when the node stops. */
+    private Controller asPartOfNode(Controller opened) {
+        if (settings.node().isController()) {
+            opened.addListener(new ClusterHealth(opened, node.id(), node.metrics()));
+        }
+        node.parts().add("The controller", opened::close);
+        return opened;
+    }
+}

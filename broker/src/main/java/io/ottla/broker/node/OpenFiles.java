@@ -1,0 +1,94 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.net.ServerSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Limits the open segment files and the connections, since the process may open only a certain number of files.
+ *
+ * <p>If too few segment files may stay open, most writes must open a file first. Opening a file costs several times as
+ * much as a write. Connections must leave enough files for segments. If no file is free, the broker cannot send
+ * records.
+ */
+final class OpenFiles {
+    /** The limits of this process, as Linux shows them. */
+    private static final Path LIMITS = Path.of("/proc/self/limits");
+
+    private static final Pattern LIMIT_LINE = Pattern.compile("Max open files\\s+(\\d+|unlimited)\\s.*");
+
+    /** The number of segment files if the process's limit on open files is not known. It is half of the usual limit. */
+    private static final int FEW = 512;
+
+    private static final int MANY = 65_536;
+
+    private OpenFiles() {}
+
+    /** The number of segment files that may stay open. */
+    static int forSegments() {
+        try {
+            return forSegments(Files.readAllLines(LIMITS));
+        } catch (IOException otherSystem) {
+            return FEW;
+        }
+    }
+
+    static int forSegments(List<String> limits) {
+        OptionalInt limit = limit(limits);
+        return limit.isEmpty() ? FEW : Math.clamp(limit.getAsInt() * 5L / 8, 1, MANY);
+    }
+
+    /**
+     * Lowers {@code max.connections} to what the limit on open files allows. If this limit is not known, the settings
+     * stay as they are.
+     */
+    static ServerSettings limitConnections(ServerSettings wanted) {
+        return new ServerSettings(
+                wanted.ioThreads(), wanted.sockets(), limitConnections(wanted.connections()), wanted.requests());
+    }
+
+    /** Lowers {@code max.connections} in settings that have changed while the broker runs. */
+    static ServerSettings.Connections limitConnections(ServerSettings.Connections wanted) {
+        try {
+            return limitConnections(wanted, Files.readAllLines(LIMITS));
+        } catch (IOException otherSystem) {
+            return wanted;
+        }
+    }
+
+    static ServerSettings.Connections limitConnections(ServerSettings.Connections wanted, List<String> limits) {
+        return new ServerSettings.Connections(
+                Math.min(wanted.max(), forConnections(limits)),
+                wanted.maxPerIp(),
+                wanted.maxPerIpOverrides(),
+                wanted.maxCreationRate(),
+                wanted.maxIdleMs(),
+                wanted.ofListeners());
+    }
+
+    /** The number of files for connections. An eighth of all files is kept for the JVM and other files. */
+    private static int forConnections(List<String> limits) {
+        OptionalInt limit = limit(limits);
+        return limit.isEmpty()
+                ? Integer.MAX_VALUE
+                : Math.max(1, limit.getAsInt() - limit.getAsInt() / 8 - forSegments(limits));
+    }
+
+    private static OptionalInt limit(List<String> limits) {
+        return limits.stream()
+                .map(LIMIT_LINE::matcher)
+                .filter(Matcher::matches)
+                .mapToInt(line -> number(line.group(1)))
+                .findFirst();
+    }
+
+    private static int number(String limit) {
+        // A longer number could overflow an int. A limit that high is as good as none.
+        return limit.length() > 9 || limit.equals("unlimited") ? Integer.MAX_VALUE : Integer.parseInt(limit);
+    }
+}

@@ -1,0 +1,298 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.config.PortWatchSettings;
+import io.ottla.broker.config.QuorumSettings;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.control.link.ControllerLink;
+import io.ottla.broker.control.link.ControllerRegistrar;
+import io.ottla.broker.control.quorum.BrokerWatch;
+import io.ottla.broker.control.quorum.InboundRequests;
+import io.ottla.broker.control.quorum.QuorumConnections;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Dispatcher;
+import io.ottla.broker.dispatch.RequestQuota;
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.net.BoundListener;
+import io.ottla.broker.net.Exchange;
+import io.ottla.broker.net.NetworkServer;
+import io.ottla.broker.net.RequestHandler;
+import io.ottla.broker.net.ResponseBody;
+import io.ottla.broker.net.ServerSettings;
+import io.ottla.broker.net.tls.TlsEndpoints;
+import io.ottla.broker.peer.PeerSettings;
+import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PortWatches;
+import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.controller.Controller;
+import io.ottla.controller.ControllerSettings;
+import io.ottla.controller.QuorumInfo;
+import io.ottla.controller.QuorumNetwork;
+import io.ottla.controller.configdef.HostAndPort;
+import io.ottla.controller.decide.FeaturePolicy;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ControllerRegistration;
+import io.ottla.controller.image.ListenerEndpoint;
+import io.ottla.controller.image.SecurityImage;
+import io.ottla.controller.quorum.KnownQuorum;
+import io.ottla.controller.raft.ReplicaKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.pcollections.TreePMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node's network for the controller quorum: its controller listener, if it is a controller, and its connections to
+ * other controllers. It has its own I/O loop, and its own memory for requests. So busy clients do not delay a vote.
+ * Opened by the thread that starts the node, and closed by the thread that stops the node.
+ */
+final class QuorumEndpoint implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(QuorumEndpoint.class);
+
+    /** Enough memory for the fetches of all nodes at once, and for a large request of an administrator. */
+    private static final long REQUEST_BYTES_MAX = 16L << 20;
+
+    /** The longest time that {@link #disconnect} waits until requests from other nodes are answered. */
+    private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(1);
+
+    private static final int NO_LIMIT = Integer.MAX_VALUE;
+
+    /** The answer about the quorum until the controller is open. */
+    private static final QuorumInfo UNKNOWN =
+            new QuorumInfo(OptionalInt.empty(), 0, OptionalLong.empty(), List.of(), List.of());
+
+    private final Settings settings;
+    private final Metrics metrics;
+    private final NetworkServer server;
+    private final Peers peers;
+    /** Connections for {@link #link} alone, so that its requests do not wait behind a fetch of the metadata log. */
+    private final Peers linkPeers;
+
+    /** Empty if the settings turn the watches off. */
+    private final Optional<PortWatches> ports;
+
+    private final LateHandler requests;
+    private InboundRequests inbound;
+    private QuorumConnections connections;
+    private ControllerLink link;
+    /** Null until {@link #register}, and always if this node is no controller or watches no ports. */
+    private BrokerWatch brokers;
+
+    /** Set by {@link #serve}, and read on other threads. */
+    private volatile Controller controller;
+
+    /**
+     * The users that may log in by SCRAM. Controllers have to log in to each other before they can elect a leader.
+     * Without a leader, this node cannot fetch the newest users. So {@link #begin} takes them from the node's own copy
+     * of the metadata.
+     */
+    private volatile SecurityImage users = SecurityImage.EMPTY;
+
+    private QuorumEndpoint(Settings settings, Optional<TlsEndpoints> tls, RandomGenerator random, Metrics metrics)
+            throws IOException {
+        this.settings = settings;
+        this.metrics = new ControllerMetrics(metrics);
+        this.requests = new LateHandler();
+        this.server = NetworkServer.bind(
+                settings.network().controllersToBind(tls, () -> users, this.metrics),
+                withOwnLimits(settings.network().server()),
+                requests,
+                () -> false,
+                this.metrics);
+        String listener = settings.controller().quorum().listenerName();
+        PeerSettings peerSettings = PeerSettings.defaults(
+                        "node-" + settings.node().nodeId())
+                .over(tls.flatMap(endpoints -> endpoints.of(listener)))
+                .withLogin(settings.network().ownLogins().atControllers());
+        this.peers = new Peers(server.loop(), peerSettings, random);
+        this.linkPeers = new Peers(server.loop(), peerSettings, random);
+        this.ports = PortWatchSettings.of(settings).isEnabled()
+                ? Optional.of(new PortWatches(server.loop()))
+                : Optional.empty();
+    }
+
+    /**
+     * Binds the controller listener, without accepting connections yet.
+     *
+     * @param random must be safe for use by several threads
+     */
+    static QuorumEndpoint bind(Settings settings, Optional<TlsEndpoints> tls, RandomGenerator random, Metrics metrics)
+            throws IOException {
+        return new QuorumEndpoint(settings, tls, random, metrics);
+    }
+
+    /**
+     * Drops the general limits on the number and rate of connections, since those are meant for clients. Limits of
+     * single listeners still apply.
+     */
+    private static ServerSettings withOwnLimits(ServerSettings ofClients) {
+        ServerSettings.Connections connections = new ServerSettings.Connections(
+                NO_LIMIT,
+                NO_LIMIT,
+                Map.of(),
+                NO_LIMIT,
+                ofClients.connections().maxIdleMs(),
+                ofClients.connections().ofListeners());
+        ServerSettings.Requests requests =
+                new ServerSettings.Requests(ofClients.requests().maxFrameBytes(), REQUEST_BYTES_MAX);
+        return new ServerSettings(1, ofClients.sockets(), connections, requests);
+    }
+
+    /** The open controller listeners; none if this node is no controller. */
+    List<BoundListener> listeners() {
+        return server.listeners();
+    }
+
+    /**
+     * Returns the connections to other controllers, for the controller that is about to open.
+     *
+     * @param self this node, with the id of its metadata folder
+     */
+    QuorumNetwork network(String clusterId, ReplicaKey self) {
+        inbound =
+                new InboundRequests(server.loop(), listener -> KnownQuorum.of(clusterId, self, listener, quorumNow()));
+        QuorumSettings quorum = settings.controller().quorum();
+        connections = new QuorumConnections(
+                peers,
+                inbound,
+                quorum.listenerName(),
+                quorum.joining().timeouts().requestMs(),
+                addressesIn(quorum),
+                ports);
+        return connections;
+    }
+
+    /** The controllers' addresses in the settings. Voters that were static may still be listed in their old way. */
+    private static List<HostAndPort> addressesIn(QuorumSettings quorum) {
+        if (!quorum.joining().bootstrapServers().isEmpty()) {
+            return quorum.joining().bootstrapServers();
+        }
+        return quorum.voters().stream()
+                .map(voter -> new HostAndPort(
+                        voter.endpoint().host(), voter.endpoint().port()))
+                .toList();
+    }
+
+    private QuorumInfo quorumNow() {
+        Controller opened = controller;
+        return opened == null ? UNKNOWN : opened.quorum();
+    }
+
+    /**
+     * Lets other controllers log in before there is a leader. Called before {@link #serve}.
+     *
+     * @param ownCopy the cluster as this node knows it at its start
+     */
+    void begin(ClusterImage ownCopy) {
+        users = ownCopy.security();
+        Optional<ClientLogin> own = settings.network().ownLogins().atControllers();
+        if (settings.node().isController() && own.isPresent() && !own.get().isKnownTo(users)) {
+            LOG.warn(
+                    "Controllers log in to each other by {}, and this node does not know that user. For the first"
+                            + " election, the folder of each controller has to be formatted with --add-scram",
+                    own.get());
+        }
+    }
+
+    /**
+     * Begins to accept connections. Do not wait for a leader before this call: to elect one, other controllers need
+     * these connections.
+     */
+    void serve(Controller opened) {
+        controller = opened;
+        requests.handler = new Dispatcher(
+                ControllerHandlers.table(settings, opened, inbound),
+                Authorizers.of(settings, opened),
+                RequestQuota.NONE,
+                metrics);
+        server.accept();
+        int heartbeatMs = settings.controller().brokerSessionTimeoutMs() / 2;
+        link = new ControllerLink(
+                server.loop(), linkPeers, opened, settings.node().nodeId(), connections::addressOf, heartbeatMs);
+    }
+
+    /**
+     * Keeps this node's controller registered with the active controller. Also starts the {@link BrokerWatch}, and
+     * follows changes of the users. Called after {@link #serve}, on controllers only.
+     */
+    void register(ControllerSettings own, Uuid incarnationId) {
+        TreePMap<String, ListenerEndpoint> listeners = TreePMap.empty();
+        for (ListenerEndpoint listener : own.listeners()) {
+            listeners = listeners.plus(listener.listener(), listener);
+        }
+        ControllerRegistration registration = new ControllerRegistration(
+                own.nodeId(), incarnationId, false, listeners, TreePMap.from(FeaturePolicy.CURRENT.supported()));
+        controller.addListener(new ControllerRegistrar(link, registration));
+        if (ports.isPresent()) {
+            brokers = new BrokerWatch(
+                    ports.get(),
+                    own.nodeId(),
+                    controller,
+                    PortWatchSettings.of(settings).brokerListener(),
+                    own.brokerSessionTimeoutMs(),
+                    () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+            controller.addListener(brokers);
+        }
+        controller.addListener((before, after, delta) -> users = after.security());
+    }
+
+    /** The handlers by which clients of a broker change the set of voters. Called after {@link #serve}. */
+    List<ApiHandler<?, ?>> voterHandlers() {
+        return ControllerHandlers.forVoters(settings, inbound);
+    }
+
+    /** The link from this node's broker to the active controller. Called after {@link #serve}. */
+    ControllerLink link() {
+        return link;
+    }
+
+    /**
+     * Ends the connections, in both directions. Called when the controller has stopped. The link may still be used, and
+     * refuses all requests.
+     */
+    void disconnect() throws InterruptedException {
+        if (brokers != null) {
+            brokers.close();
+        }
+        if (link != null) {
+            link.close();
+        }
+        if (inbound != null) {
+            inbound.disconnect();
+            connections.disconnect();
+        }
+        linkPeers.close();
+        peers.close();
+        server.drain(DRAIN_PATIENCE);
+    }
+
+    /** Ends the I/O loop. Nothing may use the link any more. */
+    @Override
+    public void close() {
+        server.close();
+    }
+
+    /** Passes requests to a handler that is set when the controller is open, before connections are accepted. */
+    private static final class LateHandler implements RequestHandler {
+        private volatile RequestHandler handler;
+
+        @Override
+        public void handle(Exchange exchange) {
+            handler.handle(exchange);
+        }
+
+        @Override
+        public Optional<ResponseBody> refusal(Exchange exchange, ErrorCode error) {
+            return handler.refusal(exchange, error);
+        }
+    }
+}

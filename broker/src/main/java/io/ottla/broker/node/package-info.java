@@ -1,0 +1,2 @@
+/** Puts a node together from its roles, starts it and stops it. */
+package io.ottla.broker.node;

@@ -1,0 +1,205 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.observe.console.secure.RefusedLoginException;
+import io.ottla.broker.text.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Answers the console's requests under {@code /api}. {@code now} is the data of the start page. Any thread may call
+ * this class, and waits for the answer.
+ *
+ * <pre>
+ *                                       parameters
+ *   GET  /api/now
+ *   GET  /api/topics                    find, sort, limit, internal
+ *   GET  /api/topics/NAME
+ *   GET  /api/topics/NAME/settings
+ *   GET  /api/topics/NAME/messages      see {@link MessageWindow}
+ *   POST /api/topics/NAME/messages      see {@link MessageSender}
+ *   GET  /api/groups                    find, limit
+ *   GET  /api/groups/NAME
+ *   GET  /api/cluster
+ * </pre>
+ */
+final class Api {
+    /** If most controllers have ended, no answer comes. The user wants to see the rest of the page soon. */
+    private static final int CONTROLLER_TIMEOUT_MS = 5_000;
+
+    private final ClusterClient.Home home;
+    private final LongSupplier clockMs;
+    private final Watch watch;
+    private final SharedAnswers shared;
+
+    /**
+     * Keeps the page about the cluster. It is kept for longer than others, because rendering it asks the controller.
+     */
+    private final SharedAnswers clusterPage;
+
+    /** @param threads runs the {@link Watch}, which looks at the cluster each second while the console is in use */
+    Api(ClusterClient.Home home, Metrics metrics, Executor threads, LongSupplier clockMs) {
+        this.home = home;
+        this.clockMs = clockMs;
+        this.watch = new Watch(home, metrics, threads, clockMs);
+        this.shared = new SharedAnswers(clockMs, SharedAnswers.UNTIL_NEXT_REQUEST_MS);
+        this.clusterPage = new SharedAnswers(clockMs, SharedAnswers.KEPT_MS_MAX);
+    }
+
+    /**
+     * Answers a GET.
+     *
+     * @param path the part after {@code /api/}, as sent
+     * @param rawQuery null if there is none
+     * @return JSON, which the caller must not change
+     * @throws IOException when a broker does not answer
+     */
+    byte[] get(String path, String rawQuery) throws Exception {
+        try {
+            return page(path, rawQuery);
+        } finally {
+            // After a refused login, both a page and an exception would tell of brokers that do not answer.
+            checkLogin();
+        }
+    }
+
+    /** True once the console's own broker has refused the user's login, as it does after a change of the password. */
+    boolean isLoginRefused() {
+        return home.isLoginRefused().get();
+    }
+
+    private void checkLogin() throws Refusal {
+        if (isLoginRefused()) {
+            throw Refusal.wrongLogin();
+        }
+    }
+
+    private byte[] page(String path, String rawQuery) throws Exception {
+        List<String> parts = parts(path);
+        Query query = Query.parse(rawQuery);
+        String address = path + "?" + rawQuery;
+        String name = parts.size() > 1 ? parts.get(1) : "";
+        String kind = parts.getFirst()
+                + (parts.size() > 1 ? "/NAME" : "")
+                + parts.stream().skip(2).map(part -> "/" + part).collect(Collectors.joining());
+        return switch (kind) {
+            case "now" -> {
+                View view = watch.view();
+                yield view.pages().get(address, () -> Pages.now(view, home.brokerId()));
+            }
+            case "topics" -> seen(watch.view(), address, view -> Pages.topics(view, query));
+            case "topics/NAME" -> {
+                View view = watch.viewWith(name);
+                checkSight(view.snapshot().topics().containsKey(name), client -> client.learn(name));
+                yield seen(view, address, seen -> Pages.topic(seen, name));
+            }
+            case "topics/NAME/settings" -> asked(address, client -> Inquiries.settings(client, name));
+            case "topics/NAME/messages" -> {
+                MessageWindow window = MessageWindow.of(query);
+                yield asked(address, client -> new MessageReader(client, window).read(name));
+            }
+            case "groups" -> seen(watch.view(), address, view -> Pages.groups(view, query));
+            case "groups/NAME" -> {
+                View view = watch.view();
+                checkSight(view.snapshot().groups().containsKey(name), client -> Inquiries.checkGroup(client, name));
+                yield seen(view, address, seen -> Pages.group(seen, name));
+            }
+            case "cluster" -> {
+                View view = watch.view();
+                if (!view.snapshot().sight().hasCluster()) {
+                    // The brokers would refuse each request, and log it.
+                    yield seen(
+                            view,
+                            address,
+                            seen -> Pages.cluster(seen).putNull("moves").putNull("controllers"));
+                }
+                yield clusterPage.get(address, () -> {
+                    try (ClusterClient client = new ClusterClient(home, CONTROLLER_TIMEOUT_MS)) {
+                        return Inquiries.addTo(Pages.cluster(view), client);
+                    }
+                });
+            }
+            default -> throw Refusal.notFound("there is no such page");
+        };
+    }
+
+    @FunctionalInterface
+    private interface Check {
+        void with(ClusterClient client) throws IOException, Refusal;
+    }
+
+    /**
+     * Finds out why a user does not see a topic or group. The broker may refuse to tell if it exists.
+     *
+     * @throws Refusal with Kafka's reason, if the user lacks a right
+     */
+    private void checkSight(boolean isSeen, Check check) throws IOException, Refusal {
+        if (!isSeen && home.login().isPresent()) {
+            try (ClusterClient client = new ClusterClient(home)) {
+                check.with(client);
+            }
+        }
+    }
+
+    /** Waits until the pages may have changed. */
+    void awaitNext() throws Refusal, InterruptedException {
+        watch.awaitNext();
+    }
+
+    @FunctionalInterface
+    private interface Rendering {
+        JsonObject of(View view) throws Refusal;
+    }
+
+    /** Returns a page that shows only the view's {@link Snapshot}. It is rendered once for each snapshot. */
+    private static byte[] seen(View view, String address, Rendering rendering) throws Exception {
+        return view.snapshotPages().get(address, () -> rendering.of(view));
+    }
+
+    /** Answers by asking the brokers, unless an answer to the same request is still kept. */
+    private byte[] asked(String address, Work work) throws Exception {
+        return shared.get(address, () -> asClient(work));
+    }
+
+    /** Answers a POST. */
+    JsonObject post(String path, String rawQuery, MessageSender.Body body) throws Exception {
+        List<String> parts = parts(path);
+        if (parts.size() != 3 || !parts.get(0).equals("topics") || !parts.get(2).equals("messages")) {
+            throw new Refusal(405, "only messages can be sent");
+        }
+        Query query = Query.parse(rawQuery);
+        try {
+            return asClient(client -> new MessageSender(client, query).send(parts.get(1), body, clockMs.getAsLong()));
+        } catch (RefusedLoginException e) {
+            checkLogin();
+            throw e;
+        } finally {
+            shared.clear();
+        }
+    }
+
+    private static List<String> parts(String path) throws Refusal {
+        List<String> parts = new ArrayList<>();
+        for (String part : path.split("/", -1)) {
+            // A plus sign stands for itself in a path.
+            parts.add(new String(Query.decode(part.replace("+", "%2B")), StandardCharsets.UTF_8));
+        }
+        return parts;
+    }
+
+    @FunctionalInterface
+    private interface Work {
+        JsonObject with(ClusterClient client) throws IOException, Refusal;
+    }
+
+    private JsonObject asClient(Work work) throws IOException, Refusal {
+        try (ClusterClient client = new ClusterClient(home)) {
+            return work.with(client);
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.broker.metrics.RequestErrors;
+import io.ottla.broker.observe.console.secure.RefusedLoginException;
+import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.SaslClient;
+import io.ottla.broker.security.sasl.SaslClient.LoginException;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.api.VersionRange;
+import io.ottla.wire.header.HeaderVersions;
+import io.ottla.wire.header.RequestHeader;
+import io.ottla.wire.header.ResponseHeader;
+import io.ottla.wire.io.EncodedMessage;
+import io.ottla.wire.io.Encoder;
+import io.ottla.wire.io.Message;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.ApiVersionsRequest;
+import io.ottla.wire.message.ApiVersionsResponse;
+import io.ottla.wire.message.SaslAuthenticateRequest;
+import io.ottla.wire.message.SaslAuthenticateResponse;
+import io.ottla.wire.message.SaslHandshakeRequest;
+import io.ottla.wire.message.SaslHandshakeResponse;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+
+/** A connection to a broker's listener, for one request at a time. For use by one thread. */
+final class BrokerConnection implements AutoCloseable {
+    private static final int CONNECT_TIMEOUT_MS = 3_000;
+    private static final int ANSWER_BYTES_MAX = 64 << 20;
+
+    private final Socket socket;
+    private final InputStream in;
+    private final LongAdder answerBytes;
+    private final Map<ApiKey, VersionRange> offered = new EnumMap<>(ApiKey.class);
+
+    /** Reads the body of an answer; usually {@code XResponse::read}. */
+    @FunctionalInterface
+    interface Body<R> {
+        R read(WireReader bytes, int version);
+    }
+
+    private BrokerConnection(Socket socket, LongAdder answerBytes) throws IOException {
+        this.socket = socket;
+        this.answerBytes = answerBytes;
+        this.in = socket.getInputStream();
+    }
+
+    /** Connects to the console's own broker. */
+    static BrokerConnection toHome(ClusterClient.Home home, int answerTimeoutMs) throws IOException {
+        try {
+            return open(home, home.address(), home.answerBytes(), answerTimeoutMs);
+        } catch (RefusedLoginException e) {
+            home.isLoginRefused().set(true);
+            throw e;
+        }
+    }
+
+    /** Connects to another broker. */
+    static BrokerConnection toOther(ClusterClient.Home home, InetSocketAddress address, int answerTimeoutMs)
+            throws IOException {
+        return open(home, address, new LongAdder(), answerTimeoutMs);
+    }
+
+    /** @param answerBytes counts the bytes that the broker sends */
+    private static BrokerConnection open(
+            ClusterClient.Home home, InetSocketAddress address, LongAdder answerBytes, int answerTimeoutMs)
+            throws IOException {
+        Socket socket = new Socket();
+        try {
+            socket.setTcpNoDelay(true);
+            socket.setSoTimeout(answerTimeoutMs);
+            socket.connect(address, CONNECT_TIMEOUT_MS);
+            BrokerConnection connection = new BrokerConnection(encrypted(socket, home, address), answerBytes);
+            connection.learnVersions();
+            if (home.login().isPresent()) {
+                Login.run(connection, home.login().get());
+            }
+            return connection;
+        } catch (IOException | RuntimeException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private static Socket encrypted(Socket socket, ClusterClient.Home home, InetSocketAddress address)
+            throws IOException {
+        if (home.tls().isEmpty()) {
+            return socket;
+        }
+        return address.equals(home.address())
+                ? home.tls().get().toSelf(socket)
+                : home.tls().get().toNode(socket, address.getHostString());
+    }
+
+    private void learnVersions() throws IOException {
+        ApiVersionsRequest request = new ApiVersionsRequest()
+                .clientSoftwareName(RequestErrors.CONSOLE_CLIENT_ID)
+                .clientSoftwareVersion("1");
+        int version = ApiKey.API_VERSIONS.versions().highest();
+        ApiVersionsResponse answer = ask(ApiKey.API_VERSIONS, version, request, ApiVersionsResponse::read);
+        for (ApiVersionsResponse.ApiVersion api : answer.apiKeys()) {
+            ApiKey key = ApiKey.find(api.apiKey());
+            if (key != null) {
+                offered.put(key, VersionRange.of(api.minVersion(), api.maxVersion()));
+            }
+        }
+    }
+
+    /** Sends a request in the newest version that both sides know, and waits for the answer. */
+    <R> R ask(ApiKey api, Message request, Body<R> body) throws IOException {
+        VersionRange common = api.versions().intersect(offered.getOrDefault(api, VersionRange.EMPTY));
+        if (common.isEmpty()) {
+            throw new IOException("a broker does not offer " + api.apiName());
+        }
+        return ask(api, common.highest(), request, body);
+    }
+
+    private <R> R ask(ApiKey api, int version, Message request, Body<R> body) throws IOException {
+        RequestHeader header = new RequestHeader()
+                .requestApiKey(api.id())
+                .requestApiVersion((short) version)
+                .clientId(RequestErrors.CONSOLE_CLIENT_ID);
+        EncodedMessage message =
+                Encoder.frame(header, HeaderVersions.request(api, version), request, version, ByteBuffer::allocate);
+        ByteBuffer frame = message.bytes();
+        socket.getOutputStream().write(frame.array(), frame.arrayOffset() + frame.position(), frame.remaining());
+        int size = read(Integer.BYTES, api).getInt();
+        if (size < 0 || size > ANSWER_BYTES_MAX) {
+            throw new IOException("a broker's answer to " + api.apiName() + " cannot have " + size + " bytes");
+        }
+        WireReader answer = new WireReader(read(size, api));
+        answerBytes.add(Integer.BYTES + (long) size);
+        ResponseHeader.read(answer, HeaderVersions.response(api, version));
+        return body.read(answer, version);
+    }
+
+    private ByteBuffer read(int size, ApiKey api) throws IOException {
+        byte[] bytes = in.readNBytes(size);
+        if (bytes.length < size) {
+            throw new EOFException("the connection ended before the answer to " + api.apiName());
+        }
+        return ByteBuffer.wrap(bytes);
+    }
+
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException alreadyBroken) {
+            // Nothing is left to do for a connection that is given up.
+        }
+    }
+
+    /** Logs a connection in as the user of the console. Loaded only if the brokers have logins. */
+    private static final class Login {
+        private static final SecureRandom RANDOM = new SecureRandom();
+
+        private Login() {}
+
+        /**
+         * Sends the requests of a login, and waits for their answers.
+         *
+         * @throws RefusedLoginException when the broker refuses the login
+         */
+        static void run(BrokerConnection connection, ClientLogin login) throws IOException {
+            String mechanism = login.mechanism().saslName();
+            SaslHandshakeResponse accepted = connection.ask(
+                    ApiKey.SASL_HANDSHAKE,
+                    new SaslHandshakeRequest().mechanism(mechanism),
+                    SaslHandshakeResponse::read);
+            if (accepted.errorCode() != ErrorCode.NONE.code()) {
+                throw new RefusedLoginException("it has no logins by " + mechanism);
+            }
+            try {
+                SaslClient client = login.client(RANDOM);
+                byte[] next = client.begin();
+                while (!client.isComplete()) {
+                    next = client.answer(send(connection, next));
+                }
+            } catch (LoginException e) {
+                throw new RefusedLoginException(e.getMessage());
+            }
+        }
+
+        private static byte[] send(BrokerConnection connection, byte[] message) throws IOException {
+            SaslAuthenticateResponse answer = connection.ask(
+                    ApiKey.SASL_AUTHENTICATE,
+                    new SaslAuthenticateRequest().authBytes(ByteBuffer.wrap(message)),
+                    SaslAuthenticateResponse::read);
+            if (answer.errorCode() != ErrorCode.NONE.code()) {
+                throw new RefusedLoginException("it refuses the login: " + answer.errorMessage());
+            }
+            byte[] bytes = new byte[answer.authBytes().remaining()];
+            answer.authBytes().duplicate().get(bytes);
+            return bytes;
+        }
+    }
+}

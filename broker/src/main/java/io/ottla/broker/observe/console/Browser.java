@@ -1,0 +1,87 @@
+package io.ottla.broker.observe.console;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads from and writes to the sender of an HTTP request, and closes the connection if that takes too long. A waiting
+ * request takes the place of another. Before Java 24, it also blocks a carrier thread that other virtual threads need.
+ */
+final class Browser {
+    /** The size limit of a request's body. The topic's {@code max.message.bytes} is usually lower. */
+    private static final int BODY_BYTES_MAX = 8 << 20;
+
+    private static final int DISCARDED_BYTES_MAX = 8 * BODY_BYTES_MAX;
+    private static final int BUFFER_BYTES = 8 << 10;
+    private static final long BODY_PATIENCE_S = 60;
+    private static final long PATIENCE_S = 10;
+
+    private Browser() {}
+
+    /** Returns the body of a request, still unread. Refuses one that is announced as too large. */
+    static MessageSender.Body body(HttpExchange exchange) throws Refusal {
+        // The server has refused the request if this is not a number.
+        String announced = exchange.getRequestHeaders().getFirst("Content-Length");
+        checkSize(announced == null ? 0 : Long.parseLong(announced));
+        return () -> readBody(exchange);
+    }
+
+    private static byte[] readBody(HttpExchange exchange) throws Refusal {
+        CompletableFuture<Void> limit = interruptAfter(BODY_PATIENCE_S);
+        try {
+            byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
+            checkSize(body.length);
+            return body;
+        } catch (IOException e) {
+            throw Refusal.wrong("the body of the request is incomplete: " + e.getMessage());
+        } finally {
+            limit.cancel(false);
+        }
+    }
+
+    private static void checkSize(long bytes) throws Refusal {
+        if (bytes > BODY_BYTES_MAX) {
+            throw new Refusal(413, "a message has at most " + BODY_BYTES_MAX + " bytes here");
+        }
+    }
+
+    /**
+     * Discards the rest of a request that has been answered. Many clients read the answer only after they have sent
+     * everything, and lose it if the connection is closed before.
+     */
+    static void discardBody(HttpExchange exchange) throws IOException {
+        CompletableFuture<Void> limit = interruptAfter(PATIENCE_S);
+        try (InputStream body = exchange.getRequestBody()) {
+            byte[] buffer = new byte[BUFFER_BYTES];
+            int left = DISCARDED_BYTES_MAX;
+            while (left > 0 && body.readNBytes(buffer, 0, BUFFER_BYTES) == BUFFER_BYTES) {
+                left -= BUFFER_BYTES;
+            }
+        } finally {
+            limit.cancel(false);
+        }
+    }
+
+    /** Sends a line of a live answer. */
+    static void sendLine(HttpExchange exchange, byte[] json) throws IOException {
+        CompletableFuture<Void> limit = interruptAfter(PATIENCE_S);
+        try {
+            OutputStream out = exchange.getResponseBody();
+            out.write(json);
+            out.write('\n');
+            out.flush();
+        } finally {
+            limit.cancel(false);
+        }
+    }
+
+    /** An interrupt closes the connection for which this thread waits. */
+    private static CompletableFuture<Void> interruptAfter(long seconds) {
+        return CompletableFuture.runAsync(
+                Thread.currentThread()::interrupt, CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS));
+    }
+}

@@ -1,0 +1,280 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.ConsumerGroupDescribeRequest;
+import io.ottla.wire.message.ConsumerGroupDescribeResponse;
+import io.ottla.wire.message.DescribeGroupsRequest;
+import io.ottla.wire.message.DescribeGroupsResponse;
+import io.ottla.wire.message.ListGroupsRequest;
+import io.ottla.wire.message.ListGroupsResponse;
+import io.ottla.wire.message.OffsetFetchRequest;
+import io.ottla.wire.message.OffsetFetchResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Collects the members, committed offsets and lags of groups, which the console shows. Each broker answers for the
+ * groups that it coordinates. For use by one thread.
+ */
+final class GroupCensus {
+    /** A request about more groups would keep other clients of their coordinators waiting. */
+    private static final int GROUPS_OF_REQUEST = 500;
+
+    /** The errors of a coordinator that cannot answer now. Such an answer looks like that about an empty group. */
+    private static final Set<ErrorCode> UNAVAILABLE = EnumSet.of(
+            ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
+            ErrorCode.COORDINATOR_NOT_AVAILABLE,
+            ErrorCode.NOT_COORDINATOR,
+            ErrorCode.UNKNOWN_SERVER_ERROR);
+
+    /** The time for which a refused group is left alone, because the broker logs each refusal. */
+    private static final long REFUSED_MS = 60_000;
+
+    private static final String CONSUMER = "consumer";
+
+    private final ClusterClient client;
+    private final LagAges ages;
+    private final RateWindow<String> lags = new RateWindow<>();
+    private final Memberships memberships = new Memberships();
+
+    /** The groups that the user may list, but not describe. */
+    private final Set<String> refused = new HashSet<>();
+
+    private long refusedSinceMs;
+
+    /** @param missing the reason why some groups are left out; empty if none is */
+    record Found(Map<String, Snapshot.Group> groups, String missing) {}
+
+    /**
+     * @param agesOfRound the most batches that are read in one round. Their timestamps tell for how long groups have
+     *     lagged
+     */
+    GroupCensus(ClusterClient client, int agesOfRound) {
+        this.client = client;
+        this.ages = new LagAges(client, agesOfRound);
+    }
+
+    /** Describes the groups that these brokers coordinate. The groups of a broker that does not answer are left out. */
+    Found take(long nowMs, List<Integer> brokers, Map<String, Snapshot.Topic> topics) {
+        Map<Uuid, String> names = new HashMap<>();
+        topics.values().forEach(topic -> names.put(topic.id(), topic.name()));
+        Map<String, Snapshot.Group> groups = new TreeMap<>();
+        String missing = "";
+        begin(nowMs);
+        if (nowMs - refusedSinceMs >= REFUSED_MS) {
+            refused.clear();
+            refusedSinceMs = nowMs;
+        }
+        for (int broker : brokers) {
+            try {
+                for (List<ListGroupsResponse.ListedGroup> some : list(broker)) {
+                    describe(broker, some, names, topics).forEach(group -> groups.put(group.name(), group));
+                }
+            } catch (IOException e) {
+                missing = "broker " + broker + " does not describe its groups: " + e.getMessage();
+            }
+        }
+        return new Found(withChanges(nowMs, groups), missing);
+    }
+
+    /** Lists the groups that a broker coordinates, in portions for one request each. */
+    List<List<ListGroupsResponse.ListedGroup>> list(int broker) throws IOException {
+        ListGroupsResponse answer =
+                client.ask(broker, ApiKey.LIST_GROUPS, new ListGroupsRequest(), ListGroupsResponse::read);
+        checkAvailable(answer.errorCode());
+        List<ListGroupsResponse.ListedGroup> all = answer.groups();
+        List<List<ListGroupsResponse.ListedGroup>> portions = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += GROUPS_OF_REQUEST) {
+            portions.add(all.subList(from, Math.min(all.size(), from + GROUPS_OF_REQUEST)));
+        }
+        return portions;
+    }
+
+    private static void checkAvailable(short errorCode) throws IOException {
+        ErrorCode error = ErrorCode.forCode(errorCode);
+        if (UNAVAILABLE.contains(error)) {
+            throw new IOException(error.text());
+        }
+    }
+
+    private List<Snapshot.Group> describe(
+            int broker,
+            List<ListGroupsResponse.ListedGroup> listed,
+            Map<Uuid, String> names,
+            Map<String, Snapshot.Topic> topics)
+            throws IOException {
+        Map<String, List<Snapshot.Member>> members = members(broker, listed);
+        List<String> allowed = listed.stream()
+                .map(ListGroupsResponse.ListedGroup::groupId)
+                .filter(group -> !refused.contains(group))
+                .toList();
+        Map<String, Map<TopicPartition, Long>> committed =
+                allowed.isEmpty() ? Map.of() : committed(broker, allowed, names);
+        List<Snapshot.Group> groups = new ArrayList<>();
+        for (ListGroupsResponse.ListedGroup group : listed) {
+            groups.add(new Snapshot.Group(
+                    group.groupId(),
+                    group.groupType(),
+                    group.groupState(),
+                    broker,
+                    members.getOrDefault(group.groupId(), List.of()),
+                    positions(group.groupId(), committed.getOrDefault(group.groupId(), Map.of()), topics),
+                    0,
+                    ""));
+        }
+        return groups;
+    }
+
+    /** The members of each group; null for a group whose members the user may not know. */
+    private Map<String, List<Snapshot.Member>> members(int broker, List<ListGroupsResponse.ListedGroup> listed)
+            throws IOException {
+        List<String> ofConsumers = new ArrayList<>();
+        List<String> classic = new ArrayList<>();
+        Map<String, List<Snapshot.Member>> members = new HashMap<>();
+        for (ListGroupsResponse.ListedGroup group : listed) {
+            if (refused.contains(group.groupId())) {
+                members.put(group.groupId(), null);
+            } else {
+                (group.groupType().equalsIgnoreCase(CONSUMER) ? ofConsumers : classic).add(group.groupId());
+            }
+        }
+        if (!classic.isEmpty()) {
+            DescribeGroupsResponse answer = client.ask(
+                    broker,
+                    ApiKey.DESCRIBE_GROUPS,
+                    new DescribeGroupsRequest().groups(classic),
+                    DescribeGroupsResponse::read);
+            answer.groups().forEach(group -> noteRefusal(group.groupId(), group.errorCode()));
+            answer.groups()
+                    .forEach(group -> members.put(
+                            group.groupId(),
+                            Refusal.isForbidden(group.errorCode())
+                                    ? null
+                                    : group.members().stream()
+                                            .map(member -> new Snapshot.Member(
+                                                    member.memberId(), member.clientId(), member.clientHost()))
+                                            .toList()));
+        }
+        if (!ofConsumers.isEmpty()) {
+            ConsumerGroupDescribeResponse answer = client.ask(
+                    broker,
+                    ApiKey.CONSUMER_GROUP_DESCRIBE,
+                    new ConsumerGroupDescribeRequest().groupIds(ofConsumers),
+                    ConsumerGroupDescribeResponse::read);
+            answer.groups().forEach(group -> noteRefusal(group.groupId(), group.errorCode()));
+            // The brokers name the members only to users who may describe all topics that the members read.
+            answer.groups()
+                    .forEach(group -> members.put(
+                            group.groupId(),
+                            Refusal.isForbidden(group.errorCode())
+                                    ? null
+                                    : group.members().stream()
+                                            .map(member -> new Snapshot.Member(
+                                                    member.memberId(), member.clientId(), member.clientHost()))
+                                            .toList()));
+        }
+        return members;
+    }
+
+    private void noteRefusal(String group, short errorCode) {
+        if (errorCode == ErrorCode.GROUP_AUTHORIZATION_FAILED.code()) {
+            refused.add(group);
+        }
+    }
+
+    /**
+     * The offsets that each group has committed.
+     *
+     * @param broker coordinates all of {@code groups}
+     * @param names maps the ids of topics to their names
+     */
+    Map<String, Map<TopicPartition, Long>> committed(int broker, List<String> groups, Map<Uuid, String> names)
+            throws IOException {
+        OffsetFetchRequest request = new OffsetFetchRequest()
+                .groups(groups.stream()
+                        .map(group -> new OffsetFetchRequest.OffsetFetchRequestGroup()
+                                .groupId(group)
+                                .memberEpoch(-1)
+                                .topics(null))
+                        .toList());
+        OffsetFetchResponse answer = client.ask(broker, ApiKey.OFFSET_FETCH, request, OffsetFetchResponse::read);
+        Map<String, Map<TopicPartition, Long>> committed = new HashMap<>();
+        for (OffsetFetchResponse.OffsetFetchResponseGroup group : answer.groups()) {
+            checkAvailable(group.errorCode());
+            Map<TopicPartition, Long> offsets = new TreeMap<>();
+            for (OffsetFetchResponse.OffsetFetchResponseTopics topic : group.topics()) {
+                // Newer versions name topics by id alone.
+                String name = topic.name().isEmpty() ? names.get(topic.topicId()) : topic.name();
+                for (OffsetFetchResponse.OffsetFetchResponsePartitions partition : topic.partitions()) {
+                    if (name != null && partition.errorCode() == ErrorCode.NONE.code()) {
+                        offsets.put(new TopicPartition(name, partition.partitionIndex()), partition.committedOffset());
+                    }
+                }
+            }
+            committed.put(group.groupId(), offsets);
+        }
+        return committed;
+    }
+
+    /** Begins a new round. Call this before {@link #positions}. {@link #take} begins a round by itself. */
+    void begin(long nowMs) {
+        ages.begin(nowMs);
+    }
+
+    /** Returns a group's offset and lag in each partition. Topics that are not among {@code topics} are left out. */
+    List<Snapshot.Position> positions(
+            String group, Map<TopicPartition, Long> committed, Map<String, Snapshot.Topic> topics) {
+        List<Snapshot.Position> positions = new ArrayList<>();
+        committed.forEach((partition, offset) -> {
+            Snapshot.Topic topic = topics.get(partition.topic());
+            if (topic != null
+                    && offset >= 0
+                    && partition.partition() < topic.partitions().size()) {
+                Snapshot.Partition read = topic.partitions().get(partition.partition());
+                positions.add(position(group, new Fetches.Source(topic.id(), partition, read.leader()), offset, read));
+            }
+        });
+        return List.copyOf(positions);
+    }
+
+    private Snapshot.Position position(String group, Fetches.Source source, long committed, Snapshot.Partition read) {
+        if (read.endOffset() < 0) {
+            return new Snapshot.Position(source.partition(), committed, OptionalLong.empty(), OptionalLong.empty());
+        }
+        long lag = Math.max(0, read.endOffset() - committed);
+        OptionalLong lagMs = lag == 0 ? OptionalLong.of(0) : ages.lagMs(group, source, committed);
+        return new Snapshot.Position(source.partition(), committed, OptionalLong.of(lag), lagMs);
+    }
+
+    /** Adds how fast the lag of each group changes, and the last change of its members. */
+    private Map<String, Snapshot.Group> withChanges(long nowMs, Map<String, Snapshot.Group> groups) {
+        Map<String, Long> now = new HashMap<>();
+        groups.forEach((name, group) -> group.lag().ifPresent(lag -> now.put(name, lag)));
+        lags.add(nowMs, now);
+        memberships.compare(nowMs, groups.values());
+        Map<String, Snapshot.Group> complete = new TreeMap<>();
+        groups.forEach((name, group) -> complete.put(
+                name,
+                new Snapshot.Group(
+                        name,
+                        group.type(),
+                        group.state(),
+                        group.coordinator(),
+                        group.members(),
+                        group.positions(),
+                        lags.perSecond(name),
+                        memberships.lastChange(name))));
+        return complete;
+    }
+}

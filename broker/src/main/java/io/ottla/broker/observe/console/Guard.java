@@ -1,0 +1,93 @@
+package io.ottla.broker.observe.console;
+
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Decides which requests the console answers. Pages of other sites must not use the console through a user's browser.
+ *
+ * <ul>
+ *   <li>{@code Host} must be an address or a known name. This stops sites whose name resolves to the console's address
+ *       (DNS rebinding).
+ *   <li>{@code Origin}, if there is one, must be the same as {@code Host}.
+ *   <li>{@code Sec-Fetch-Site} must not say that another site sends the request, unless the user follows a link.
+ *   <li>A request that makes changes needs {@link #OWN_HEADER}. Before a browser lets another site send this header, it
+ *       asks the console for permission, and gets none.
+ * </ul>
+ *
+ * <p>Immutable.
+ */
+final class Guard {
+    /** Sent by the console's own page and by users' scripts, but never by pages of other sites. */
+    static final String OWN_HEADER = "X-Ottla-Console";
+
+    private static final Pattern HOST = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:\\[\\]/@\\s]+)(?::[0-9]{1,5})?");
+    private static final Pattern IP_V4 = Pattern.compile("[0-9]{1,3}(?:\\.[0-9]{1,3}){3}");
+    private static final int FORBIDDEN = 403;
+    private static final int MISDIRECTED = 421;
+
+    private final Set<String> names;
+
+    /**
+     * The parts of a request that decide if it is answered. A header that the request lacks is null.
+     *
+     * @param host the header {@code Host}
+     * @param site {@code Sec-Fetch-Site}: how the page that sends the request is related to the console
+     * @param mode {@code Sec-Fetch-Mode}: {@code navigate} if the user follows a link
+     * @param ownHeader {@link #OWN_HEADER}
+     */
+    record Sender(String method, String host, String origin, String site, String mode, String ownHeader) {}
+
+    /** @param names the names, in lower case, that lead to this console; {@code localhost} always does */
+    Guard(Set<String> names) {
+        this.names = Set.copyOf(names);
+    }
+
+    void check(Sender sender) throws Refusal {
+        checkHost(sender.host());
+        if (sender.origin() != null && !isSameOrigin(sender)) {
+            throw new Refusal(FORBIDDEN, "pages of other sites cannot use the console");
+        }
+        String site = sender.site();
+        if (site != null && !site.equals("same-origin") && !site.equals("none") && !isFollowedLink(sender)) {
+            throw new Refusal(FORBIDDEN, "pages of other sites cannot use the console");
+        }
+        if (isChange(sender.method()) && sender.ownHeader() == null) {
+            throw new Refusal(FORBIDDEN, "a request that changes something needs the header " + OWN_HEADER);
+        }
+    }
+
+    private void checkHost(String host) throws Refusal {
+        var matcher = HOST.matcher(host == null ? "" : host);
+        if (!matcher.matches() || !isKnown(matcher.group(1).toLowerCase(Locale.ROOT))) {
+            throw new Refusal(
+                    MISDIRECTED,
+                    "this console does not know the name that you used for it: use its address, or set the name in"
+                            + " ottla.console.listener");
+        }
+    }
+
+    private boolean isKnown(String name) {
+        return name.equals("localhost")
+                || name.startsWith("[")
+                || IP_V4.matcher(name).matches()
+                || names.contains(name);
+    }
+
+    /** Accepts both schemes, because browsers may reach the console through a proxy that speaks TLS. */
+    private static boolean isSameOrigin(Sender sender) {
+        String origin = sender.origin().toLowerCase(Locale.ROOT);
+        String host = sender.host().toLowerCase(Locale.ROOT);
+        return origin.equals("http://" + host) || origin.equals("https://" + host);
+    }
+
+    /** Links to the console work from anywhere. The other site does not see the answer. */
+    private static boolean isFollowedLink(Sender sender) {
+        return !isChange(sender.method()) && "navigate".equals(sender.mode());
+    }
+
+    private static boolean isChange(String method) {
+        return !method.equals("GET") && !method.equals("HEAD");
+    }
+}

@@ -1,0 +1,150 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.broker.text.JsonObject;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.BatchRecord;
+import io.ottla.wire.batch.RecordHeader;
+import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.message.MetadataResponse;
+import io.ottla.wire.message.ProduceRequest;
+import io.ottla.wire.message.ProduceResponse;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Sends one message, and waits until it is committed. Each HTTP request has its own sender. The body of the request is
+ * the value, byte for byte. The rest is in the query:
+ *
+ * <ul>
+ *   <li>{@code key}
+ *   <li>{@code header=name:value}, once for each header
+ *   <li>{@code partition} to write to; if it is missing, the key decides
+ *   <li>{@code tombstone} for a message without a value
+ *   <li>{@code again=PARTITION:OFFSET} to send a copy of the message that is stored there. The body and all other
+ *       parameters except {@code partition} are then ignored
+ * </ul>
+ */
+final class MessageSender {
+    private static final short ACKS_ALL = -1;
+    private static final int TIMEOUT_MS = 10_000;
+
+    private final ClusterClient client;
+    private final Query query;
+
+    /** The body of the request. It is read only if it is needed. */
+    @FunctionalInterface
+    interface Body {
+        byte[] read() throws Refusal;
+    }
+
+    MessageSender(ClusterClient client, Query query) {
+        this.client = client;
+        this.query = query;
+    }
+
+    JsonObject send(String topicName, Body body, long nowMs) throws IOException, Refusal {
+        MetadataResponse.MetadataResponseTopic topic = client.learn(topicName);
+        if (topic.isInternal()) {
+            throw new Refusal(403, topicName + " belongs to the broker itself");
+        }
+        BatchRecord message = query.has("again") ? stored(topic) : fromRequest(body.read());
+        int partition = partitionOf(topic, message, nowMs);
+        ByteBuffer batch = new BatchBuilder()
+                .append(nowMs, message.key(), message.value(), message.headers())
+                .build();
+        ProduceRequest request = new ProduceRequest()
+                .acks(ACKS_ALL)
+                .timeoutMs(TIMEOUT_MS)
+                .topicData(List.of(new ProduceRequest.TopicProduceData()
+                        .name(topicName)
+                        .topicId(topic.topicId())
+                        .partitionData(List.of(new ProduceRequest.PartitionProduceData()
+                                .index(partition)
+                                .records(new BufferRecords(batch))))));
+        ProduceResponse.PartitionProduceResponse answer = client.askOnce(
+                        leader(topic, partition), ApiKey.PRODUCE, request, ProduceResponse::read)
+                .responses()
+                .getFirst()
+                .partitionResponses()
+                .getFirst();
+        if (answer.errorCode() != ErrorCode.NONE.code()) {
+            String why = answer.errorMessage() == null
+                    ? ErrorCode.forCode(answer.errorCode()).text()
+                    : answer.errorMessage();
+            int status = Refusal.isForbidden(answer.errorCode()) ? Refusal.FORBIDDEN : Refusal.BAD_MESSAGE;
+            throw new Refusal(status, "the message was refused: " + why);
+        }
+        return new JsonObject().put("partition", partition).put("offset", answer.baseOffset());
+    }
+
+    private BatchRecord stored(MetadataResponse.MetadataResponseTopic topic) throws IOException, Refusal {
+        String[] place = query.text("again").split(":", -1);
+        try {
+            int partition = Integer.parseInt(place[0]);
+            Fetches.Source source = new Fetches.Source(
+                    topic.topicId(), new TopicPartition(topic.name(), partition), leader(topic, partition));
+            return MessageReader.one(client, source, Long.parseLong(place[1]));
+        } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
+            throw Refusal.wrong("\"again\" must be a partition and an offset, such as 0:1200");
+        }
+    }
+
+    private BatchRecord fromRequest(byte[] body) throws Refusal {
+        List<RecordHeader> headers = new ArrayList<>();
+        for (String header : query.texts("header")) {
+            int colon = header.indexOf(':');
+            if (colon < 0) {
+                throw Refusal.wrong("header must be a name and a value, such as source:console");
+            }
+            ByteBuffer value = ByteBuffer.wrap(header.substring(colon + 1).getBytes(StandardCharsets.UTF_8));
+            headers.add(new RecordHeader(header.substring(0, colon), value));
+        }
+        ByteBuffer key = query.bytes("key").map(ByteBuffer::wrap).orElse(null);
+        return new BatchRecord(0, 0, key, query.flag("tombstone") ? null : ByteBuffer.wrap(body), headers);
+    }
+
+    /**
+     * Returns the partition that the query names, or the one for the message's key. Without a key, any partition with a
+     * leader will do.
+     */
+    private int partitionOf(MetadataResponse.MetadataResponseTopic topic, BatchRecord message, long nowMs)
+            throws Refusal {
+        OptionalLong wanted = query.number("partition");
+        int partitions = topic.partitions().size();
+        if (wanted.isPresent()) {
+            if (wanted.getAsLong() >= partitions) {
+                throw Refusal.notFound(topic.name() + " has no partition " + wanted.getAsLong());
+            }
+            return (int) wanted.getAsLong();
+        }
+        if (message.key() == null) {
+            int[] writable = topic.partitions().stream()
+                    .filter(candidate -> candidate.leaderId() >= 0)
+                    .mapToInt(MetadataResponse.MetadataResponsePartition::partitionIndex)
+                    .toArray();
+            return writable.length == 0 ? 0 : writable[(int) (nowMs % writable.length)];
+        }
+        byte[] key = new byte[message.key().remaining()];
+        message.key().get(message.key().position(), key);
+        return KeyHash.partition(key, partitions);
+    }
+
+    private static int leader(MetadataResponse.MetadataResponseTopic topic, int partition) throws Refusal {
+        for (MetadataResponse.MetadataResponsePartition candidate : topic.partitions()) {
+            if (candidate.partitionIndex() == partition) {
+                if (candidate.leaderId() < 0) {
+                    throw Refusal.unavailable(topic.name() + "-" + partition + " has no leader");
+                }
+                return candidate.leaderId();
+            }
+        }
+        throw Refusal.notFound(topic.name() + " has no partition " + partition);
+    }
+}

@@ -1,0 +1,313 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.broker.text.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/**
+ * Renders the data for the web console's pages as JSON. Sizes are in bytes, and times in milliseconds. Null stands for
+ * what the viewer may not know. The field {@code refused} then has Kafka's reason.
+ */
+final class Pages {
+    private static final int ROWS = 100;
+    private static final int ROWS_MAX = 1_000;
+    private static final int READERS_MAX = 5;
+
+    private Pages() {}
+
+    /** The start page: the most urgent problem of the cluster, if any, and this broker's traffic and errors. */
+    static JsonObject now(View view, int brokerId) {
+        Snapshot snapshot = view.snapshot();
+        Condition condition = Condition.of(snapshot, view.problem());
+        JsonObject json = new JsonObject()
+                .put("time", snapshot.takenAtMs())
+                .put("broker", brokerId)
+                .put("cluster", snapshot.clusterId())
+                .put("level", condition.level().name().toLowerCase(Locale.ROOT))
+                .put("sentence", condition.sentence())
+                .put(
+                        "recordsPerS",
+                        snapshot.topics().values().stream()
+                                .mapToDouble(Snapshot.Topic::recordsPerS)
+                                .sum());
+        if (!snapshot.sight().hasCluster()) {
+            return putRefused(json, snapshot)
+                    .putNull("traffic")
+                    .putNull("folders")
+                    .putNull("errors");
+        }
+        return json.put(
+                        "traffic",
+                        view.traffic(),
+                        point -> new JsonObject()
+                                .put("time", point.atMs())
+                                .put("inBytesPerS", point.inBytesPerS())
+                                .put("outBytesPerS", point.outBytesPerS()))
+                .put("folders", snapshot.folders(), Pages::folder)
+                .put(
+                        "errors",
+                        view.errors(),
+                        error -> new JsonObject()
+                                .put("api", error.api())
+                                .put("error", error.error())
+                                .put("total", error.total())
+                                .put("recent", error.recent()));
+    }
+
+    private static JsonObject putRefused(JsonObject json, Snapshot snapshot) {
+        return json.put("refused", snapshot.sight().refused());
+    }
+
+    private static JsonObject putGroupsMissing(JsonObject json, Snapshot snapshot) {
+        return snapshot.groupsMissing().isEmpty() ? json : json.put("groupsMissing", snapshot.groupsMissing());
+    }
+
+    private static JsonObject folder(Snapshot.Folder folder) {
+        return new JsonObject()
+                .put("broker", folder.brokerId())
+                .put("path", folder.path())
+                .put("totalBytes", folder.totalBytes())
+                .put("usableBytes", folder.usableBytes())
+                .put("error", folder.error());
+    }
+
+    /** The topics, sorted by traffic, size or name. Internal topics are left out unless the query asks for them. */
+    static JsonObject topics(View view, Query query) throws Refusal {
+        Snapshot snapshot = view.snapshot();
+        String find = query.text("find").toLowerCase(Locale.ROOT);
+        boolean withInternal = query.flag("internal");
+        List<Snapshot.Topic> found = snapshot.topics().values().stream()
+                .filter(topic -> withInternal || !topic.isInternal())
+                .filter(topic -> topic.name().toLowerCase(Locale.ROOT).contains(find))
+                .sorted(order(query.text("sort")))
+                .toList();
+        int rows = Math.min(found.size(), query.number("limit", ROWS, ROWS_MAX));
+        Map<String, List<Reader>> readers = readers(snapshot);
+        boolean areAllKnown = snapshot.hasReaders();
+        return putGroupsMissing(new JsonObject(), snapshot)
+                .put("time", snapshot.takenAtMs())
+                .put("found", found.size())
+                .put(
+                        "topics",
+                        found.subList(0, rows),
+                        topic -> putReaders(topic(topic), readers.getOrDefault(topic.name(), List.of()), areAllKnown));
+    }
+
+    private static Comparator<Snapshot.Topic> order(String sort) throws Refusal {
+        Comparator<Snapshot.Topic> byName = Comparator.comparing(Snapshot.Topic::name);
+        return switch (sort) {
+            case "", "rate" ->
+                Comparator.comparingInt(Pages::magnitude).reversed().thenComparing(byName);
+            case "size" ->
+                Comparator.comparingLong(Snapshot.Topic::sizeBytes).reversed().thenComparing(byName);
+            case "name" -> byName;
+            default -> throw Refusal.wrong("sort must be rate, size or name");
+        };
+    }
+
+    /** Equal for topics that are about equally busy, so that rows do not change places each second. */
+    private static int magnitude(Snapshot.Topic topic) {
+        return Math.getExponent(topic.recordsPerS());
+    }
+
+    private static JsonObject topic(Snapshot.Topic topic) {
+        return new JsonObject()
+                .put("name", topic.name())
+                .put("internal", topic.isInternal())
+                .put("partitionCount", topic.partitions().size())
+                .put("recordsPerS", topic.recordsPerS())
+                .putKnown("sizeBytes", topic.sizeBytes());
+    }
+
+    /** A group that reads a topic, with its positions in that topic. */
+    private record Reader(Snapshot.Group group, List<Snapshot.Position> positions) {
+        OptionalLong lag() {
+            return Snapshot.Position.lag(positions);
+        }
+    }
+
+    /** For each topic, the groups that have committed offsets. The group with the largest lag comes first. */
+    private static Map<String, List<Reader>> readers(Snapshot snapshot) {
+        Map<String, List<Reader>> readers = new HashMap<>();
+        for (Snapshot.Group group : snapshot.groups().values()) {
+            Map<String, List<Snapshot.Position>> byTopic = group.positions().stream()
+                    .collect(Collectors.groupingBy(
+                            position -> position.partition().topic()));
+            byTopic.forEach((topic, positions) ->
+                    readers.computeIfAbsent(topic, unused -> new ArrayList<>()).add(new Reader(group, positions)));
+        }
+        readers.values()
+                .forEach(ofTopic -> ofTopic.sort(
+                        Comparator.comparingLong((Reader reader) -> reader.lag().orElse(0))
+                                .reversed()));
+        return readers;
+    }
+
+    private static JsonObject putReaders(JsonObject json, List<Reader> readers, boolean areAllKnown) {
+        // Groups that the user may not see may read the topic, too.
+        boolean isKnown = areAllKnown || !readers.isEmpty();
+        return json.put("readers", readers.subList(0, Math.min(readers.size(), READERS_MAX)), Pages::reader)
+                .putKnown("readerCount", isKnown ? readers.size() : -1);
+    }
+
+    private static JsonObject reader(Reader reader) {
+        JsonObject json = new JsonObject()
+                .put("group", reader.group().name())
+                .put("state", reader.group().state());
+        return putLag(json, reader.positions());
+    }
+
+    /** Adds the lag in several partitions. {@code atLeast} names the numbers that lack some of the partitions. */
+    private static JsonObject putLag(JsonObject json, List<Snapshot.Position> positions) {
+        OptionalLong lag = Snapshot.Position.lag(positions);
+        OptionalLong lagMs = Snapshot.Position.lagMs(positions);
+        List<String> partial = new ArrayList<>();
+        if (lag.isPresent()
+                && positions.stream().anyMatch(position -> position.lag().isEmpty())) {
+            partial.add("lag");
+        }
+        if (lagMs.isPresent()
+                && positions.stream().anyMatch(position -> position.lagMs().isEmpty())) {
+            partial.add("lagMs");
+        }
+        put(put(json, "lag", lag), "lagMs", lagMs);
+        return partial.isEmpty() ? json : json.putTexts("atLeast", partial);
+    }
+
+    private static JsonObject put(JsonObject json, String name, OptionalLong value) {
+        return value.isPresent() ? json.put(name, value.getAsLong()) : json.putNull(name);
+    }
+
+    /** One topic with its partitions. */
+    static JsonObject topic(View view, String name) throws Refusal {
+        Snapshot.Topic topic = view.snapshot().topics().get(name);
+        if (topic == null) {
+            throw Refusal.notFound("there is no topic " + name);
+        }
+        List<Reader> readers = readers(view.snapshot()).getOrDefault(name, List.of());
+        return putReaders(
+                        putGroupsMissing(topic(topic), view.snapshot()),
+                        readers,
+                        view.snapshot().hasReaders())
+                .put("time", view.snapshot().takenAtMs())
+                .put("id", topic.id().toString())
+                .put(
+                        "partitions",
+                        topic.partitions(),
+                        partition -> new JsonObject()
+                                .put("partition", partition.index())
+                                .put("leader", partition.leader())
+                                .putNumbers("replicas", partition.replicas())
+                                .putNumbers("inSync", partition.inSync())
+                                .put("endOffset", partition.endOffset())
+                                .put("recordsPerS", partition.recordsPerS())
+                                .putKnown("sizeBytes", partition.sizeBytes()));
+    }
+
+    /** The groups. The group with the largest lag comes first. */
+    static JsonObject groups(View view, Query query) throws Refusal {
+        Snapshot snapshot = view.snapshot();
+        String find = query.text("find").toLowerCase(Locale.ROOT);
+        List<Snapshot.Group> found = snapshot.groups().values().stream()
+                .filter(group -> group.name().toLowerCase(Locale.ROOT).contains(find))
+                .sorted(Comparator.comparingLong(
+                                (Snapshot.Group group) -> group.lag().orElse(0))
+                        .reversed()
+                        .thenComparing(Snapshot.Group::name))
+                .toList();
+        int rows = Math.min(found.size(), query.number("limit", ROWS, ROWS_MAX));
+        return putGroupsMissing(new JsonObject(), snapshot)
+                .put("time", snapshot.takenAtMs())
+                .put("found", found.size())
+                .put("groups", found.subList(0, rows), group -> group(group, snapshot.sight()));
+    }
+
+    private static JsonObject group(Snapshot.Group group, Snapshot.Sight sight) {
+        JsonObject json = new JsonObject()
+                .put("name", group.name())
+                .put("type", group.type())
+                .put("state", group.state())
+                .putKnown(
+                        "memberCount",
+                        group.members() == null ? -1 : group.members().size())
+                .put("lagPerS", group.lagPerS())
+                .put("lastChange", group.lastChange());
+        if (!group.positions().isEmpty()) {
+            return putLag(json, group.positions());
+        }
+        // The group may have committed offsets that the user may not see.
+        return json.putKnown("lag", sight.hasTopics() && group.members() != null ? 0 : -1)
+                .putNull("lagMs");
+    }
+
+    /**
+     * One group with its members and its committed offsets. Shows at most {@code ROWS_MAX} partitions, those with the
+     * largest lag.
+     */
+    static JsonObject group(View view, String name) throws Refusal {
+        Snapshot.Group group = view.snapshot().groups().get(name);
+        if (group == null) {
+            String missing = view.snapshot().groupsMissing();
+            throw missing.isEmpty()
+                    ? Refusal.notFound("there is no group " + name)
+                    : Refusal.unavailable("the group " + name + " cannot be looked up now: " + missing);
+        }
+        return group(group, view.snapshot().sight())
+                .put("time", view.snapshot().takenAtMs())
+                .put("coordinator", group.coordinator())
+                .put("positionCount", group.positions().size())
+                .put(
+                        "members",
+                        group.members() == null ? List.of() : group.members(),
+                        member -> new JsonObject()
+                                .put("id", member.id())
+                                .put("client", member.clientId())
+                                .put("host", member.host()))
+                .put(
+                        "positions",
+                        group.positions().stream()
+                                .sorted(Comparator.comparingLong((Snapshot.Position position) ->
+                                                position.lag().orElse(0))
+                                        .reversed())
+                                .limit(ROWS_MAX)
+                                .sorted(Comparator.comparing(Snapshot.Position::partition))
+                                .toList(),
+                        position -> {
+                            JsonObject json = new JsonObject()
+                                    .put("topic", position.partition().topic())
+                                    .put("partition", position.partition().partition())
+                                    .put("committed", position.committed());
+                            return put(put(json, "lag", position.lag()), "lagMs", position.lagMs());
+                        });
+    }
+
+    /** The brokers and their data folders. */
+    static JsonObject cluster(View view) {
+        Snapshot snapshot = view.snapshot();
+        Map<Integer, Snapshot.Load> loads = snapshot.loads();
+        boolean hasTopics = snapshot.sight().hasTopics();
+        JsonObject json = new JsonObject()
+                .put("time", snapshot.takenAtMs())
+                .put("cluster", snapshot.clusterId())
+                .put("brokers", snapshot.brokers(), broker -> {
+                    Snapshot.Load load = loads.getOrDefault(broker.id(), Snapshot.Load.NONE);
+                    return new JsonObject()
+                            .put("id", broker.id())
+                            .put("address", broker.host() + ":" + broker.port())
+                            .put("rack", broker.rack())
+                            .put("problem", snapshot.unreachable().get(broker.id()))
+                            .putKnown("leads", hasTopics ? load.leads() : -1)
+                            .putKnown("replicas", hasTopics ? load.replicas() : -1)
+                            .putKnown("behind", hasTopics ? load.behind() : -1);
+                });
+        return snapshot.sight().hasCluster()
+                ? json.put("folders", snapshot.folders(), Pages::folder)
+                : putRefused(json.putNull("folders"), snapshot);
+    }
+}

@@ -1,0 +1,203 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.io.Uuid;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.LongBinaryOperator;
+
+/**
+ * The state of the cluster at one time. Immutable, and shared by all viewers of the console.
+ *
+ * @param takenAtMs the time of the snapshot, in milliseconds since 1970
+ * @param brokers all that are registered, also those that do not run
+ * @param topics by name, in order
+ * @param groups by name, in order
+ * @param unreachable brokers that do not run or did not answer, and why
+ * @param groupsMissing the reason why {@code groups} may lack some that the viewer may see; empty if it has all
+ * @param sight what the viewer may see of the cluster
+ */
+record Snapshot(
+        long takenAtMs,
+        String clusterId,
+        List<Broker> brokers,
+        Map<String, Topic> topics,
+        Map<String, Group> groups,
+        List<Folder> folders,
+        Map<Integer, String> unreachable,
+        String groupsMissing,
+        Sight sight) {
+
+    static final Snapshot NONE = none(Sight.ALL);
+
+    /** The snapshot before the first census. */
+    static Snapshot none(Sight sight) {
+        return new Snapshot(
+                0, "", List.of(), Map.of(), Map.of(), List.of(), Map.of(), "the brokers have not answered yet", sight);
+    }
+
+    /**
+     * The part of the cluster that a viewer may see. All other topics and groups are missing in the snapshot.
+     *
+     * @param isWhole true if the brokers have no logins, so that nothing is missing
+     * @param hasTopics true if no topic is missing
+     * @param refused Kafka's reason if the viewer lacks the right to describe the cluster; empty otherwise. The sizes
+     *     of topics, the data folders and the traffic are unknown then
+     */
+    record Sight(boolean isWhole, boolean hasTopics, String refused) {
+        static final Sight ALL = new Sight(true, true, "");
+        static final Sight WHOLE_CLUSTER = new Sight(false, true, "");
+        static final Sight SOME_TOPICS = new Sight(false, false, "");
+        static final Sight UNKNOWN = new Sight(false, false, "the broker has not said yet if you may see it");
+
+        static Sight atFirst(ClusterClient.Home home) {
+            return home.login().isPresent() ? UNKNOWN : ALL;
+        }
+
+        boolean hasCluster() {
+            return refused.isEmpty();
+        }
+    }
+
+    /** A copy in which the topics of {@code newer} replace those of the same names. */
+    Snapshot with(Map<String, Topic> newer) {
+        Map<String, Topic> all = new TreeMap<>(topics);
+        all.putAll(newer);
+        return new Snapshot(takenAtMs, clusterId, brokers, all, groups, folders, unreachable, groupsMissing, sight);
+    }
+
+    /** True if the groups that read a topic are known. The viewer may lack the right to describe some groups. */
+    boolean hasReaders() {
+        return groupsMissing.isEmpty()
+                && sight.hasCluster()
+                && groups.values().stream().allMatch(group -> group.members() != null);
+    }
+
+    /** The partitions of each broker, counted. A broker without any is left out. */
+    Map<Integer, Load> loads() {
+        Map<Integer, Load> loads = new HashMap<>();
+        for (Topic topic : topics.values()) {
+            for (Partition partition : topic.partitions()) {
+                for (int broker : partition.replicas()) {
+                    int leads = broker == partition.leader() ? 1 : 0;
+                    int behind = partition.inSync().contains(broker) ? 0 : 1;
+                    loads.merge(broker, new Load(leads, 1, behind), Load::plus);
+                }
+            }
+        }
+        return loads;
+    }
+
+    record Broker(int id, String host, int port, String rack) {}
+
+    /**
+     * @param leads the partitions that a broker leads
+     * @param replicas the partitions of which it has a replica, including those that it leads
+     * @param behind its replicas that are not in sync
+     */
+    record Load(int leads, int replicas, int behind) {
+        static final Load NONE = new Load(0, 0, 0);
+
+        private Load plus(Load other) {
+            return new Load(leads + other.leads, replicas + other.replicas, behind + other.behind);
+        }
+    }
+
+    /**
+     * A data folder of a broker.
+     *
+     * @param error the reason why the broker cannot use the folder; null if it can
+     */
+    record Folder(int brokerId, String path, long totalBytes, long usableBytes, String error) {}
+
+    record Topic(String name, Uuid id, boolean isInternal, List<Partition> partitions) {
+        /** Negative if it is unknown. */
+        long sizeBytes() {
+            return partitions.stream().mapToLong(Partition::sizeBytes).sum();
+        }
+
+        double recordsPerS() {
+            return partitions.stream().mapToDouble(Partition::recordsPerS).sum();
+        }
+
+        /** Replaces the end offsets of the partitions in {@code ends}. */
+        Topic withEnds(Map<TopicPartition, Long> ends) {
+            List<Partition> renewed = new ArrayList<>();
+            for (Partition partition : partitions) {
+                Long end = ends.get(new TopicPartition(name, partition.index()));
+                renewed.add(end == null ? partition : partition.withEndOffset(end));
+            }
+            return new Topic(name, id, isInternal, List.copyOf(renewed));
+        }
+    }
+
+    /**
+     * @param leader -1 if there is none
+     * @param endOffset the offset after the last record that consumers may read; -1 if it is unknown
+     * @param sizeBytes the size of the leader's log; -1 if the viewer may not know it
+     */
+    record Partition(
+            int index,
+            int leader,
+            List<Integer> replicas,
+            List<Integer> inSync,
+            long endOffset,
+            double recordsPerS,
+            long sizeBytes) {
+        Partition withEndOffset(long newEndOffset) {
+            return new Partition(index, leader, replicas, inSync, newEndOffset, recordsPerS, sizeBytes);
+        }
+    }
+
+    /**
+     * @param coordinator the broker that answers for the group
+     * @param members null if the viewer may not know them
+     * @param lagPerS how fast the lag grows, in records per second; negative if it shrinks
+     * @param lastChange the last change of its members, in words; empty if the console has seen none
+     */
+    record Group(
+            String name,
+            String type,
+            String state,
+            int coordinator,
+            List<Member> members,
+            List<Position> positions,
+            double lagPerS,
+            String lastChange) {
+        OptionalLong lag() {
+            return Position.lag(positions);
+        }
+    }
+
+    record Member(String id, String clientId, String host) {}
+
+    /**
+     * The progress of a group in a partition.
+     *
+     * @param lag the number of records that the group has not committed; empty while no leader tells where the
+     *     partition ends
+     * @param lagMs the age of the oldest such record; empty if it was not looked up
+     */
+    record Position(TopicPartition partition, long committed, OptionalLong lag, OptionalLong lagMs) {
+        /**
+         * The lag in several partitions, as far as it is known. Empty rather than 0 if it is unknown in one of them.
+         */
+        static OptionalLong lag(List<Position> positions) {
+            return combine(positions.stream().map(Position::lag).toList(), Long::sum);
+        }
+
+        /** The highest known age in several partitions. Empty rather than 0 if it is unknown in one of them. */
+        static OptionalLong lagMs(List<Position> positions) {
+            return combine(positions.stream().map(Position::lagMs).toList(), Math::max);
+        }
+
+        private static OptionalLong combine(List<OptionalLong> values, LongBinaryOperator together) {
+            long known = values.stream().mapToLong(value -> value.orElse(0)).reduce(0, together);
+            return known == 0 && values.contains(OptionalLong.empty()) ? OptionalLong.empty() : OptionalLong.of(known);
+        }
+    }
+}

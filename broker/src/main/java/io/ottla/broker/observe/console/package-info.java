@@ -1,0 +1,48 @@
+/**
+ * The console: web pages about this broker and its cluster, and the same facts as JSON under {@code /api}.
+ *
+ * <pre>
+ *  browsers ──► ConsoleEndpoint ──► Guard     refuses unknown host names, and pages of other sites
+ *                    │        └─────► Users     logs in to the broker as the user, if clients need a login
+ *                    │
+ *                   Api           one for each user; one for all without logins
+ *                    │
+ *                    ├─ pages ──► Watch ──► Census ──┐
+ *                    │              └─ Metrics       │
+ *                    └─ messages ─► MessageReader,   ├─► ClusterClient ─► listeners of the brokers
+ *                                   MessageSender ───┘
+ * </pre>
+ *
+ * <p><b>Threads.</b> The console reads only the metrics of the broker directly. For all other facts, it connects to the
+ * brokers' listeners like any client. So the limits and quotas of clients apply to the console. Answers are decoded on
+ * the console's own threads: one virtual thread for each HTTP request, and one for {@code Watch}.
+ *
+ * <p><b>Access.</b> The console uses one listener for clients, and takes on its TLS and its logins. It asks the brokers
+ * as the user who asks the console. So the brokers decide what the user may see, and the console has no rules of its
+ * own. Only the traffic and the errors come from this broker's metrics. They are shown to users who may describe the
+ * cluster. Each user has an {@code Api}, so that no kept answer reaches another user.
+ *
+ * <p><b>Cost.</b> {@code Watch} takes a snapshot once a second, and all viewers with the same {@code Api} share it.
+ * {@code Census} asks the brokers for offsets, sizes and groups. The interval between two censuses is 400 times the
+ * duration of a census. For example, it is 4 s if a census takes 10 ms. Between two censuses, {@code Watch} asks each
+ * second for the end offsets of topics whose pages are open. A page is rendered once for each snapshot. Viewers of the
+ * same messages share one answer, too. Ten seconds after the last request, {@code Watch} ends and closes its
+ * connections.
+ *
+ * <p><b>Live answers.</b> An HTTP request costs the broker more than rendering a page. So an open page does not send a
+ * request each second. Under {@code /live}, {@link io.ottla.broker.observe.console.ConsoleEndpoint} keeps an answer open for
+ * some seconds, and sends the page again when it has changed.
+ *
+ * <p><b>Rates</b> of bytes and requests come from the counters in {@link io.ottla.broker.metrics.Metrics}. Rates of
+ * records come from offsets. The console needs no counters of its own.
+ *
+ * <p><b>Messages</b> are read by Fetch, without a group, so no offset is ever committed. Each request is bounded in
+ * records and in bytes, long values are cut off, and only a few such requests are answered at a time.
+ *
+ * <p><b>Sending</b> is by Produce, the only request of the console that changes the cluster. Pages of other sites
+ * cannot send records. {@code Guard} requires a header that they cannot add.
+ *
+ * <p>The console is in this module because another jar would delay each start. Its classes are loaded only if
+ * {@code ottla.console.listener} is set.
+ */
+package io.ottla.broker.observe.console;

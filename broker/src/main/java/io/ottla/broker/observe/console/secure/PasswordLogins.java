@@ -1,0 +1,51 @@
+package io.ottla.broker.observe.console.secure;
+
+import io.ottla.broker.security.jaas.Credentials;
+import io.ottla.broker.security.sasl.PasswordLogin;
+import io.ottla.broker.security.sasl.SaslMechanism;
+import io.ottla.broker.security.sasl.SaslSettings;
+import io.ottla.controller.image.SecurityImage;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Chooses the mechanisms by which the console logs in as a user. A listener may know some of its users by PLAIN, and
+ * others by SCRAM. A login by each mechanism would count as a failure for all but one of them.
+ */
+public final class PasswordLogins {
+    /** The strongest first. */
+    private static final List<SaslMechanism> MECHANISMS =
+            List.of(SaslMechanism.SCRAM_SHA_512, SaslMechanism.SCRAM_SHA_256, SaslMechanism.PLAIN);
+
+    private final SaslSettings settings;
+    private final Supplier<SecurityImage> users;
+
+    /**
+     * @param settings of the listener. It has a mechanism with passwords
+     * @param users returns the cluster's current users of SCRAM
+     */
+    public PasswordLogins(SaslSettings settings, Supplier<SecurityImage> users) {
+        this.settings = settings;
+        this.users = users;
+    }
+
+    /**
+     * Returns the logins to try, in this order. An unknown user gets one, too. So the broker refuses it with the usual
+     * delay, and counts it.
+     */
+    List<PasswordLogin> of(Credentials user) {
+        List<PasswordLogin> possible = MECHANISMS.stream()
+                .filter(settings.mechanisms()::contains)
+                .map(mechanism -> new PasswordLogin(mechanism, user))
+                .toList();
+        List<PasswordLogin> promising =
+                possible.stream().filter(login -> isKnown(login, user)).toList();
+        return promising.isEmpty() ? possible.subList(0, 1) : promising;
+    }
+
+    private boolean isKnown(PasswordLogin login, Credentials user) {
+        return login.mechanism() == SaslMechanism.PLAIN
+                ? settings.plainUsers().containsKey(user.user())
+                : login.isKnownTo(users.get());
+    }
+}

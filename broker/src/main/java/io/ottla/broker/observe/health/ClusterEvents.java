@@ -1,0 +1,141 @@
+package io.ottla.broker.observe.health;
+
+import io.ottla.controller.ImageListener;
+import io.ottla.controller.image.BrokerRegistration;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ImageDelta;
+import io.ottla.controller.image.ImageDelta.ChangedPartition;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.TopicImage;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Logs, at the active controller, which brokers leave the cluster and return, which partitions are left without a
+ * leader, and which get a leader that may lack records. Called on the controller's thread.
+ */
+public final class ClusterEvents implements ImageListener {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterEvents.class);
+    private static final int NAMES_MAX = 50;
+
+    private final BooleanSupplier isActive;
+    /** The brokers that have left: they have stopped, or the controller hears nothing from them. */
+    private final Set<Integer> away = new HashSet<>();
+
+    /** @param isActive tells if this node is the active controller */
+    public ClusterEvents(BooleanSupplier isActive) {
+        this.isActive = isActive;
+    }
+
+    /** A line for the log. */
+    record Event(Level level, String text) {}
+
+    @Override
+    public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+        events(before, after, delta).forEach(event -> LOG.atLevel(event.level()).log(event.text()));
+    }
+
+    /**
+     * Returns the events to log, or none if this node is not the active controller. An inactive controller still notes
+     * which brokers are away, because it may become active before they return.
+     */
+    List<Event> events(ClusterImage before, ClusterImage after, ImageDelta delta) {
+        boolean reports = isActive.getAsBoolean();
+        List<Event> events = new ArrayList<>();
+        for (int id : delta.brokers()) {
+            BrokerRegistration earlier = before.nodes().broker(id);
+            BrokerRegistration now = after.nodes().broker(id);
+            if (earlier == null || now == null) {
+                continue;
+            }
+            if (hasLeft(earlier, now)) {
+                away.add(id);
+                if (reports) {
+                    events.add(departure(now, after));
+                }
+            } else if (!now.fenced() && away.remove(id) && reports) {
+                events.add(new Event(Level.INFO, "Broker " + id + " is back"));
+            }
+        }
+        if (reports && !isOnlyBrokerDown(after)) {
+            List<ChangedPartition> changed = delta.changedPartitions();
+            addLeaderless(changed, events);
+            addUnclean(changed, events);
+        }
+        return events;
+    }
+
+    /** The stop of a cluster's only broker leaves all partitions without a leader. That is no reason for a warning. */
+    private static boolean isOnlyBrokerDown(ClusterImage image) {
+        Collection<BrokerRegistration> brokers = image.nodes().allBrokers();
+        return brokers.size() == 1
+                && !image.nodes().isActive(brokers.iterator().next().id());
+    }
+
+    /** Tells if the broker has left. A starting broker is also fenced at first, but has a new epoch. */
+    private static boolean hasLeft(BrokerRegistration before, BrokerRegistration after) {
+        return !before.fenced() && after.fenced() && before.epoch() == after.epoch();
+    }
+
+    private static Event departure(BrokerRegistration broker, ClusterImage image) {
+        String replicas = ". Replicas on it: " + replicasOn(broker.id(), image);
+        return broker.inControlledShutdown()
+                ? new Event(Level.INFO, "Broker " + broker.id() + " has stopped" + replicas)
+                : new Event(
+                        Level.WARN,
+                        "Broker " + broker.id() + " is away" + replicas + ". Start it again, or look at its network");
+    }
+
+    private static long replicasOn(int broker, ClusterImage image) {
+        long count = 0;
+        for (TopicImage topic : image.topics().all()) {
+            for (PartitionRegistration partition : topic.partitions().values()) {
+                count += partition.replicas().contains(broker) ? 1 : 0;
+            }
+        }
+        return count;
+    }
+
+    private static void addLeaderless(List<ChangedPartition> changed, List<Event> events) {
+        List<String> names = new ArrayList<>();
+        Set<Integer> complete = new TreeSet<>();
+        for (ChangedPartition partition : changed) {
+            PartitionRegistration now = partition.after();
+            if (partition.before().hasLeader() && !now.hasLeader()) {
+                names.add(partition.name());
+                complete.addAll(now.isr().toList());
+                complete.addAll(now.elr().toList());
+            }
+        }
+        if (!names.isEmpty()) {
+            events.add(new Event(
+                    Level.WARN,
+                    "Partitions that can be neither read nor written: " + names.size() + ", such as " + names.getFirst()
+                            + ". Complete replicas are on the brokers " + complete
+                            + ". Start them, or look at their data folders"));
+        }
+    }
+
+    /** Leaves out partitions with a single replica: after each crash, it returns by an unclean election. */
+    private static void addUnclean(List<ChangedPartition> changed, List<Event> events) {
+        List<String> names = changed.stream()
+                .filter(partition -> partition.after().replicas().size() > 1 && ClusterHealth.isUnclean(partition))
+                .map(ChangedPartition::name)
+                .toList();
+        if (!names.isEmpty()) {
+            events.add(new Event(
+                    Level.WARN,
+                    "Partitions whose new leader may lack committed records (unclean election): " + names.size()
+                            + (names.size() > NAMES_MAX ? ", such as " : ", namely ")
+                            + String.join(", ", names.subList(0, Math.min(names.size(), NAMES_MAX)))));
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.ottla.broker.observe.health;
+
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.controller.ImageListener;
+import io.ottla.controller.Metadata;
+import io.ottla.controller.image.BrokerRegistration;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ImageDelta;
+import io.ottla.controller.image.ImageDelta.ChangedPartition;
+import io.ottla.controller.image.LeaderRecoveryState;
+import io.ottla.controller.image.PartitionRegistration;
+import java.util.function.Predicate;
+
+/**
+ * A controller's metrics about the whole cluster. Only the active controller counts elections. The gauges of the other
+ * controllers are 0. So the sum over all nodes is right. Called on the controller's thread, and by the readers of the
+ * metrics.
+ */
+public final class ClusterHealth implements ImageListener {
+    private final Metadata metadata;
+    private final int nodeId;
+    private final Counter uncleanElections;
+
+    public ClusterHealth(Metadata metadata, int nodeId, Metrics metrics) {
+        this.metadata = metadata;
+        this.nodeId = nodeId;
+        this.uncleanElections = metrics.counter(MetricName.of("cluster_unclean_elections_total"));
+        metrics.gauge(MetricName.of("cluster_active_controllers"), () -> isActive() ? 1 : 0);
+        metrics.gauge(MetricName.of("cluster_fenced_brokers"), this::fencedBrokers);
+        metrics.gauge(MetricName.of("cluster_offline_partitions"), () -> count(partition -> !partition.hasLeader()));
+        metrics.gauge(
+                MetricName.of("cluster_preferred_replica_imbalance"),
+                () -> count(partition -> !partition.isLedByPreferred()));
+    }
+
+    private boolean isActive() {
+        return metadata.quorum().leaderId().orElse(-1) == nodeId;
+    }
+
+    private long fencedBrokers() {
+        return isActive()
+                ? metadata.image().nodes().brokers().values().stream()
+                        .filter(BrokerRegistration::fenced)
+                        .count()
+                : 0;
+    }
+
+    private long count(Predicate<PartitionRegistration> test) {
+        if (!isActive()) {
+            return 0;
+        }
+        return metadata.image().topics().all().stream()
+                .flatMap(topic -> topic.partitions().values().stream())
+                .filter(test)
+                .count();
+    }
+
+    @Override
+    public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+        for (ChangedPartition partition : delta.changedPartitions()) {
+            if (isUnclean(partition) && isActive()) {
+                uncleanElections.increment();
+            }
+        }
+    }
+
+    /** True if the new leader may lack committed records. It was neither in the ISR nor in the ELR. */
+    static boolean isUnclean(ChangedPartition partition) {
+        PartitionRegistration before = partition.before();
+        PartitionRegistration after = partition.after();
+        return after.hasLeader()
+                && after.leaderEpoch() > before.leaderEpoch()
+                && after.leaderRecoveryState() == LeaderRecoveryState.RECOVERING
+                && !before.isr().contains(after.leader())
+                && !before.elr().contains(after.leader());
+    }
+}

@@ -1,0 +1,154 @@
+package io.ottla.broker.observe.prometheus;
+
+import static java.util.Map.entry;
+
+import java.util.Map;
+
+/**
+ * The meaning of each metric, by its name within the broker. The texts give times in seconds, even if a name ends with
+ * {@code _ms}. {@link Exposition} converts the values. A test checks that {@code docs/metrics.md} has the same words.
+ */
+final class HelpTexts {
+    /** For example, {@code controller_connections} are the {@code connections} of the controller listener. */
+    private static final String OF_CONTROLLERS = "controller_";
+
+    private static final Map<String, String> BY_NAME = Map.ofEntries(
+            entry("requests_total", "Requests that were read"),
+            entry("request_bytes_total", "Bytes of the requests that were read"),
+            entry("request_errors_total", "Errors in answers, counted for each partition or topic"),
+            entry(
+                    "console_request_errors_total",
+                    "The part of the errors in answers that the client ottla-console got"),
+            entry("request_time_us", "Time from reading the last byte of a request to its answer, waiting included"),
+            entry("requests_in_flight_bytes", "Bytes of requests that are being read or not answered yet"),
+            entry("connections", "Open connections"),
+            entry("connections_accepted_total", "Accepted connections"),
+            entry("connections_closed_total", "Connections that have ended"),
+            entry(
+                    "connections_broken_frames_total",
+                    "Connections that were closed because their client sent something other than requests"),
+            entry("logins_accepted_total", "Logins of clients that succeeded, repeated ones included"),
+            entry("logins_refused_total", "Logins of clients that failed"),
+            entry("network_received_bytes_total", "Bytes of received requests, over all listeners"),
+            entry("network_sent_bytes_total", "Bytes of sent answers, over all listeners"),
+            entry("shard_queued_messages", "Messages that wait for a shard, the owner of some of the partitions"),
+            entry("partitions", "Partitions with a replica on this broker"),
+            entry("partitions_led", "Partitions that this broker leads"),
+            entry(
+                    "partitions_under_replicated",
+                    "Partitions that this broker leads and of which a replica is not in sync"),
+            entry(
+                    "partitions_under_min_isr",
+                    "Partitions that this broker leads and that have fewer in-sync replicas than min.insync.replicas"),
+            entry(
+                    "partitions_at_min_isr",
+                    "Partitions that this broker leads and that have just as many in-sync replicas as"
+                            + " min.insync.replicas"),
+            entry(
+                    "isr_shrinks_total",
+                    "Times that a replica left the in-sync replicas of a partition that this broker leads"),
+            entry(
+                    "isr_expands_total",
+                    "Times that a replica joined the in-sync replicas of a partition that this broker leads"),
+            entry(
+                    "follower_lag_records",
+                    "The most records that another broker lacks in a partition that this broker leads"),
+            entry("topic_written_records_total", "Records that clients have written to the topic"),
+            entry("topic_written_bytes_total", "Bytes that clients have written to the topic, as they are stored"),
+            entry("topic_read_bytes_total", "Bytes of the topic that were sent to clients"),
+            entry("topic_size_bytes", "Size of the topic's partitions that this broker leads"),
+            entry("group_lag_records", "Records that the group has not committed, in all partitions of the topic"),
+            entry("group_lag_ms", "Age of the oldest record that the group has not committed"),
+            entry("log_dir_online", "1 while the data folder is in use, 0 after it has failed"),
+            entry("log_dir_free_bytes", "Free space on the volume of the data folder"),
+            entry("log_dir_volume_bytes", "Size of the volume of the data folder"),
+            entry("build_info", "Always 1; the labels have the versions of Ottla and Java"),
+            entry("process_cpu_us_total", "CPU time that the process has taken"),
+            entry("process_start_time_ms", "Start of the process, in seconds since 1970"),
+            entry("process_resident_memory_bytes", "Memory that the process takes"),
+            entry("process_open_fds", "Open files and connections"),
+            entry("process_max_fds", "The most files and connections that the process may open"),
+            entry("jvm_memory_used_bytes", "Memory in use, by area"),
+            entry("jvm_memory_max_bytes", "The most memory that an area may take"),
+            entry("jvm_threads_current", "Threads of the JVM"),
+            entry("jvm_gc_collections_total", "Garbage collections"),
+            entry("jvm_gc_time_ms_total", "Time that garbage collections have taken"),
+            entry("cluster_active_controllers", "1 at the active controller, 0 at the other controllers"),
+            entry(
+                    "cluster_fenced_brokers",
+                    "Registered brokers that are stopped or cut off; only the active controller counts them"),
+            entry(
+                    "cluster_offline_partitions",
+                    "Partitions of the cluster that have no leader; only the active controller counts them"),
+            entry(
+                    "cluster_preferred_replica_imbalance",
+                    "Partitions that are not led by their first replica; only the active controller counts them"),
+            entry(
+                    "cluster_unclean_elections_total",
+                    "Elections of leaders that may lack committed records; only the active controller counts them"),
+            entry(
+                    "log_cleaner_max_buffer_utilization_percent",
+                    "The fullest that the table of keys was in the latest compactions"),
+            entry("log_cleaner_recopy_percent", "How much the latest compactions kept of the bytes that they read"),
+            entry("log_cleaner_max_clean_time_ms", "The duration of the longest of the latest compactions"),
+            entry(
+                    "log_cleaner_max_compaction_delay_ms",
+                    "By how much the most overdue log exceeds max.compaction.lag.ms"),
+            entry("log_cleaner_max_dirty_percent", "How much of the dirtiest log is not compacted yet"),
+            entry(
+                    "log_cleaner_time_since_last_run_ms",
+                    "Time since the logs were last checked for something to compact"),
+            entry(
+                    "log_cleaner_uncleanable_partitions",
+                    "Partitions that are no longer compacted, since their log is damaged"),
+            entry("log_cleaner_uncleanable_bytes", "Bytes in the logs of partitions that are no longer compacted"),
+            entry(
+                    "group_coordinator_partitions",
+                    "Partitions of __consumer_offsets that this broker coordinates, by state"),
+            entry(
+                    "group_coordinator_partition_load_time_ms",
+                    "How long it took to load a partition of __consumer_offsets"),
+            entry(
+                    "group_coordinator_batch_flush_time_ms",
+                    "Time from the append of a coordinator's batch until it is committed"),
+            entry("group_coordinator_groups", "Groups, by protocol and state"),
+            entry("group_coordinator_offsets", "Committed offsets that are kept"),
+            entry("group_coordinator_offset_commits_total", "Commits of offsets, counted for each partition"),
+            entry("group_coordinator_offset_deletions_total", "Committed offsets that were deleted or have expired"),
+            entry("group_coordinator_consumer_group_rebalances_total", "Rebalances of groups of the consumer protocol"),
+            entry(
+                    "transaction_coordinator_partitions",
+                    "Partitions of __transaction_state that this broker coordinates, by state"),
+            entry(
+                    "transaction_coordinator_partition_load_time_ms",
+                    "How long it took to load a partition of __transaction_state"),
+            entry(
+                    "transaction_coordinator_batch_flush_time_ms",
+                    "Time from the append of a coordinator's batch until it is committed"),
+            entry(
+                    "transaction_coordinator_transactional_ids",
+                    "Transactional ids, by the state of their latest transaction"),
+            entry(
+                    "transaction_coordinator_missing_markers",
+                    "Partitions that still need the marker of a transaction that has ended"),
+            entry(
+                    "transaction_coordinator_completions_total",
+                    "Transactions that have ended and have a marker in each partition"),
+            entry(
+                    "add_partitions_to_txn_verification_time_ms",
+                    "How long it took to verify that a batch belongs to an ongoing transaction"),
+            entry(
+                    "add_partitions_to_txn_verification_failures_total",
+                    "Partitions for which it could not be verified that a batch belongs to an ongoing transaction"));
+
+    private HelpTexts() {}
+
+    /** The meaning of a metric; null when it has no text. */
+    static String of(String name) {
+        if (!name.startsWith(OF_CONTROLLERS)) {
+            return BY_NAME.get(name);
+        }
+        String ofClients = BY_NAME.get(name.substring(OF_CONTROLLERS.length()));
+        return ofClients == null ? null : ofClients + ", at the controller listener";
+    }
+}

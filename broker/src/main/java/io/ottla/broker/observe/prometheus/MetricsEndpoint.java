@@ -1,0 +1,162 @@
+package io.ottla.broker.observe.prometheus;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.metrics.Sample;
+import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
+import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves three pages over HTTP. The threads that start and stop the broker also open and close this endpoint. Requests
+ * have threads of their own.
+ *
+ * <pre>
+ *   /metrics  the broker's metrics, as OpenMetrics or in the older text format of Prometheus
+ *   /livez    200 while the process answers
+ *   /readyz   200 while the node is ready for work; otherwise 503, and a line that says what it lacks
+ * </pre>
+ */
+public final class MetricsEndpoint implements AutoCloseable {
+    public static final String PATH = "/metrics";
+    public static final String ALIVE_PATH = "/livez";
+    public static final String READY_PATH = "/readyz";
+
+    private static final Logger LOG = LoggerFactory.getLogger(MetricsEndpoint.class);
+    private static final int DEFAULT_BACKLOG = 0;
+    private static final int NO_BODY = -1;
+    private static final String GET = "GET";
+    private static final String HEAD = "HEAD";
+    private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
+
+    private final Metrics metrics;
+    /** Reads the metrics that are measured only when a client asks for the page. */
+    private volatile Supplier<List<Sample>> scraped = List::of;
+    /** Tells why the node is not ready. */
+    private final Supplier<Optional<String>> lacking;
+
+    private final HttpServer server;
+    /** One thread for each request, so that a client that reads slowly delays no other. */
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    private final ExpositionFormatWriter text = PrometheusTextFormatWriter.create();
+    private final ExpositionFormatWriter openMetrics = OpenMetricsTextFormatWriter.create();
+
+    /** An answer: its status, the type of its body, and the body. */
+    private record Page(int status, String type, byte[] body) {
+        static Page line(int status, String text) {
+            return new Page(status, PLAIN_TEXT, (text + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Makes the answer to a request. */
+    @FunctionalInterface
+    private interface PageWriter {
+        Page write(HttpExchange exchange) throws IOException;
+    }
+
+    private MetricsEndpoint(Metrics metrics, Supplier<Optional<String>> lacking, HttpServer server) {
+        this.metrics = metrics;
+        this.lacking = lacking;
+        this.server = server;
+    }
+
+    /**
+     * Starts to serve.
+     *
+     * @param host empty for all addresses
+     * @param port 0 for any free port
+     * @param lacking returns what the node lacks to be ready, in words; empty when it is ready. Called on any thread
+     * @throws IOException when it cannot listen there
+     */
+    public static MetricsEndpoint open(String host, int port, Metrics metrics, Supplier<Optional<String>> lacking)
+            throws IOException {
+        HttpServer server;
+        try {
+            server = HttpServer.create(
+                    host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port), DEFAULT_BACKLOG);
+        } catch (IOException e) {
+            throw new IOException("metrics cannot be served at " + host + ":" + port + ": " + e.getMessage(), e);
+        }
+        MetricsEndpoint endpoint = new MetricsEndpoint(metrics, lacking, server);
+        server.setExecutor(endpoint.threads);
+        endpoint.serve(PATH, endpoint::metrics);
+        endpoint.serve(ALIVE_PATH, exchange -> Page.line(HttpURLConnection.HTTP_OK, "alive"));
+        endpoint.serve(READY_PATH, exchange -> endpoint.readiness());
+        server.start();
+        return endpoint;
+    }
+
+    /** Adds {@code samples} to the page of metrics. Each scrape calls the supplier, on any thread. */
+    public void serveAlso(Supplier<List<Sample>> samples) {
+        scraped = samples;
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
+    private void serve(String path, PageWriter writer) {
+        server.createContext(path, exchange -> answer(exchange, writer));
+    }
+
+    private static void answer(HttpExchange exchange, PageWriter writer) throws IOException {
+        try (exchange) {
+            String method = exchange.getRequestMethod();
+            if (!method.equals(GET) && !method.equals(HEAD)) {
+                exchange.getResponseHeaders().set("Allow", GET + ", " + HEAD);
+                exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_METHOD, NO_BODY);
+                return;
+            }
+            Page page = writer.write(exchange);
+            exchange.getResponseHeaders().set("Content-Type", page.type());
+            if (method.equals(HEAD)) {
+                exchange.sendResponseHeaders(page.status(), NO_BODY);
+            } else {
+                exchange.sendResponseHeaders(page.status(), page.body().length);
+                exchange.getResponseBody().write(page.body());
+            }
+        } catch (RuntimeException e) {
+            // The HTTP server would close the connection without a log line.
+            LOG.error("A request for {} failed", exchange.getHttpContext().getPath(), e);
+            throw e;
+        }
+    }
+
+    private Page metrics(HttpExchange exchange) throws IOException {
+        String accepted = exchange.getRequestHeaders().getFirst("Accept");
+        ExpositionFormatWriter format = openMetrics.accepts(accepted) ? openMetrics : text;
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        List<Sample> samples = new ArrayList<>(metrics.snapshot());
+        samples.addAll(scraped.get());
+        format.write(body, Exposition.of(samples));
+        return new Page(HttpURLConnection.HTTP_OK, format.getContentType(), body.toByteArray());
+    }
+
+    private Page readiness() {
+        return lacking.get()
+                .map(lack -> Page.line(HttpURLConnection.HTTP_UNAVAILABLE, "not ready: " + lack))
+                .orElseGet(() -> Page.line(HttpURLConnection.HTTP_OK, "ready"));
+    }
+
+    /** Closes the endpoint, without waiting for requests in progress. */
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,73 @@
+package io.ottla.broker.observe.scrape;
+
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.metrics.Sample;
+import io.ottla.broker.observe.console.GroupLags;
+import io.ottla.storage.dirs.LogDir;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.LongSupplier;
+
+/**
+ * The metrics that are read only when Prometheus asks for them: those of the process, data folders, topics and groups.
+ * Any thread may read them.
+ */
+public final class ScrapedValues implements AutoCloseable {
+    private final int seriesMax;
+    private final LongSupplier clockMs;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final List<BackgroundReading> readings = new CopyOnWriteArrayList<>();
+
+    /**
+     * Begins with the values of the process.
+     *
+     * @param seriesMax limits how many topics and groups have time series of their own
+     */
+    public ScrapedValues(int seriesMax, LongSupplier clockMs) {
+        this.seriesMax = seriesMax;
+        this.clockMs = clockMs;
+    }
+
+    /** Adds the values of a broker. Called after the broker has opened its logs. */
+    public void add(PartitionService partitions) {
+        add(new FolderValues(partitions, seriesMax));
+    }
+
+    /**
+     * Adds the disk space of the folder with the metadata log. Not called if the folder also has partitions, since
+     * {@link #add(PartitionService)} then includes the folder.
+     */
+    public void add(LogDir metadataDir) {
+        add(nowMs -> FolderValues.spaceOf(metadataDir));
+    }
+
+    /**
+     * Adds the values of the groups that the broker coordinates. Called after the broker has begun to accept clients.
+     *
+     * @param listener the address at which brokers reach this one. The listener must have neither TLS nor logins
+     */
+    public void addGroups(int brokerId, InetSocketAddress listener) {
+        GroupLags lags = new GroupLags(brokerId, listener);
+        GroupValues groups = new GroupValues(seriesMax);
+        add(nowMs -> groups.samples(lags.read(nowMs)));
+    }
+
+    private void add(BackgroundReading.Work work) {
+        readings.add(new BackgroundReading(work, threads, clockMs));
+    }
+
+    public List<Sample> samples() {
+        List<Sample> samples = new ArrayList<>(ProcessValues.samples());
+        readings.forEach(reading -> samples.addAll(reading.samples()));
+        return samples;
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

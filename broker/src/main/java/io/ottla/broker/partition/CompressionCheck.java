@@ -1,9 +1,0 @@
-package io.ottla.broker.partition;
-
-/** The values of {@code ottla.compression.check}: which compressed batches are unpacked to check their records. */
-public enum CompressionCheck {
-    /** The first batches of each connection and a few later ones. All batches of a connection that has sent a bad one. */
-    SAMPLE,
-    /** Every batch, as in Kafka. */
-    ALL
-}

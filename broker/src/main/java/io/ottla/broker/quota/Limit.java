@@ -1,7 +1,0 @@
-package io.ottla.broker.quota;
-
-/**
- * How much {@code holder} may use in a second. The {@link QuotaLedger.Kind} of the use determines the unit, such as
- * bytes for Produce requests.
- */
-record Limit(Holder holder, double perSecond) {}

@@ -1,0 +1,151 @@
+package io.ottla.broker.security.oauth;
+
+import io.ottla.broker.text.Json.InvalidJsonException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ref.WeakReference;
+import java.net.URI;
+import java.net.URLConnection;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches an issuer's public keys: at the start, from time to time, and for a token whose key is unknown. Any thread
+ * may ask for the keys.
+ */
+final class JwtKeySource {
+    private static final Logger LOG = LoggerFactory.getLogger(JwtKeySource.class);
+    private static final int LIMIT_MS = 5_000;
+    private static final int BYTES_MAX = 1 << 20;
+    private static final Executor BACKGROUND =
+            task -> Thread.ofVirtual().name("ottla-token-keys").start(task);
+
+    private final URI address;
+    private final IssuerTls tls;
+    private final long pauseNs;
+    private final int limitMs;
+
+    private final SharedAttempt attempt = new SharedAttempt();
+
+    private volatile JwtKeys keys = JwtKeys.NONE;
+
+    /** The keys of the last answer that are not used. They are not logged again. */
+    private volatile Set<String> leftOut = Set.of();
+
+    /** The end of the last attempt. */
+    private volatile long triedNs;
+
+    /** @param limitMs the time limit for a fetch */
+    JwtKeySource(URI address, IssuerTls tls, long pauseMs, int limitMs) {
+        this.address = address;
+        this.tls = tls;
+        this.limitMs = limitMs;
+        this.pauseNs = TimeUnit.MILLISECONDS.toNanos(pauseMs);
+        this.triedNs = System.nanoTime() - pauseNs;
+    }
+
+    /**
+     * Begins to fetch the keys, and does so again after each {@code refreshMs}.
+     *
+     * @param pauseMs the shortest time between two fetches, however many unknown keys the tokens name
+     */
+    static JwtKeySource open(URI address, IssuerTls tls, long refreshMs, long pauseMs) {
+        JwtKeySource source = new JwtKeySource(address, tls, pauseMs, LIMIT_MS);
+        BACKGROUND.execute(() -> source.newerThan(JwtKeys.NONE));
+        refreshLater(new WeakReference<>(source), refreshMs);
+        return source;
+    }
+
+    /**
+     * Fetches the keys after each {@code refreshMs}. Ends when nothing else uses the source, for example because its
+     * listener was closed.
+     */
+    private static void refreshLater(WeakReference<JwtKeySource> source, long refreshMs) {
+        CompletableFuture.delayedExecutor(refreshMs, TimeUnit.MILLISECONDS, BACKGROUND)
+                .execute(() -> {
+                    JwtKeySource used = source.get();
+                    if (used != null) {
+                        used.newerThan(used.keys);
+                        refreshLater(source, refreshMs);
+                    }
+                });
+    }
+
+    /** The keys that are known now. */
+    JwtKeys keys() {
+        return keys;
+    }
+
+    /**
+     * Tries to fetch newer keys than {@code known}, and waits for the issuer. Returns the keys that are known then.
+     * Makes no attempt if newer keys are here already, or during the pause after the last attempt.
+     */
+    JwtKeys newerThan(JwtKeys known) {
+        attempt.run(() -> {
+            if (keys == known && System.nanoTime() - triedNs >= pauseNs) {
+                fetch();
+                triedNs = System.nanoTime();
+            }
+        });
+        return keys;
+    }
+
+    private void fetch() {
+        try {
+            JwtKeys fetched = JwtKeys.read(read());
+            logLeftOut(fetched);
+            if (fetched.isEmpty()) {
+                LOG.warn(
+                        "The key set at {} has no key for signatures; the keys from before stay in use",
+                        AddressText.withoutLogin(address));
+            } else {
+                keys = fetched;
+            }
+        } catch (IOException | RuntimeException e) {
+            // A redirect to a port above 65535 throws an IllegalArgumentException.
+            LOG.warn(
+                    "The keys for tokens cannot be read from {}: {}",
+                    AddressText.withoutLogin(address),
+                    IssuerTls.distrust(e).orElse(AddressText.withoutLogin(e)));
+        } catch (InvalidJsonException e) {
+            LOG.warn(
+                    "The answer of {} is no key set; the keys from before stay in use. Set sasl.oauthbearer.jwks.endpoint.url to the jwks_uri of the issuer",
+                    AddressText.withoutLogin(address));
+        }
+    }
+
+    private void logLeftOut(JwtKeys fetched) {
+        fetched.leftOut().stream()
+                .distinct()
+                .filter(key -> !leftOut.contains(key))
+                .forEach(key -> LOG.info(
+                        "Of the key set at {}, this node leaves out the key {}",
+                        AddressText.withoutSecrets(address),
+                        key));
+        leftOut = Set.copyOf(fetched.leftOut());
+    }
+
+    private byte[] read() throws IOException {
+        URLConnection connection = tls.open(address);
+        connection.setConnectTimeout(limitMs);
+        connection.setReadTimeout(limitMs);
+        connection.setUseCaches(false);
+        try (TimeLimit limit = new TimeLimit(connection, limitMs, BACKGROUND);
+                InputStream in = connection.getInputStream()) {
+            ByteArrayOutputStream all = new ByteArrayOutputStream();
+            byte[] part = new byte[8192];
+            for (int count = in.read(part); count >= 0; count = in.read(part)) {
+                all.write(part, 0, count);
+                if (all.size() > BYTES_MAX || limit.isOver()) {
+                    throw new IOException("the answer takes more than " + BYTES_MAX + " bytes or " + limitMs + " ms");
+                }
+            }
+            return all.toByteArray();
+        }
+    }
+}

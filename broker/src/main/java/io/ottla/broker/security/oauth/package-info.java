@@ -1,0 +1,23 @@
+/**
+ * Tokens that an issuer has signed (RFC 7519), and the issuer's public keys (RFC 7517).
+ *
+ * <pre>
+ *   token ──► TokenUsers ──► JwtRules     issuer, audience, times, user
+ *                  │  └────► JwtKeySource ──http, file──► JwtKeys
+ *                  └───────► JwtAlgorithm: the signature
+ * </pre>
+ *
+ * <p>Tokens are untrusted. Until the signature is verified, only the token's header is read. For tests, a listener may
+ * have no address for the issuer's keys. It then accepts only tokens without a signature.
+ *
+ * <p>This node gets tokens of its own to log in to other nodes by OAUTHBEARER.
+ *
+ * <pre>
+ *   TokenLogin ──asks──► TokenSource ──asks──► TokenEndpoint, which asks an issuer by HTTP, or TokenFile
+ *                             └──keeps─► TokenState: the current OwnToken, and the time to ask for the next one
+ * </pre>
+ *
+ * <p>{@link io.ottla.broker.security.oauth.TokenState} only computes: it has no thread, clock or connection. Tokens and
+ * secrets never appear in log and error messages.
+ */
+package io.ottla.broker.security.oauth;

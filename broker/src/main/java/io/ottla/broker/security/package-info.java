@@ -1,0 +1,2 @@
+/** Logins and rights. */
+package io.ottla.broker.security;

@@ -1,0 +1,117 @@
+package io.ottla.broker.security.sasl;
+
+import io.ottla.broker.security.kerberos.KerberosService;
+import io.ottla.broker.security.kerberos.ShortNames;
+import java.io.File;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads the Kerberos settings of one listener. This node's principal and key tab are options of the listener's JAAS
+ * login module.
+ */
+final class KerberosKeys {
+    private static final String SERVICE = "sasl.kerberos.service.name";
+    private static final String RULES = "sasl.kerberos.principal.to.local.rules";
+
+    /** The login module's option for the name of the service. It counts if {@link #SERVICE} is not set. */
+    private static final String SERVICE_OPTION = "serviceName";
+
+    private final SaslKeys keys;
+    private final MechanismModules modules;
+    private final Map<String, String> options;
+
+    KerberosKeys(SaslKeys keys) {
+        this.keys = keys;
+        this.modules = keys.modules(SaslMechanism.GSSAPI);
+        this.options = modules.joined().options();
+    }
+
+    /** Reads the service that clients log in to. */
+    KerberosService service() {
+        return read("nobody could log in by GSSAPI", "sasl.enabled.mechanisms");
+    }
+
+    /**
+     * Reads this node's login at other nodes.
+     *
+     * @param mechanismKey the setting that names the mechanism, such as {@code sasl.mechanism.inter.broker.protocol}
+     */
+    ClientLogin ownLogin(String mechanismKey) {
+        KerberosService own = read("this node could not log in to others by GSSAPI", mechanismKey);
+        checkRuntime(ModuleLayer.boot(), "jdk.security.auth");
+        String service = (String) keys.value(SERVICE);
+        if (service == null) {
+            service = modules.optionOfAny(SERVICE_OPTION).orElse(own.name());
+        }
+        return new GssapiLogin(own.tickets(service), "");
+    }
+
+    /**
+     * @param problem the consequence of missing or wrong settings, for the error message
+     * @param mechanismKey the setting that names the mechanism. Its default is GSSAPI
+     */
+    private KerberosService read(String problem, String mechanismKey) {
+        if (options.isEmpty()) {
+            String gap = modules.gap();
+            throw new WrongKeyException(
+                    "",
+                    problem + (gap.isEmpty() ? ", which is the default of " + mechanismKey : gap)
+                            + ": name another mechanism in " + mechanismKey + ", or set "
+                            + keys.jaasKey(SaslMechanism.GSSAPI) + " to " + SaslMechanism.GSSAPI.moduleClass()
+                            + " required useKeyTab=true storeKey=true keyTab=\"FILE\" principal=\"kafka/HOST@REALM\";");
+        }
+        if (!"true".equalsIgnoreCase(options.get("useKeyTab"))) {
+            throw lacks("useKeyTab=true", problem);
+        }
+        String principal = option("principal", "kafka/HOST@REALM", problem);
+        String file = option("keyTab", "FILE", problem);
+        checkRuntime(ModuleLayer.boot(), "jdk.security.jgss");
+        // Java takes the name also as Kerberos' own tools write it.
+        File keyTab = new File(file.replaceFirst("(?i)^file:", ""));
+        if (!keyTab.isFile() || !keyTab.canRead()) {
+            throw new WrongKeyException(
+                    keys.jaasKey(SaslMechanism.GSSAPI),
+                    "the key tab " + keyTab.getAbsolutePath() + " for logins by GSSAPI "
+                            + (keyTab.exists() ? "cannot be read" : "is missing"));
+        }
+        try {
+            return new KerberosService(principal, keyTab, names());
+        } catch (IllegalArgumentException e) {
+            throw new WrongKeyException("", problem + ": " + e.getMessage());
+        }
+    }
+
+    private String option(String name, String example, String problem) {
+        String value = options.get(name);
+        if (value == null || value.isBlank()) {
+            throw lacks(name + "=\"" + example + "\"", problem);
+        }
+        return value;
+    }
+
+    private WrongKeyException lacks(String option, String problem) {
+        return new WrongKeyException(
+                keys.jaasKey(SaslMechanism.GSSAPI),
+                problem + ": the login module " + SaslMechanism.GSSAPI.moduleClass() + " lacks the option " + option);
+    }
+
+    /** Refuses a Java runtime that was made without a module for Kerberos. */
+    static void checkRuntime(ModuleLayer runtime, String module) {
+        if (runtime.findModule(module).isEmpty()) {
+            throw new WrongKeyException(
+                    "", "logins by GSSAPI need the module " + module + ", which this Java runtime lacks");
+        }
+    }
+
+    private ShortNames names() {
+        List<String> rules =
+                ((List<?>) keys.value(RULES)).stream().map(Object::toString).toList();
+        try {
+            return new ShortNames(rules, KerberosService.defaultRealm());
+        } catch (IllegalArgumentException e) {
+            throw keys.wrongValue(
+                    RULES, e.getMessage(), "DEFAULT, and rules such as RULE:[1:$1@$0](.*@EXAMPLE.COM)s/@.*//");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.ottla.broker.security.sasl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ottla.broker.security.jaas.JaasText;
+import io.ottla.broker.security.jaas.JaasText.InvalidJaasException;
+import io.ottla.broker.security.jaas.LoginModule;
+import io.ottla.broker.text.FileText;
+import java.io.File;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The login modules of one listener, from the JVM's login file. {@code -Djava.security.auth.login.config} names the
+ * file. The listener uses the section {@code <listener>.KafkaServer}. If this section is missing or empty, the listener
+ * uses {@code KafkaServer}. Without a file or section, there are no modules.
+ *
+ * <p>As in Java, {@code ${name}} in a value stands for the system property {@code name}, and {@code ${/}} for a slash.
+ *
+ * @param path the file, for messages
+ * @param gap a clause for error messages that names the missing section; empty if the section was found
+ */
+record LoginFile(String path, List<LoginModule> modules, String gap) {
+    private static final String PROPERTY = "java.security.auth.login.config";
+    private static final String SECTION = "KafkaServer";
+
+    /** Does not match {@code ${{name}}}, which Java leaves as it is. */
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^{}]+)}");
+
+    /** @param listener the name of the listener, in lower case */
+    static LoginFile ofThisProcess(String listener) {
+        String property = System.getProperty(PROPERTY, "");
+        return property.isBlank() ? new LoginFile("", List.of(), "") : read(property, listener);
+    }
+
+    static LoginFile read(String property, String listener) {
+        // Java also accepts -Djava.security.auth.login.config==FILE. The second equals sign is then part of the value.
+        String path = property.startsWith("=") ? property.substring(1) : property;
+        try {
+            String own = listener + "." + SECTION;
+            Map<String, List<LoginModule>> sections =
+                    JaasText.file(FileText.readVerbatim(locate(expanded(path, path))), own, SECTION);
+            List<LoginModule> found = sections.getOrDefault(own, List.of());
+            if (found.isEmpty()) {
+                found = sections.getOrDefault(SECTION, List.of());
+            }
+            return new LoginFile(
+                    path,
+                    found.stream().map(module -> withoutVariables(module, path)).toList(),
+                    found.isEmpty()
+                            ? ", because the login file " + path + " has no section " + SECTION + " or " + own
+                                    + " with a login module"
+                            : "");
+        } catch (NoSuchFileException e) {
+            throw new WrongKeyException(
+                    "",
+                    "the login file of -D" + PROPERTY + " is missing: "
+                            + Path.of(e.getFile()).toAbsolutePath());
+        } catch (IOException | IllegalArgumentException e) {
+            throw new WrongKeyException("", "the login file " + path + " of -D" + PROPERTY + " cannot be read: " + e);
+        } catch (InvalidJaasException e) {
+            throw new WrongKeyException(
+                    "", "the login file " + path + " of -D" + PROPERTY + " is wrong: " + e.getMessage());
+        }
+    }
+
+    /** Finds a file by its path or its {@code file:} address. As in Java, an address need not be percent-encoded. */
+    private static Path locate(String place) {
+        String path = place.replaceFirst("(?i)^file:(//localhost(?=/))?", "");
+        return path.equals(place) || Files.exists(Path.of(path))
+                ? Path.of(path)
+                : Path.of(URLDecoder.decode(path.replace("+", "%2B"), UTF_8));
+    }
+
+    private static LoginModule withoutVariables(LoginModule module, String path) {
+        Map<String, String> options = new LinkedHashMap<>();
+        module.options().forEach((key, value) -> options.put(key, expanded(value, path)));
+        return new LoginModule(module.className(), options);
+    }
+
+    private static String expanded(String text, String path) {
+        return VARIABLE.matcher(text)
+                .replaceAll(variable -> Matcher.quoteReplacement(systemProperty(variable.group(1), path)));
+    }
+
+    private static String systemProperty(String name, String path) {
+        String value = name.equals("/") ? File.separator : System.getProperty(name);
+        if (value == null) {
+            throw new WrongKeyException(
+                    "",
+                    "the login file " + path + " of -D" + PROPERTY + " has the variable ${" + name
+                            + "}, but there is no such system property; set it by OTTLA_OPTS=-D" + name + "=...");
+        }
+        return value;
+    }
+}

@@ -1,0 +1,213 @@
+package io.ottla.broker.security.sasl;
+
+import io.ottla.broker.security.jaas.Credentials;
+import io.ottla.broker.security.oauth.IssuerTls;
+import io.ottla.broker.security.oauth.TokenSource;
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.ConfigDefinitions;
+import io.ottla.controller.configdef.ConfigKey;
+import io.ottla.controller.configdef.DelegationTokenKeys;
+import io.ottla.controller.configdef.InvalidConfigException;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads the login settings of one listener. {@link #settings} is for the logins of clients. {@link #ownLogin} is for
+ * this node's connections to other nodes. A key with the prefix {@code listener.name.<listener>.} prevails over the
+ * same key without the prefix. Messages never show the value of a JAAS configuration.
+ */
+public final class SaslKeys {
+    private static final String MECHANISMS = "sasl.enabled.mechanisms";
+    private static final String JAAS = "sasl.jaas.config";
+    static final String MAX_SESSION = "connections.max.reauth.ms";
+
+    /** In Kafka, this key names the class that checks tokens. The listener's prefix is left out here. */
+    private static final String TOKEN_CHECK = "oauthbearer.sasl.server.callback.handler.class";
+
+    private final String prefix;
+    private final Map<String, String> given;
+    private final String listener;
+    private final IssuerTls.Reader tls;
+
+    /**
+     * @param listener the name of the listener
+     * @param given the keys that were set explicitly
+     */
+    public SaslKeys(String listener, Map<String, String> given, IssuerTls.Reader tls) {
+        this.listener = listener.toLowerCase(Locale.ROOT);
+        this.prefix = "listener.name." + this.listener + ".";
+        this.given = given;
+        this.tls = tls;
+        LoginRefusals.check(prefix, given);
+    }
+
+    /** Reads the logins of clients. */
+    public SaslSettings settings() {
+        List<SaslMechanism> mechanisms = mechanisms();
+        // SCRAM needs no options, but its modules must be known too.
+        mechanisms.forEach(this::modules);
+        return new SaslSettings(
+                mechanisms,
+                mechanisms.contains(SaslMechanism.PLAIN) ? plainUsers() : Map.of(),
+                mechanisms.contains(SaslMechanism.OAUTHBEARER)
+                        ? Optional.of(new TokenKeys(this)
+                                .read(given.getOrDefault(prefix + TOKEN_CHECK, "")
+                                        .strip()))
+                        : Optional.empty(),
+                mechanisms.contains(SaslMechanism.GSSAPI)
+                        ? Optional.of(new KerberosKeys(this).service())
+                        : Optional.empty(),
+                DelegationTokenKeys.key(BrokerConfigs.of(given)),
+                (Integer) value("sasl.server.max.receive.size"),
+                maxSessionMs(mechanisms),
+                (Integer) value("connection.failed.authentication.delay.ms"));
+    }
+
+    /**
+     * How long a client may go on before it has to log in again, for each mechanism. A key for one mechanism, such as
+     * {@code listener.name.x.plain.connections.max.reauth.ms}, counts first.
+     */
+    private Map<SaslMechanism, Long> maxSessionMs(List<SaslMechanism> mechanisms) {
+        Map<SaslMechanism, Long> limits = new EnumMap<>(SaslMechanism.class);
+        for (SaslMechanism mechanism : mechanisms) {
+            String own = prefix + mechanism.keyName() + "." + MAX_SESSION;
+            limits.put(mechanism, (Long) (given.containsKey(own) ? value(MAX_SESSION, own) : value(MAX_SESSION)));
+        }
+        return limits;
+    }
+
+    /**
+     * Reads the login of this node at the same listener of other nodes.
+     *
+     * @param key the key that names the mechanism, such as {@code sasl.mechanism.inter.broker.protocol}
+     */
+    public ClientLogin ownLogin(String key) {
+        String name = (String) value(key);
+        SaslMechanism mechanism = SaslMechanism.named(name)
+                .orElseThrow(() -> WrongKeyException.of(key, name, names(Stream.of(SaslMechanism.values()))));
+        if (mechanism == SaslMechanism.GSSAPI) {
+            return new KerberosKeys(this).ownLogin(key);
+        }
+        if (mechanism == SaslMechanism.OAUTHBEARER) {
+            return new TokenLogin(TokenSource.of(new OwnTokenKeys(this).read()));
+        }
+        MechanismModules modules = modules(mechanism);
+        Credentials own = modules.own()
+                .orElseThrow(() -> new WrongKeyException(
+                        "",
+                        "this node has no name and password for its connections to others" + modules.gap() + ": set "
+                                + jaasKey(mechanism) + " to " + mechanism.moduleClass()
+                                + " required username=\"...\" password=\"...\";"));
+        return new PasswordLogin(mechanism, own);
+    }
+
+    private List<SaslMechanism> mechanisms() {
+        String key = given.containsKey(prefix + MECHANISMS) ? prefix + MECHANISMS : MECHANISMS;
+        List<SaslMechanism> mechanisms = new ArrayList<>();
+        List<?> names = (List<?>) value(MECHANISMS);
+        for (Object name : names) {
+            mechanisms.add(SaslMechanism.named(name.toString())
+                    .orElseThrow(() ->
+                            WrongKeyException.of(key, name, "a list of " + names(Stream.of(SaslMechanism.values())))));
+        }
+        if (mechanisms.isEmpty()) {
+            throw WrongKeyException.of(key, "", "at least one of " + names(Stream.of(SaslMechanism.values())));
+        }
+        return mechanisms;
+    }
+
+    private static String names(Stream<SaslMechanism> mechanisms) {
+        return mechanisms.map(SaslMechanism::saslName).collect(Collectors.joining(", "));
+    }
+
+    private Map<String, String> plainUsers() {
+        MechanismModules modules = modules(SaslMechanism.PLAIN);
+        Map<String, String> users = modules.joined().users();
+        if (users.isEmpty()) {
+            throw new WrongKeyException(
+                    "",
+                    "nobody could log in by PLAIN" + modules.gap() + ": set " + jaasKey(SaslMechanism.PLAIN) + " to "
+                            + SaslMechanism.PLAIN.moduleClass() + " required user_NAME=\"PASSWORD\";");
+        }
+        return users;
+    }
+
+    String jaasKey(SaslMechanism mechanism) {
+        return prefix + mechanism.keyName() + "." + JAAS;
+    }
+
+    /** Returns the login module of the settings. Only without one is the login file read. */
+    MechanismModules modules(SaslMechanism mechanism) {
+        String key = jaasKey(mechanism);
+        return given.getOrDefault(key, "").isBlank()
+                ? MechanismModules.ofFile(mechanism, LoginFile.ofThisProcess(listener))
+                : MechanismModules.ofKey(mechanism, key, given.get(key));
+    }
+
+    /** The TLS for an address of the issuer of tokens. As in Kafka, it comes from the options of the login module. */
+    IssuerTls issuerTls(URI address) {
+        MechanismModules modules = modules(SaslMechanism.OAUTHBEARER);
+        Map<String, String> options = new LinkedHashMap<>(modules.joined().options());
+        options.keySet().removeIf(option -> !option.startsWith("ssl."));
+        try {
+            return options.isEmpty() || !address.getScheme().equals("https") ? IssuerTls.OF_JAVA : tls.read(options);
+        } catch (IOException e) {
+            throw modules.wrongOption("ssl.*", e.getMessage());
+        }
+    }
+
+    /** Reads a switch that Kafka does not define for brokers. It is off by default. */
+    boolean isTrue(String name) {
+        String text = given.getOrDefault(keyOf(name), "false").strip();
+        if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
+            throw wrongValue(name, text, "true or false");
+        }
+        return Boolean.parseBoolean(text);
+    }
+
+    /** The typed value of a key. The listener's own key prevails. */
+    Object value(String name) {
+        return value(name, keyOf(name));
+    }
+
+    /** The full key that sets a value. For tokens, the key with the mechanism's name counts first. */
+    String keyOf(String name) {
+        String ofMechanism = prefix + SaslMechanism.OAUTHBEARER.keyName() + "." + name;
+        boolean isForTokens = name.startsWith("sasl.oauthbearer.") || name.startsWith("sasl.login.");
+        if (isForTokens && given.containsKey(ofMechanism)) {
+            return ofMechanism;
+        }
+        return given.containsKey(prefix + name) ? prefix + name : name;
+    }
+
+    /**
+     * @param name the key without a prefix. It determines the type and the default
+     * @param key the same key as it was set, with its prefix if it has one
+     */
+    private Object value(String name, String key) {
+        ConfigKey definition = ConfigDefinitions.broker().get(name);
+        String text = given.get(key);
+        if (text == null) {
+            return definition.defaultValue();
+        }
+        try {
+            return definition.parse(text);
+        } catch (InvalidConfigException e) {
+            throw new WrongKeyException(key, e.getMessage());
+        }
+    }
+
+    /** The error for a wrong value. It names the key as it was set, with its prefix. */
+    WrongKeyException wrongValue(String name, Object value, String allowed) {
+        return WrongKeyException.of(keyOf(name), value, allowed);
+    }
+}

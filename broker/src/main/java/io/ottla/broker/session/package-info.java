@@ -1,2 +1,0 @@
-/** The user behind each connection. A client with neither a login nor a certificate is anonymous. */
-package io.ottla.broker.session;

@@ -1,0 +1,137 @@
+package io.ottla.broker.text;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.function.Function;
+
+/**
+ * Writes a JSON object, field by field. The text is ASCII, so it survives any encoding. It is safe inside a script
+ * element. For use by one thread.
+ */
+public final class JsonObject {
+    private static final int FIRST_PRINTABLE = 0x20;
+    private static final int LAST_ASCII = 0x7E;
+
+    private final StringBuilder text = new StringBuilder("{");
+
+    public JsonObject put(String name, String value) {
+        return value == null ? putRaw(name, "null") : putQuoted(name, value);
+    }
+
+    public JsonObject put(String name, long value) {
+        field(name).append(value);
+        return this;
+    }
+
+    public JsonObject put(String name, boolean value) {
+        return putRaw(name, Boolean.toString(value));
+    }
+
+    /** Writes a number with at most three decimals; null if it is infinite or no number. */
+    public JsonObject put(String name, double value) {
+        if (!Double.isFinite(value)) {
+            return putRaw(name, "null");
+        }
+        double rounded = Math.round(value * 1_000) / 1_000.0;
+        return rounded == Math.rint(rounded) ? put(name, (long) rounded) : putRaw(name, Double.toString(rounded));
+    }
+
+    public JsonObject put(String name, JsonObject value) {
+        return putRaw(name, value.toString());
+    }
+
+    /** Writes a count; null if it is negative, which stands for an unknown one. */
+    public JsonObject putKnown(String name, long count) {
+        return count < 0 ? putNull(name) : put(name, count);
+    }
+
+    public JsonObject putNull(String name) {
+        return putRaw(name, "null");
+    }
+
+    /** Writes an array of objects. */
+    public <T> JsonObject put(String name, Collection<T> values, Function<T, JsonObject> toJson) {
+        StringBuilder out = field(name).append('[');
+        String separator = "";
+        for (T value : values) {
+            out.append(separator).append(toJson.apply(value));
+            separator = ",";
+        }
+        out.append(']');
+        return this;
+    }
+
+    public JsonObject putNumbers(String name, Collection<? extends Number> values) {
+        StringBuilder out = field(name).append('[');
+        String separator = "";
+        for (Number value : values) {
+            out.append(separator).append(value.longValue());
+            separator = ",";
+        }
+        out.append(']');
+        return this;
+    }
+
+    public JsonObject putTexts(String name, Collection<String> values) {
+        StringBuilder out = field(name).append('[');
+        String separator = "";
+        for (String value : values) {
+            out.append(separator);
+            quote(out, value);
+            separator = ",";
+        }
+        out.append(']');
+        return this;
+    }
+
+    private JsonObject putQuoted(String name, String value) {
+        quote(field(name), value);
+        return this;
+    }
+
+    private JsonObject putRaw(String name, String json) {
+        field(name).append(json);
+        return this;
+    }
+
+    private StringBuilder field(String name) {
+        if (text.length() > 1) {
+            text.append(',');
+        }
+        quote(text, name);
+        return text.append(':');
+    }
+
+    private static void quote(StringBuilder out, String value) {
+        out.append('"');
+        for (int index = 0; index < value.length(); index++) {
+            char c = value.charAt(index);
+            if (c == '"' || c == '\\') {
+                out.append('\\').append(c);
+            } else if (c < FIRST_PRINTABLE || c > LAST_ASCII || c == '<' || c == '>' || c == '&') {
+                escape(out, c);
+            } else {
+                out.append(c);
+            }
+        }
+        out.append('"');
+    }
+
+    private static void escape(StringBuilder out, char c) {
+        out.append("\\u");
+        for (int shift = 12; shift >= 0; shift -= 4) {
+            out.append(Character.forDigit(c >> shift & 0xF, 16));
+        }
+    }
+
+    /** The object so far, as JSON in ASCII. */
+    public byte[] toBytes() {
+        return toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** The object so far, as JSON. */
+    @Override
+    public String toString() {
+        return text + "}";
+    }
+}

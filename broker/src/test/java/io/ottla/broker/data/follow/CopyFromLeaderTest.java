@@ -1,0 +1,397 @@
+package io.ottla.broker.data.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.Shard;
+import io.ottla.controller.image.DirectoryIds;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.FetchRequest.FetchTopic;
+import io.ottla.wire.message.FetchResponse.EpochEndOffset;
+import io.ottla.wire.message.FetchResponse.PartitionData;
+import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
+import io.ottla.wire.record.metadata.PartitionChangeRecord;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests a follower's log after each kind of answer from its leader. {@code ScriptedLeader.records(7, 2, "a")} is an
+ * answer with the value "a" at offset 7, written in leader epoch 2.
+ */
+class CopyFromLeaderTest {
+    private static final int LEADER = 2;
+    private static final int RETRY_MS = 1_000;
+    private static final FollowSettings SETTINGS =
+            new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 10 << 20, 1 << 20, RETRY_MS, 30_000);
+
+    private final SimulatedBroker broker = SimulatedBroker.start(1);
+    private final Shard shard = broker.shards.all().getFirst();
+    private final ScriptedLeader leader = new ScriptedLeader(LEADER, shard);
+    private Uuid topic;
+    private Partition partition;
+
+    /** The number of times that the follower has stored its recovery point. */
+    private int stored;
+
+    /** Runs the storing of a recovery point, or holds it back. */
+    private Consumer<Runnable> store = Runnable::run;
+
+    @BeforeEach
+    void follow() {
+        PartitionTable table = broker.service.partitions().tableOf(shard);
+        RecoveryPoints points = (cut, then) -> {
+            stored++;
+            store.accept(() -> broker.service.storeRecoveryPoint(cut, then));
+        };
+        shard.send(turn -> table.watch(
+                new ShardFollower(table, leader, SETTINGS, points, new CopyThrottle(broker.service.views()::current)),
+                turn));
+        topic = broker.createTopic("topic", 1);
+        broker.elect(topic, 0, LEADER);
+        partition = broker.partition("topic", 0);
+    }
+
+    private void answer(PartitionData data) {
+        leader.answer(data);
+        broker.settle();
+    }
+
+    @Test
+    void theFollowerAsksFromTheEndOfItsLog() {
+        assertThat(leader.asked().fetchOffset()).isZero();
+        assertThat(leader.asked().currentLeaderEpoch()).isEqualTo(1);
+
+        answer(ScriptedLeader.records(0, 1, "a", "b").highWatermark(1));
+
+        assertThat(leader.asked().fetchOffset()).isEqualTo(2);
+        assertThat(leader.asked().lastFetchedEpoch()).isEqualTo(1);
+        assertThat(partition.highWatermark()).isEqualTo(1);
+    }
+
+    @Test
+    void messagesFromBeforeBatchesAreCopied() {
+        SimpleRecord record = new SimpleRecord(1_000, new byte[1]);
+        for (byte magic = 0; magic <= 1; magic++) {
+            MemoryRecords old = MemoryRecords.withRecords(
+                    magic, 2L * magic, Compression.gzip().build(), TimestampType.CREATE_TIME, record, record);
+
+            answer(new PartitionData().records(new BufferRecords(old.buffer())));
+
+            assertThat(partition.log().logEndOffset()).isEqualTo(2L * magic + 2);
+        }
+    }
+
+    /**
+     * The follower has only one open fetch. While the leader waits for records, the follower cannot ask for new
+     * partitions. So it tells the leader to answer the open fetch at once.
+     */
+    @Test
+    void newPartitionsEndTheWaitForRecordsOfOthers() {
+        assertThat(leader.hurried).isZero();
+
+        Uuid more = broker.createTopic("more", 2);
+        broker.elect(more, 0, LEADER);
+        broker.elect(more, 1, LEADER);
+        assertThat(leader.hurried).isEqualTo(1);
+
+        answer(new PartitionData());
+        assertThat(leader.fetches.getFirst().topics().getFirst().partitions()).hasSize(2);
+        assertThat(leader.hurried).isEqualTo(1);
+    }
+
+    @Test
+    void withFlushMessagesTheNextFetchWaitsForTheFlush() {
+        broker.setConfig("topic", "flush.messages", "1");
+        leader.answer(ScriptedLeader.records(0, 1, "a"));
+
+        broker.turnShards();
+        broker.turnShards();
+        assertThat(partition.log().logEndOffset()).isEqualTo(1);
+        assertThat(leader.fetches).isEmpty();
+
+        broker.advance(10);
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void aFlushWithoutRoomOnTheDiskDelaysNoOtherPartition() {
+        broker.setConfig("topic", "flush.messages", "1");
+        Uuid other = broker.createTopic("other", 1);
+        broker.elect(other, 0, LEADER);
+        broker.disk.inject((operation, path) ->
+                operation == Operation.WRITE && path.getFileName().toString().startsWith("leader-epoch-checkpoint")
+                        ? Optional.of(new DiskFullException(path, null))
+                        : Optional.empty());
+        answer(ScriptedLeader.records(0, 1, "a"));
+        broker.advance(100);
+        assertThat(leader.fetches.getFirst().topics())
+                .extracting(FetchTopic::topicId)
+                .containsExactly(other);
+
+        broker.disk.heal();
+        broker.advance(3_000);
+        answer(new PartitionData());
+        assertThat(leader.fetches.getFirst().topics())
+                .filteredOn(asked -> asked.topicId().equals(topic))
+                .singleElement()
+                .satisfies(asked ->
+                        assertThat(asked.partitions().getFirst().fetchOffset()).isEqualTo(1));
+    }
+
+    @Test
+    void recordsOfALaterEpochWaitUntilTheFollowerKnowsThatEpoch() {
+        PartitionData data = ScriptedLeader.records(0, 1, "a");
+        PartitionData later = ScriptedLeader.records(1, 2, "b");
+        answer(data.records(joined(data, later)));
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+
+        broker.elect(topic, 0, 3);
+        broker.elect(topic, 0, LEADER);
+        leader.disconnect();
+        broker.advance(RETRY_MS);
+        answer(ScriptedLeader.records(1, 2, "b"));
+        assertThat(leader.asked().fetchOffset()).isEqualTo(2);
+    }
+
+    private static BufferRecords joined(PartitionData first, PartitionData second) {
+        ByteBuffer one = ((BufferRecords) first.records()).buffer();
+        ByteBuffer two = ((BufferRecords) second.records()).buffer();
+        ByteBuffer both = ByteBuffer.allocate(one.remaining() + two.remaining());
+        return new BufferRecords(both.put(one.duplicate()).put(two.duplicate()).flip());
+    }
+
+    @Test
+    void recordsThatTheLeaderDoesNotHaveAreCutOff() {
+        answer(ScriptedLeader.records(0, 1, "a", "b", "c"));
+
+        divergeAtOffsetOne();
+
+        assertThat(stored).as("writes of the recovery point").isZero();
+    }
+
+    @Test
+    void aRecoveryPointThatWasLoweredIsStored() {
+        answer(ScriptedLeader.records(0, 1, "a", "b", "c"));
+        partition.log().flush();
+
+        divergeAtOffsetOne();
+
+        assertThat(stored).isEqualTo(1);
+    }
+
+    @Test
+    void aNewLeaderEpochAlsoWaitsUntilTheRecoveryPointIsStored() {
+        answer(ScriptedLeader.records(0, 1, "a", "b", "c"));
+        partition.log().flush();
+        List<Runnable> held = new ArrayList<>();
+        store = held::add;
+        answer(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
+
+        broker.elect(topic, 0, 3);
+        broker.elect(topic, 0, LEADER);
+        broker.advance(RETRY_MS);
+        assertThat(leader.fetches).isEmpty();
+
+        held.forEach(Runnable::run);
+        broker.advance(RETRY_MS);
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+    }
+
+    private void divergeAtOffsetOne() {
+        broker.elect(topic, 0, 3);
+        broker.elect(topic, 0, LEADER);
+        leader.disconnect();
+        broker.advance(RETRY_MS);
+
+        answer(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
+
+        assertThat(partition.log().logEndOffset()).isEqualTo(1);
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void aStoppingBrokerCopiesOnlyWhileItIsInSync() {
+        setInSync(LEADER, SimulatedBroker.NODE_ID);
+        beginShutdown();
+        answer(ScriptedLeader.records(0, 1, "a"));
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+
+        setInSync(LEADER);
+        answer(new PartitionData());
+
+        assertThat(leader.fetches).isEmpty();
+    }
+
+    @Test
+    void aReplicaThatIsCatchingUpIsCopiedOnlyUntilItsBrokerStops() {
+        setInSync(LEADER);
+        answer(ScriptedLeader.records(0, 1, "a"));
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+
+        beginShutdown();
+        answer(new PartitionData());
+
+        assertThat(leader.fetches).isEmpty();
+    }
+
+    private void beginShutdown() {
+        broker.apply(new BrokerRegistrationChangeRecord()
+                .brokerId(SimulatedBroker.NODE_ID)
+                .brokerEpoch(5)
+                .inControlledShutdown((byte) 1));
+        broker.publishWithoutSettling();
+        broker.settle();
+    }
+
+    private void setInSync(Integer... replicas) {
+        broker.apply(new PartitionChangeRecord()
+                .topicId(topic)
+                .partitionId(0)
+                .replicas(List.of(LEADER, SimulatedBroker.NODE_ID))
+                .directories(List.of(DirectoryIds.UNASSIGNED, broker.logDirs.getFirst()))
+                .isr(List.of(replicas)));
+        broker.publishWithoutSettling();
+        broker.settle();
+    }
+
+    @Test
+    void theFollowerBeginsAnewWhereTheLeadersLogBegins() {
+        leader.earliest = 40;
+        leader.latest = 50;
+
+        answer(new PartitionData().errorCode(ErrorCode.OFFSET_OUT_OF_RANGE.code()));
+
+        assertThat(partition.log().logStartOffset()).isEqualTo(40);
+        assertThat(leader.asked().fetchOffset()).isEqualTo(40);
+    }
+
+    @Test
+    void aRefusalMakesTheFollowerLookForTheLeaderAgain() {
+        answer(new PartitionData().errorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code()));
+
+        assertThat(leader.doubted).isEqualTo(1);
+    }
+
+    @Test
+    void theLeadersLogMayBeginWithinABatch() {
+        leader.earliest = 41;
+        leader.latest = 43;
+        answer(new PartitionData().errorCode(ErrorCode.OFFSET_OUT_OF_RANGE.code()));
+
+        answer(ScriptedLeader.batch(40, 1, "deleted", "b", "c")
+                .highWatermark(43)
+                .logStartOffset(41));
+
+        assertThat(partition.log().logStartOffset()).isEqualTo(41);
+        assertThat(leader.asked().fetchOffset()).isEqualTo(43);
+    }
+
+    @Test
+    void theFollowersLogStartsWhereTheLeadersDoes() {
+        answer(ScriptedLeader.records(0, 1, "a", "b", "c").highWatermark(3).logStartOffset(2));
+
+        assertThat(partition.log().logStartOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void damagedRecordsAreAskedForAgain() {
+        PartitionData damaged = ScriptedLeader.records(0, 1, "a", "b");
+        ByteBuffer bytes = ((BufferRecords) damaged.records()).buffer();
+        bytes.put(bytes.limit() - 1, (byte) 9);
+
+        answer(damaged);
+        assertThat(partition.log().logEndOffset()).isEqualTo(1);
+
+        broker.advance(RETRY_MS);
+        assertThat(leader.fetches).isNotEmpty();
+        answer(ScriptedLeader.records(1, 1, "b"));
+        assertThat(partition.log().logEndOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void anAnswerToAFetchFromAnEarlierLeaderEpochIsIgnored() {
+        broker.elect(topic, 0, 3);
+        broker.elect(topic, 0, LEADER);
+
+        answer(ScriptedLeader.records(0, 1, "old"));
+
+        assertThat(partition.log().logEndOffset()).isZero();
+    }
+
+    @Test
+    void theFollowerTriesAgainAfterALostConnection() {
+        leader.disconnect();
+        broker.settle();
+        assertThat(leader.fetches).isEmpty();
+
+        broker.advance(RETRY_MS);
+        assertThat(leader.asked().fetchOffset()).isZero();
+    }
+
+    @Test
+    void copyingGoesOnWhenAFullDiskHasRoomAgain() {
+        broker.leaveRoomFor(0);
+        broker.advance(RETRY_MS);
+        answer(ScriptedLeader.records(0, 1, "a"));
+        assertThat(partition.log().logEndOffset()).isZero();
+
+        broker.leaveRoomFor(1L << 30);
+        broker.advance(3 * RETRY_MS);
+        answer(ScriptedLeader.records(0, 1, "a"));
+        assertThat(partition.log().logEndOffset()).isEqualTo(1);
+    }
+
+    /** A leader accepts both while it refuses clients' records. Without them, groups and transactions would hang. */
+    @Test
+    void recordsOfCoordinatorsAndTransactionMarkersAreCopiedIntoTheReserve() throws IOException {
+        try (DiskFile file = broker.disk.open(Path.of("/data/other"), Disk.Mode.CREATE)) {
+            file.write(0, ByteBuffer.allocate(32 << 20));
+        }
+        broker.leaveRoomFor(600_000);
+        broker.advance(RETRY_MS);
+        answer(ScriptedLeader.marker(0, 1));
+        assertThat(partition.log().logEndOffset()).isEqualTo(1);
+        answer(ScriptedLeader.records(1, 1, "of a client"));
+        assertThat(partition.log().logEndOffset()).isEqualTo(1);
+
+        broker.elect(topic, 0, 3);
+        broker.elect(broker.createTopic("__consumer_offsets", 1), 0, LEADER);
+        answer(ScriptedLeader.records(0, 1, "of a group"));
+        assertThat(broker.partition("__consumer_offsets", 0).log().logEndOffset())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void recordsForWhichNoSegmentCanBeCreatedAreAskedForAgainAfterAPause() {
+        broker.setConfig("topic", "segment.ms", "1");
+        answer(ScriptedLeader.records(0, 1, "a"));
+        broker.advance(100);
+        broker.leaveRoomFor(0);
+
+        answer(ScriptedLeader.records(1, 1, "b"));
+
+        assertThat(partition.log().logEndOffset()).isEqualTo(1);
+        assertThat(leader.fetches).isEmpty();
+        broker.advance(RETRY_MS);
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+    }
+}

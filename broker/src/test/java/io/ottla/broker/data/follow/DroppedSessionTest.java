@@ -1,0 +1,87 @@
+package io.ottla.broker.data.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.Shard;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.FetchResponse.PartitionData;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests a follower after a restart of its leader. The leader has forgotten the fetch session. The follower begins a new
+ * session at once, because producers with {@code acks=all} wait until it has their records.
+ */
+class DroppedSessionTest {
+    private static final int LEADER = 2;
+    private static final FollowSettings SETTINGS =
+            new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 10 << 20, 1 << 20, 1_000, 30_000);
+
+    private final SimulatedBroker broker = SimulatedBroker.start(1);
+    private final ScriptedLeader leader =
+            new ScriptedLeader(LEADER, broker.shards.all().getFirst());
+
+    private Uuid topic;
+
+    @BeforeEach
+    void follow() {
+        Shard shard = broker.shards.all().getFirst();
+        PartitionTable table = broker.service.partitions().tableOf(shard);
+        shard.send(turn -> table.watch(
+                new ShardFollower(
+                        table,
+                        leader,
+                        SETTINGS,
+                        broker.service::storeRecoveryPoint,
+                        new CopyThrottle(broker.service.views()::current)),
+                turn));
+        topic = broker.createTopic("topic", 1);
+        broker.elect(topic, 0, LEADER);
+    }
+
+    private void refuse(ErrorCode error) {
+        leader.refuse(error);
+        broker.settle();
+    }
+
+    @Test
+    void aNewSessionBeginsAtOnce() {
+        leader.sessionId = 7;
+        leader.answer(new PartitionData());
+        broker.settle();
+        assertThat(leader.fetches.getFirst().sessionId()).isEqualTo(7);
+
+        refuse(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+
+        assertThat(leader.fetches.getFirst().sessionId()).isZero();
+        assertThat(leader.asked().fetchOffset()).isZero();
+    }
+
+    @Test
+    void aBrokerThatLeadsAgainIsAskedForANewSession() {
+        leader.sessionId = 7;
+        leader.answer(new PartitionData());
+        broker.settle();
+        broker.elect(topic, 0, 3);
+        leader.answer(new PartitionData());
+        broker.settle();
+
+        broker.elect(topic, 0, LEADER);
+
+        assertThat(leader.fetches.getFirst().sessionId()).isZero();
+        assertThat(leader.fetches.getFirst().sessionEpoch()).isZero();
+    }
+
+    @Test
+    void aRefusalWithoutASessionIsFollowedByAPause() {
+        refuse(ErrorCode.UNKNOWN_TOPIC_ID);
+        assertThat(leader.fetches).isEmpty();
+
+        broker.advance(100);
+
+        assertThat(leader.fetches).hasSize(1);
+    }
+}

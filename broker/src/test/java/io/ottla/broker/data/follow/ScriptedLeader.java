@@ -1,0 +1,139 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.broker.api.Records;
+import io.ottla.broker.peer.Outcome;
+import io.ottla.broker.shard.Shard;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.batch.TransactionMarker;
+import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.message.FetchRequest;
+import io.ottla.wire.message.FetchResponse;
+import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
+import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * A leader for tests of followers. The test answers each fetch by {@link #answer}, {@link #refuse} or
+ * {@link #disconnect}. If the follower asks where the leader's log begins and ends, the answers are {@link #earliest}
+ * and {@link #latest}. Used on the test's thread, which also runs the shard.
+ */
+final class ScriptedLeader implements Leaders {
+    /** The fetches that the test has not answered yet. */
+    final Deque<FetchRequest> fetches = new ArrayDeque<>();
+
+    /** The number of calls of {@link #endWait}. */
+    int hurried;
+
+    /** The number of calls of {@link #lookAgain}. */
+    int doubted;
+
+    /** The id of the fetch session that the leader offers; 0 for none. */
+    int sessionId;
+
+    long earliest;
+    long latest;
+
+    private final int id;
+    private final Shard shard;
+    private Receiver<FetchResponse> waiting;
+
+    ScriptedLeader(int id, Shard shard) {
+        this.id = id;
+        this.shard = shard;
+    }
+
+    @Override
+    public void fetch(int leader, FetchRequest request, Receiver<FetchResponse> then) {
+        if (leader == id) {
+            fetches.add(request);
+            waiting = then;
+        }
+    }
+
+    @Override
+    public void endWait(int leader) {
+        hurried++;
+    }
+
+    @Override
+    public void offset(int leader, TopicPartition partition, int leaderEpoch, End end, Receiver<Long> then) {
+        long offset = end == End.EARLIEST ? earliest : latest;
+        shard.send(turn -> then.accept(new Outcome.Answered<>(offset, 0), turn));
+    }
+
+    /** The only partition in the oldest of {@link #fetches}. */
+    FetchRequest.FetchPartition asked() {
+        return fetches.getFirst().topics().getFirst().partitions().getFirst();
+    }
+
+    /** Answers the oldest request, for its only partition. */
+    void answer(PartitionData data) {
+        FetchableTopicResponse topic = new FetchableTopicResponse()
+                .topicId(fetches.getFirst().topics().getFirst().topicId())
+                .partitions(List.of(data));
+        tell(new Outcome.Answered<>(new FetchResponse().sessionId(sessionId).responses(List.of(topic)), 17));
+    }
+
+    /** Refuses the oldest request with an error that concerns all partitions. */
+    void refuse(ErrorCode error) {
+        tell(new Outcome.Answered<>(new FetchResponse().errorCode(error.code()), 17));
+    }
+
+    void disconnect() {
+        tell(new Outcome.Disconnected<>("the connection was closed"));
+    }
+
+    private void tell(Outcome<FetchResponse> outcome) {
+        fetches.remove();
+        Receiver<FetchResponse> then = waiting;
+        shard.send(turn -> then.accept(outcome, turn));
+    }
+
+    /** An answer with one batch for each value. The first batch begins at {@code offset}. */
+    static PartitionData records(long offset, int epoch, String... values) {
+        ByteBuffer all = ByteBuffer.allocate(1 << 10);
+        for (String value : values) {
+            int position = all.position();
+            all.put(Records.batch(1_000, value).buffer().duplicate());
+            RecordBatch batch = RecordBatch.at(all, position);
+            batch.stampBaseOffset(offset++);
+            batch.stampLeaderEpoch(epoch);
+        }
+        return new PartitionData().records(new BufferRecords(all.flip()));
+    }
+
+    /** An answer with the marker of a committed transaction. */
+    static PartitionData marker(long offset, int epoch) {
+        TransactionMarker marker = new TransactionMarker(true, 0);
+        BatchBuilder batch = new BatchBuilder()
+                .producer(7, (short) 0, -1)
+                .transactional()
+                .control()
+                .append(1_000, marker.key(), marker.value());
+        return batch(offset, epoch, batch.build());
+    }
+
+    /** An answer with all values in one batch. */
+    static PartitionData batch(long offset, int epoch, String... values) {
+        return batch(offset, epoch, Records.batch(1_000, values).buffer().duplicate());
+    }
+
+    private static PartitionData batch(long offset, int epoch, ByteBuffer content) {
+        ByteBuffer bytes = ByteBuffer.allocate(1 << 10).put(content);
+        RecordBatch batch = RecordBatch.at(bytes, 0);
+        batch.stampBaseOffset(offset);
+        batch.stampLeaderEpoch(epoch);
+        return new PartitionData().records(new BufferRecords(bytes.flip()));
+    }
+
+    @Override
+    public void lookAgain(int leader) {
+        doubted++;
+    }
+}

@@ -1,0 +1,13 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.controller.image.ReplicaList;
+
+/** For tests in other packages: tells which replicas must have a record before the leader commits it. */
+public final class CountedReplicas {
+    private CountedReplicas() {}
+
+    /** @param partition has several replicas, and this broker leads it */
+    public static ReplicaList of(Partition partition) {
+        return partition.replication().counted();
+    }
+}

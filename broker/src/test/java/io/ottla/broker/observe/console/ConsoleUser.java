@@ -1,0 +1,42 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.broker.Ottla;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/** For tests: asks a broker's console as a user does who has given the browser a name and a password. */
+record ConsoleUser(HttpClient browser, String console, String name, String password) {
+
+    /** A viewer of a console without logins. */
+    static ConsoleUser of(Ottla broker) {
+        return of(broker, "", "");
+    }
+
+    static ConsoleUser of(Ottla broker, String name, String password) {
+        return new ConsoleUser(
+                HttpClient.newHttpClient(), "http://" + broker.consoleEndpoint().orElseThrow(), name, password);
+    }
+
+    HttpResponse<String> get(String path) throws IOException, InterruptedException {
+        return send(request(path));
+    }
+
+    HttpResponse<String> post(String path, String body) throws IOException, InterruptedException {
+        return send(request(path).header("X-Ottla-Console", "1").POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        byte[] both = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
+        return HttpRequest.newBuilder(URI.create(console + path))
+                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(both));
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        return browser.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+}

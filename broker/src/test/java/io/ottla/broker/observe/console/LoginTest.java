@@ -1,0 +1,291 @@
+package io.ottla.broker.observe.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.Ottla;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.net.LogLines;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests that the console of a broker with logins asks for the same logins, and shows each user only their own facts.
+ */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
+class LoginTest {
+    private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+
+    private Ottla broker;
+    private ConsoleUser admin;
+
+    /** May do everything with the topic {@code orders}. Logs in by PLAIN. */
+    private ConsoleUser alice;
+
+    /** May only describe the topic {@code bills}. Logs in by SCRAM. */
+    private ConsoleUser bob;
+
+    /** May describe the cluster and the topic {@code orders}, but no group. Logs in by PLAIN. */
+    private ConsoleUser dave;
+
+    @BeforeAll
+    void start() throws Exception {
+        broker = Ottla.start(Settings.builder()
+                .temporaryData()
+                .set("listeners", "SASL_PLAINTEXT://localhost:0")
+                .set("security.inter.broker.protocol", "SASL_PLAINTEXT")
+                .set("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256")
+                .set("connection.failed.authentication.delay.ms", "1")
+                .set(
+                        "listener.name.sasl_plaintext.plain.sasl.jaas.config",
+                        PLAIN
+                                + "user_admin=\"of-admin\" user_alice=\"of-alice\""
+                                + " user_dave=\"of-dave\" user_erin=\"of-erin\";")
+                .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .set("super.users", "User:admin")
+                .set("ottla.console.listener", ":0")
+                .build());
+        admin = ConsoleUser.of(broker, "admin", "of-admin");
+        alice = ConsoleUser.of(broker, "alice", "of-alice");
+        bob = ConsoleUser.of(broker, "bob", "of-bob");
+        dave = ConsoleUser.of(broker, "dave", "of-dave");
+        try (Admin client = client()) {
+            setPassword(client, "bob", "of-bob");
+            client.createTopics(List.of(new NewTopic("orders", 1, (short) 1), new NewTopic("bills", 1, (short) 1)))
+                    .all()
+                    .get(60, TimeUnit.SECONDS);
+            client.createAcls(List.of(
+                            right("alice", "orders", AclOperation.ALL),
+                            right("bob", "bills", AclOperation.DESCRIBE),
+                            right("dave", "orders", AclOperation.DESCRIBE),
+                            sight("dave"),
+                            sight("erin")))
+                    .all()
+                    .get(60, TimeUnit.SECONDS);
+            client.alterConsumerGroupOffsets(
+                            "readers", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)))
+                    .all()
+                    .get(60, TimeUnit.SECONDS);
+        }
+        assertThat(admin.post("/api/topics/bills/messages", "a bill").statusCode())
+                .isEqualTo(200);
+    }
+
+    private Admin client() {
+        return Admin.create(Map.of(
+                "bootstrap.servers",
+                broker.bootstrapServers(),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                PLAIN + "username=\"admin\" password=\"of-admin\";"));
+    }
+
+    private static void setPassword(Admin client, String user, String password) throws Exception {
+        ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+        client.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(user, scram, password)))
+                .all()
+                .get(60, TimeUnit.SECONDS);
+    }
+
+    private static AclBinding right(String user, String topic, AclOperation operation) {
+        return new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL), allowed(user, operation));
+    }
+
+    /** The right to describe the cluster. */
+    private static AclBinding sight(String user) {
+        return new AclBinding(
+                new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
+                allowed(user, AclOperation.DESCRIBE));
+    }
+
+    private static AccessControlEntry allowed(String user, AclOperation operation) {
+        return new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW);
+    }
+
+    @AfterAll
+    void stop() {
+        broker.close();
+    }
+
+    @Test
+    void everyRequestWithoutALoginIsAnsweredWithTheQuestionForOne() throws Exception {
+        for (String path : new String[] {"/", "/console.js", "/api/now", "/live/now", "/none"}) {
+            HttpRequest request = HttpRequest.newBuilder(
+                            URI.create("http://" + broker.consoleEndpoint().orElseThrow() + path))
+                    .build();
+            HttpResponse<String> answer =
+                    HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+
+            assertThat(answer.statusCode()).as(path).isEqualTo(401);
+            assertThat(answer.headers().firstValue("WWW-Authenticate"))
+                    .hasValue("Basic realm=\"Ottla\", charset=\"UTF-8\"");
+            assertThat(answer.body()).startsWith("{\"error\":");
+        }
+    }
+
+    @Test
+    void wrongPasswordsAndUnknownUsersAreRefused() throws Exception {
+        assertThat(alice.get("/").statusCode()).isEqualTo(200);
+        for (ConsoleUser wrong : List.of(
+                ConsoleUser.of(broker, "alice", "of-bob"),
+                ConsoleUser.of(broker, "bob", "of-alice"),
+                ConsoleUser.of(broker, "alice", ""),
+                ConsoleUser.of(broker, "bob", ""),
+                ConsoleUser.of(broker, "alice", "x".repeat(200_000)),
+                ConsoleUser.of(broker, "b".repeat(200_000), "of-bob"),
+                ConsoleUser.of(broker, "carol", "of-carol"),
+                ConsoleUser.of(broker, "", ""),
+                ConsoleUser.of(broker, "\0alice", "of-alice"))) {
+            HttpResponse<String> answer = wrong.get("/api/now");
+
+            assertThat(answer.statusCode())
+                    .as(wrong.name().length() + answer.body())
+                    .isEqualTo(401);
+            assertThat(answer.body()).doesNotContain("of-");
+        }
+    }
+
+    @Test
+    void usersOfPlainAndOfScramGetThePage() throws Exception {
+        assertThat(alice.get("/").body()).contains("<html");
+        assertThat(bob.get("/").body()).contains("<html");
+    }
+
+    /** The users ask for the same address, so a kept answer for one could reach the other. */
+    @Test
+    void eachUserSeesOnlyTheirTopicsEvenInKeptAnswers() throws Exception {
+        List<String> forAlice = new ArrayList<>();
+        List<String> forBob = new ArrayList<>();
+        for (int round = 0; round < 5; round++) {
+            forAlice.add(alice.get("/api/topics").body());
+            forBob.add(bob.get("/api/topics").body());
+        }
+        assertThat(forAlice).allMatch(body -> body.contains("\"orders\"") && !body.contains("\"bills\""));
+        assertThat(forBob).allMatch(body -> body.contains("\"bills\"") && !body.contains("\"orders\""));
+        assertThat(admin.get("/api/topics").body()).contains("\"orders\"", "\"bills\"");
+    }
+
+    @Test
+    void aMissingRightIsAnsweredWithKafkasReason() throws Exception {
+        for (HttpResponse<String> answer : List.of(
+                alice.get("/api/topics/bills"),
+                alice.get("/api/topics/bills/messages"),
+                alice.get("/api/topics/bills/settings"),
+                alice.post("/api/topics/bills/messages", "a bill"),
+                bob.get("/api/topics/bills/messages"),
+                bob.get("/api/topics/bills/settings"),
+                bob.post("/api/topics/bills/messages", "a bill"))) {
+            assertThat(answer.statusCode()).as(answer.uri() + answer.body()).isEqualTo(403);
+            assertThat(answer.body()).containsIgnoringCase("topic authorization failed");
+        }
+        HttpResponse<String> group = alice.get("/api/groups/of-others");
+        assertThat(group.statusCode()).as(group.body()).isEqualTo(403);
+        assertThat(alice.post("/api/topics/orders/messages", "an order").statusCode())
+                .isEqualTo(200);
+        assertThat(alice.get("/api/topics/orders/messages").body()).contains("an order");
+    }
+
+    @Test
+    void pagesForAUserWithFewRightsHaveNullForWhatIsRefused() throws Exception {
+        assertThat(alice.get("/api/now").body())
+                .containsIgnoringCase("\"refused\":\"cluster authorization failed")
+                .contains("\"traffic\":null", "\"folders\":null", "\"errors\":null");
+        assertThat(alice.get("/api/cluster").body())
+                .contains("\"folders\":null", "\"moves\":null", "\"controllers\":null", "\"leads\":null");
+        assertThat(alice.get("/api/topics/orders").body()).contains("\"sizeBytes\":null", "\"readerCount\":null");
+        assertThat(admin.get("/api/now").body())
+                .contains("\"traffic\":[", "\"folders\":[{", "\"errors\":[")
+                .doesNotContain("refused");
+        assertThat(admin.get("/api/cluster").body()).contains("\"activeController\":1", "\"moves\":[]", "\"leads\":");
+    }
+
+    /** The broker logs each refusal, and an open page asks all the time. */
+    @Test
+    void aGroupThatIsRefusedIsNotAskedForAgainAtOnce() throws Exception {
+        ConsoleUser erin = ConsoleUser.of(broker, "erin", "of-erin");
+        try (LogLines log = new LogLines("kafka.authorizer.logger")) {
+            Set<String> answers = new HashSet<>();
+            while (answers.size() < 3) {
+                answers.add(erin.get("/api/groups").body());
+                TimeUnit.MILLISECONDS.sleep(200);
+            }
+            assertThat(answers).allMatch(body -> body.contains("\"name\":\"readers\""));
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("User:erin") && line.contains("GROUP readers"))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void countsOfSomeTopicsAndGroupsDoNotStandForAll() throws Exception {
+        assertThat(dave.get("/api/now").body()).contains("\"traffic\":[", "All is well in what you may see: ");
+        assertThat(dave.get("/api/cluster").body()).contains("\"leads\":null", "\"folders\":[{");
+        assertThat(dave.get("/api/topics/orders").body()).contains("\"readerCount\":null");
+
+        assertThat(admin.get("/api/now").body()).contains("All is well: ");
+        assertThat(admin.get("/api/cluster").body()).doesNotContain("\"leads\":null");
+        assertThat(admin.get("/api/topics/orders").body()).contains("\"readerCount\":1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fay, GET, /api/topics/orders/messages", "gus, POST, /api/topics/orders/messages", "hal, GET, /api/now"
+    })
+    void aPasswordThatChangesDuringAVisitIsAskedForAgain(String name, String method, String path) throws Exception {
+        try (Admin client = client()) {
+            ConsoleUser user = logIn(client, name, "old");
+            logIn(client, name, "new");
+
+            HttpResponse<String> answer = method.equals("GET") ? user.get(path) : user.post(path, "an order");
+
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(401);
+            assertThat(user.get("/").statusCode()).isEqualTo(401);
+            assertThat(logIn(client, name, "old").get("/api/now").statusCode()).isEqualTo(200);
+        }
+    }
+
+    /** Sets a password, and waits until the console accepts it. */
+    private ConsoleUser logIn(Admin client, String name, String password) throws Exception {
+        setPassword(client, name, password);
+        ConsoleUser user = ConsoleUser.of(broker, name, password);
+        int status;
+        do {
+            status = user.get("/").statusCode();
+        } while (status != 200);
+        return user;
+    }
+}

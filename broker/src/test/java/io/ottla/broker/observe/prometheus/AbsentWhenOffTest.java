@@ -1,0 +1,53 @@
+package io.ottla.broker.observe.prometheus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.cli.Rehearsal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A broker without the metrics endpoint and the console does not load the classes for them. */
+@Timeout(120)
+@Tag("full")
+class AbsentWhenOffTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aBrokerWithoutEndpointAndConsoleLoadsNoneOfTheirClasses() throws Exception {
+        List<String> loaded = classesOfAStart();
+
+        assertThat(loaded).anyMatch(line -> line.contains("io.ottla.broker.metrics.MetricsRegistry"));
+        assertThat(loaded)
+                .noneMatch(line -> line.contains("io.ottla.broker.observe.prometheus")
+                        || line.contains("io.ottla.broker.observe.console")
+                        || line.contains("io.prometheus")
+                        || line.contains("httpserver")
+                        || line.contains("io.ottla.broker.observe.health.Readiness"));
+    }
+
+    /** Starts brokers in another process, by {@link Rehearsal}. Returns the JVM's log of loaded classes, one a line. */
+    private List<String> classesOfAStart() throws IOException, InterruptedException {
+        Path classes = folder.resolve("classes");
+        Process start = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xlog:class+load:file=" + classes,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Rehearsal.class.getName())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("output").toFile())
+                .start();
+        assertThat(start.waitFor()).isZero();
+        try (Stream<String> lines = Files.lines(classes)) {
+            return lines.toList();
+        }
+    }
+}

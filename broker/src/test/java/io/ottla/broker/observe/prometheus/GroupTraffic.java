@@ -1,0 +1,76 @@
+package io.ottla.broker.observe.prometheus;
+
+import io.ottla.broker.api.group.ConsumerGroupHeartbeatHandler;
+import io.ottla.broker.api.group.ConsumerProtocol;
+import io.ottla.broker.api.group.DeleteGroupsHandler;
+import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.api.group.OffsetCommitHandler;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
+import io.ottla.broker.coordinator.group.part.GroupCommand;
+import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.runtime.CoordinatorMetrics;
+import io.ottla.broker.coordinator.runtime.Coordinators;
+import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
+import io.ottla.wire.message.DeleteGroupsRequest;
+import io.ottla.wire.message.OffsetCommitRequest;
+import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
+import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Sends requests to the group coordinator of a simulated broker, so that each metric of the coordinator has a value.
+ * Used by {@link MetricsPageTest}.
+ */
+final class GroupTraffic {
+    /** After this time, the coordinator has counted its groups. */
+    private static final long CENSUS_MS = 30_000;
+
+    final MetricsRegistry metrics = new MetricsRegistry();
+    private final SimulatedBroker broker = SimulatedBroker.start(1);
+    private final GroupRequests groups;
+
+    GroupTraffic() {
+        Settings settings =
+                Settings.builder().set("offsets.topic.num.partitions", "1").build();
+        Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators = new Coordinators<>(
+                new GroupCoordinatorKind(settings.groups(), any -> settings.configs(), new Random(1)),
+                broker.service,
+                new CoordinatorMetrics(metrics, "group_coordinator"));
+        groups = new GroupRequests(coordinators);
+        broker.follow(coordinators::clusterChanged);
+        coordinators.begin();
+        broker.createTopic(GroupCoordinatorKind.TOPIC, 1);
+        broker.createTopic("t", 1);
+    }
+
+    void run() {
+        broker.call(
+                new ConsumerGroupHeartbeatHandler(
+                        groups,
+                        new ConsumerProtocol(
+                                true, () -> broker.service.views().current().image())),
+                1,
+                new ConsumerGroupHeartbeatRequest()
+                        .groupId("together")
+                        .memberId("member")
+                        .rebalanceTimeoutMs(60_000)
+                        .subscribedTopicNames(List.of("t"))
+                        .topicPartitions(List.of()));
+        broker.call(
+                new OffsetCommitHandler(
+                        groups, () -> broker.service.views().current().image()),
+                9,
+                new OffsetCommitRequest()
+                        .groupId("alone")
+                        .topics(List.of(new OffsetCommitRequestTopic()
+                                .name("t")
+                                .partitions(List.of(new OffsetCommitRequestPartition().committedOffset(1))))));
+        broker.call(new DeleteGroupsHandler(groups), 2, new DeleteGroupsRequest().groupsNames(List.of("alone")));
+        broker.advance(CENSUS_MS);
+    }
+}

@@ -1,0 +1,24 @@
+package io.ottla.broker.observe.scrape;
+
+import io.ottla.broker.data.logs.LogDirReport;
+import io.ottla.broker.metrics.Sample;
+import io.ottla.broker.observe.console.GroupLags;
+import io.ottla.wire.api.ErrorCode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** For the test of {@code docs/metrics.md}: a sample of each metric that is computed only when Prometheus asks. */
+public final class AllValues {
+    private AllValues() {}
+
+    public static List<Sample> samples() {
+        List<Sample> samples = new ArrayList<>(ProcessValues.samples());
+        FolderValues.add(samples, new LogDirReport(Path.of("data"), ErrorCode.NONE, 2, 1, false, List.of()));
+        samples.addAll(new TopicValues(1).samples(1, Map.of(), Map.of("t", 1L)));
+        samples.addAll(new GroupValues(1).samples(List.of(new GroupLags.Lag("g", "t", 1, OptionalLong.of(1)))));
+        return samples;
+    }
+}
