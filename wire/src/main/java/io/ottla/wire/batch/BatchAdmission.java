@@ -10,7 +10,6 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Checks the records that a client sends for one partition: they must be a single batch that the topic accepts. The
@@ -34,12 +33,6 @@ public final class BatchAdmission {
     private static final int PRODUCE_VERSION_WITH_ZSTD = 7;
     /** The size of the smallest record, which has neither key, value nor headers; its size field included. */
     private static final int SMALLEST_RECORD = 7;
-
-    /** Batches with larger blocks are checked one at a time, so that many threads cannot fill the heap together. */
-    private static final int USUAL_BLOCK_BYTES = 1 << 20;
-
-    /** A thread that must not wait for this lock has a lower limit for the unpacked size, and so never gets to it. */
-    static final ReentrantLock LARGE_BLOCKS = new ReentrantLock(true);
 
     private BatchAdmission() {}
 
@@ -136,7 +129,7 @@ public final class BatchAdmission {
         return new Admission.Admitted(batch, false, false);
     }
 
-    /** Checks the records, if the libraries and the memory for that are there. */
+    /** Checks the records one by one. */
     private static Admission inspect(
             RecordBatch batch, Compression source, BatchRules.Packing packing, BatchRules rules, long nowMs) {
         Optional<String> missingLibrary = source.missingLibrary().or(packing.compression()::missingLibrary);
@@ -152,19 +145,6 @@ public final class BatchAdmission {
                     "a block of snappy unpacks to " + blockBytes + " bytes, but the broker has memory for "
                             + blockBytesMax + "; send smaller batches, or use another compression");
         }
-        if (blockBytes <= USUAL_BLOCK_BYTES) {
-            return inspectEach(batch, source, packing, rules, nowMs);
-        }
-        LARGE_BLOCKS.lock();
-        try {
-            return inspectEach(batch, source, packing, rules, nowMs);
-        } finally {
-            LARGE_BLOCKS.unlock();
-        }
-    }
-
-    private static Admission inspectEach(
-            RecordBatch batch, Compression source, BatchRules.Packing packing, BatchRules rules, long nowMs) {
         RecordInspection inspection = new RecordInspection(batch, rules, nowMs);
         Admission.Refused refused = inspection.run();
         if (refused != null) {

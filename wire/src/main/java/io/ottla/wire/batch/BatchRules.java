@@ -79,13 +79,16 @@ public record BatchRules(
      *     larger one is unpacked to check its records. {@link #ANY_RECORD_BYTES} turns this check off
      */
     public record Unpacking(int bytesMax, int repackedBytesMax, int recordBytesMax, Unpack when) {
+        /** Rebuilding a batch takes about this multiple of its unpacked size in memory. */
+        public static final int REBUILD_FACTOR = 3;
+
         /** Kafka's default for a topic, and Ottla's own limits. */
         public static final Unpacking DEFAULTS = new Unpacking(
                 DEFAULT_UNPACKED_BYTES_MAX, DEFAULT_UNPACKED_BYTES_MAX / 16, ANY_RECORD_BYTES, Unpack.IF_NEEDED);
 
         /** The largest block that a codec may unpack at once. Rebuilding a batch takes as much memory. */
         long blockBytesMax() {
-            return 3L * repackedBytesMax;
+            return (long) REBUILD_FACTOR * repackedBytesMax;
         }
     }
 }

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
  * Measures snappy's blocks without unpacking them. A block is unpacked into the heap as a whole, and snappy is the only
  * format that sets no limit to its size.
  */
-final class SnappyBlocks {
+public final class SnappyBlocks {
     /** Begins the header of snappy-java's framing. Each block then follows its packed size. Headers may recur. */
     private static final long MAGIC = 0x82_53_4E_41_50_50_59_00L;
 
@@ -16,7 +16,7 @@ final class SnappyBlocks {
     private SnappyBlocks() {}
 
     /** The unpacked size of the batch's largest block; 0 for other compressions. Damage is left to the codec. */
-    static long largest(RecordBatch batch) {
+    public static long largest(RecordBatch batch) {
         if (batch.compressionId() != Compression.SNAPPY.id()) {
             return 0;
         }

@@ -16,12 +16,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
 import net.jpountz.lz4.LZ4FrameOutputStream.FLG.Bits;
 import org.apache.kafka.common.KafkaException;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -103,26 +101,6 @@ class CompressionFormsTest {
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(blockBytes);
         assertThat(admission instanceof Admission.Refused refused ? refused.error() : ErrorCode.NONE)
                 .isEqualTo(when == Unpack.ALWAYS ? ErrorCode.MESSAGE_TOO_LARGE : ErrorCode.NONE);
-    }
-
-    @Test
-    void largeBlocksTakeTurnsButAQuickCheckNeverWaits() throws IOException {
-        Form large = form("bare", Compression.SNAPPY, Snappy.compress(new byte[2 << 20]));
-        BatchAdmission.LARGE_BLOCKS.lock();
-        try {
-            assertThat(waits(large, RULES.unpackingAtMost(256 << 10))).isFalse();
-            assertThat(waits(large, RULES)).isTrue();
-        } finally {
-            BatchAdmission.LARGE_BLOCKS.unlock();
-        }
-    }
-
-    private static boolean waits(Form form, BatchRules rules) {
-        CompletableFuture<Admission> check = CompletableFuture.supplyAsync(() -> form.decide(rules));
-        while (!check.isDone() && !BatchAdmission.LARGE_BLOCKS.hasQueuedThreads()) {
-            Thread.onSpinWait();
-        }
-        return !check.isDone();
     }
 
     private static boolean isReadByJava(ByteBuffer batch) {

@@ -8,6 +8,7 @@ import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -20,6 +21,7 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
 import io.ottla.wire.batch.BatchRules.Unpack;
+import io.ottla.wire.batch.BatchRules.Unpacking;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
@@ -61,6 +63,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     private final TransactionGuards guards;
     private final ClientQuotas quotas;
     private final CompressionCheck check;
+    private final BlockHeap blocks = new BlockHeap(Unpacking.REBUILD_FACTOR * TopicSettings.REPACKED_BYTES_MAX);
 
     public ProduceHandler(
             Partitions partitions,
@@ -111,7 +114,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         if (sorted.isPresent()) {
             append(context, request, sorted.get(), responder);
         } else {
-            responder.offload(() -> append(context, request, ProduceRequestSorter.sort(call), responder));
+            responder.offload(() -> append(
+                    context, request, blocks.withRoomFor(request, () -> ProduceRequestSorter.sort(call)), responder));
         }
     }
 
