@@ -37,7 +37,7 @@ groups:
           summary: "{{ $value }} partitions can be neither read nor written"
           description: >-
             Start the brokers that had their last in-sync replicas; 'ottla topics --describe --unavailable-partitions'
-            names the partitions. If the disks are lost, see "Replicas are missing" in docs/operations.md.
+            names the partitions. If the disks are lost, see "Replicas are missing" in docs/recovery.md.
 
       - alert: OttlaWritesRefused
         expr: sum by (job) (ottla_partitions_under_min_isr) > 0

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- This project has no parent. It uses the oldest versions that the README promises, with SLF4J 1.7. -->
+  <!-- This project has no parent. It uses the oldest versions that docs/testing.md promises, with SLF4J 1.7. -->
   <groupId>com.example</groupId>
   <artifactId>orders-with-oldest-versions</artifactId>
   <version>0.1.0-SNAPSHOT</version>

@@ -26,7 +26,7 @@ final class ClusterFolder {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFolder.class);
 
     private static final String LOST_VOTES = ". If this voter has lost its folder, first let the other voters catch up"
-            + " with their leader, as docs/operations.md says under 'A lost folder'";
+            + " with their leader, as docs/recovery.md says under 'A lost folder'";
 
     private ClusterFolder() {}
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows the steps of docs/operations.md for a cluster with {@code controller.quorum.voters}. */
+/** Follows the steps of docs/cluster.md and docs/recovery.md with {@code controller.quorum.voters}. */
 @Tag("long")
 @Timeout(900)
 class StaticQuorumTest {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests what {@code docs/operations.md} says: the level of {@code metadata.version} decides which releases of Kafka can
+ * Tests what {@code docs/moving.md} says: the level of {@code metadata.version} decides which releases of Kafka can
  * open a data folder. {@link FolderOwner#FORMER_REFERENCE} is the Kafka release before {@link FolderOwner#REFERENCE}.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)

@@ -12,19 +12,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The projects in the folder {@code projects} contain the code of the README word for word. */
+/** The projects in the folder {@code projects} contain the code of the README and the manual word for word. */
 class ReadmeTest {
     private static final Path PROJECTS = Path.of("../projects");
+    private static final Path README = Path.of("../../README.md");
+    private static final Path TESTING = Path.of("../../docs/testing.md");
 
     @Test
     void theProjectsRunTheTestOfTheReadme() throws IOException {
-        assertThat(blocks("java")).contains(Files.readString(PROJECTS.resolve("src/OrdersTest.java")));
+        assertThat(blocks(README, "java")).contains(Files.readString(PROJECTS.resolve("src/OrdersTest.java")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"spring-boot-3", "oldest-versions"})
-    void theProjectsHaveTheDependencyOfTheReadme(String project) throws IOException {
-        List<String> dependencies = blocks("xml");
+    void theProjectsHaveTheDependencyOfTheManual(String project) throws IOException {
+        List<String> dependencies = blocks(TESTING, "xml");
         assertThat(dependencies).hasSize(1);
         assertThat(Files.readString(PROJECTS.resolve(project).resolve("pom.xml"))
                         .replaceAll("\\s", ""))
@@ -33,18 +35,21 @@ class ReadmeTest {
 
     @Test
     void gradleGetsTheSameDependencyAsMaven() throws IOException {
-        String maven = blocks("xml").getFirst();
+        String maven = blocks(TESTING, "xml").getFirst();
         String coordinates = Stream.of("groupId", "artifactId", "version")
                 .map(element -> maven.replaceFirst("(?s).*<" + element + ">(.*)</" + element + ">.*", "$1"))
                 .collect(Collectors.joining(":"));
 
-        assertThat(blocks("kotlin")).singleElement().asString().contains("testImplementation(\"" + coordinates + "\")");
+        assertThat(blocks(TESTING, "kotlin"))
+                .singleElement()
+                .asString()
+                .contains("testImplementation(\"" + coordinates + "\")");
     }
 
-    /** The README's code blocks in this language. */
-    private static List<String> blocks(String language) throws IOException {
-        String readme = Files.readString(Path.of("../../README.md"));
-        return List.of(readme.split("(?m)^```")).stream()
+    /** The page's code blocks in this language. */
+    private static List<String> blocks(Path page, String language) throws IOException {
+        String text = Files.readString(page);
+        return List.of(text.split("(?m)^```")).stream()
                 .filter(block -> block.startsWith(language + "\n"))
                 .map(block -> block.substring(language.length() + 1))
                 .toList();

@@ -32,14 +32,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the table in {@code docs/operations.md}: what a start does when one file of the data folder is damaged, after
+ * Checks the table in {@code docs/recovery.md}: what a start does when one file of the data folder is damaged, after
  * a clean stop and after a kill.
  */
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
 class DamagedFilesTest {
-    private static final Path PAGE = Path.of("../docs/operations.md");
+    private static final Path PAGE = Path.of("../docs/recovery.md");
     private static final Pattern FILE_NAME = Pattern.compile("`([^`]+)`");
     private static final String THE_REST = "the rest";
     private static final String OUT_OF_USE = "out of use";
