@@ -4,6 +4,7 @@ import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The controller's answer to a {@link Command}: records to write with a reply, or an error. Immutable.
@@ -11,6 +12,9 @@ import java.util.Optional;
  * @param <R> the type of the reply, which is sent once the records are committed
  */
 public sealed interface Decision<R> {
+
+    /** Passes the reply to {@code done}, or the error to {@code refused}. */
+    void tell(Consumer<R> done, Consumer<ApiError> refused);
 
     /**
      * The command is accepted. Without records, the reply is sent as soon as all earlier decisions are committed.
@@ -30,10 +34,20 @@ public sealed interface Decision<R> {
             records = List.copyOf(records);
             sessions = List.copyOf(sessions);
         }
+
+        @Override
+        public void tell(Consumer<R> done, Consumer<ApiError> refused) {
+            done.accept(reply);
+        }
     }
 
     /** The command is refused and changes nothing. */
-    record Rejected<R>(ApiError error) implements Decision<R> {}
+    record Rejected<R>(ApiError error) implements Decision<R> {
+        @Override
+        public void tell(Consumer<R> done, Consumer<ApiError> refused) {
+            refused.accept(error);
+        }
+    }
 
     /** The highest number of records that a client's command may write atomically. This limits the size of a batch. */
     int ATOMIC_RECORDS_MAX = 10_000;

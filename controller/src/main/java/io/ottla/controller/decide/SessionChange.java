@@ -6,6 +6,23 @@ import java.util.List;
 /** A change to the broker sessions that the controller keeps in memory, outside of the log. */
 public sealed interface SessionChange {
 
+    /** Has a method for each change. A switch over the types would make each start slower. */
+    interface Receiver {
+        void take(Registered registered);
+
+        void take(Heard heard, long nowMs);
+
+        void take(ShuttingDown shuttingDown, long endOffset);
+
+        void take(Doubted doubted);
+
+        void take(Fenced fenced);
+
+        void take(Removed removed);
+    }
+
+    void passTo(Receiver sessions, long endOffset, long nowMs);
+
     /**
      * A broker registered.
      *
@@ -13,7 +30,12 @@ public sealed interface SessionChange {
      * @param registeredAt the offset of the registration in the log
      */
     record Registered(int brokerId, long brokerEpoch, boolean sameIncarnation, long registeredAt)
-            implements SessionChange {}
+            implements SessionChange {
+        @Override
+        public void passTo(Receiver sessions, long endOffset, long nowMs) {
+            sessions.take(this);
+        }
+    }
 
     /**
      * A heartbeat came.
@@ -23,20 +45,45 @@ public sealed interface SessionChange {
      * @param failedDirs the ids of the data folders that have failed since the broker's start
      */
     record Heard(int brokerId, long brokerEpoch, long metadataOffset, boolean fenced, List<Uuid> failedDirs)
-            implements SessionChange {}
+            implements SessionChange {
+        @Override
+        public void passTo(Receiver sessions, long endOffset, long nowMs) {
+            sessions.take(this, nowMs);
+        }
+    }
 
     /**
      * The broker is shutting down. It may stop once it leads no partition, and all active brokers know of the new
      * leaders.
      */
-    record ShuttingDown(int brokerId) implements SessionChange {}
+    record ShuttingDown(int brokerId) implements SessionChange {
+        @Override
+        public void passTo(Receiver sessions, long endOffset, long nowMs) {
+            sessions.take(this, endOffset);
+        }
+    }
 
     /** The broker's process may have ended. Its next heartbeat would show that it has not. */
-    record Doubted(int brokerId) implements SessionChange {}
+    record Doubted(int brokerId) implements SessionChange {
+        @Override
+        public void passTo(Receiver sessions, long endOffset, long nowMs) {
+            sessions.take(this);
+        }
+    }
 
     /** The broker is fenced. */
-    record Fenced(int brokerId) implements SessionChange {}
+    record Fenced(int brokerId) implements SessionChange {
+        @Override
+        public void passTo(Receiver sessions, long endOffset, long nowMs) {
+            sessions.take(this);
+        }
+    }
 
     /** The broker was removed from the cluster. */
-    record Removed(int brokerId) implements SessionChange {}
+    record Removed(int brokerId) implements SessionChange {
+        @Override
+        public void passTo(Receiver sessions, long endOffset, long nowMs) {
+            sessions.take(this);
+        }
+    }
 }

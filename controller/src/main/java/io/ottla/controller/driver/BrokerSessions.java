@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * <p>If a cluster has only one controller, the broker in the controller's process is never fenced for late heartbeats.
  * That broker is alive. Its heartbeats may be late because of a slow disk, a JVM pause or a changed clock.
  */
-public final class BrokerSessions implements SessionView {
+public final class BrokerSessions implements SessionView, SessionChange.Receiver {
     private static final long NEVER = Long.MIN_VALUE;
     private static final long NOTHING_READ = -1;
 
@@ -94,42 +94,60 @@ public final class BrokerSessions implements SessionView {
      * @param endOffset the offset of the log's last record. The log already contains the decision's own records
      */
     public void apply(SessionChange change, long endOffset, long nowMs) {
-        if (change instanceof SessionChange.Heard heard) {
-            Session session = sessions.computeIfAbsent(heard.brokerId(), any -> new Session(heard.brokerEpoch()));
-            session.heardMs = nowMs;
-            session.metadataOffset = heard.metadataOffset();
-            session.fenced = heard.fenced();
-            session.isDoubted = false;
-            if (session.inheritedAt.isPresent() && heard.metadataOffset() >= session.inheritedAt.getAsLong()) {
-                session.inheritedAt = OptionalLong.empty();
-            }
-            session.failedDirs.addAll(heard.failedDirs());
-        } else if (change instanceof SessionChange.Registered registered) {
-            registeredAt.put(registered.brokerId(), registered.registeredAt());
-            if (!registered.sameIncarnation() || !sessions.containsKey(registered.brokerId())) {
-                sessions.put(registered.brokerId(), new Session(registered.brokerEpoch()));
-            }
-        } else if (change instanceof SessionChange.ShuttingDown shuttingDown) {
-            Session session = sessions.get(shuttingDown.brokerId());
-            if (session != null && session.shutdownOffset.isEmpty()) {
-                session.shutdownOffset = OptionalLong.of(endOffset);
-            }
-        } else if (change instanceof SessionChange.Fenced fenced) {
-            Session session = sessions.get(fenced.brokerId());
-            if (session != null) {
-                session.fenced = true;
-                session.shutdownOffset = OptionalLong.empty();
-                session.heardMs = NEVER;
-            }
-        } else if (change instanceof SessionChange.Doubted doubted) {
-            Session session = sessions.get(doubted.brokerId());
-            if (session != null) {
-                session.isDoubted = true;
-            }
-        } else if (change instanceof SessionChange.Removed removed) {
-            sessions.remove(removed.brokerId());
-            registeredAt.remove(removed.brokerId());
+        change.passTo(this, endOffset, nowMs);
+    }
+
+    @Override
+    public void take(SessionChange.Heard heard, long nowMs) {
+        Session session = sessions.computeIfAbsent(heard.brokerId(), any -> new Session(heard.brokerEpoch()));
+        session.heardMs = nowMs;
+        session.metadataOffset = heard.metadataOffset();
+        session.fenced = heard.fenced();
+        session.isDoubted = false;
+        if (session.inheritedAt.isPresent() && heard.metadataOffset() >= session.inheritedAt.getAsLong()) {
+            session.inheritedAt = OptionalLong.empty();
         }
+        session.failedDirs.addAll(heard.failedDirs());
+    }
+
+    @Override
+    public void take(SessionChange.Registered registered) {
+        registeredAt.put(registered.brokerId(), registered.registeredAt());
+        if (!registered.sameIncarnation() || !sessions.containsKey(registered.brokerId())) {
+            sessions.put(registered.brokerId(), new Session(registered.brokerEpoch()));
+        }
+    }
+
+    @Override
+    public void take(SessionChange.ShuttingDown shuttingDown, long endOffset) {
+        Session session = sessions.get(shuttingDown.brokerId());
+        if (session != null && session.shutdownOffset.isEmpty()) {
+            session.shutdownOffset = OptionalLong.of(endOffset);
+        }
+    }
+
+    @Override
+    public void take(SessionChange.Fenced fenced) {
+        Session session = sessions.get(fenced.brokerId());
+        if (session != null) {
+            session.fenced = true;
+            session.shutdownOffset = OptionalLong.empty();
+            session.heardMs = NEVER;
+        }
+    }
+
+    @Override
+    public void take(SessionChange.Doubted doubted) {
+        Session session = sessions.get(doubted.brokerId());
+        if (session != null) {
+            session.isDoubted = true;
+        }
+    }
+
+    @Override
+    public void take(SessionChange.Removed removed) {
+        sessions.remove(removed.brokerId());
+        registeredAt.remove(removed.brokerId());
     }
 
     @Override

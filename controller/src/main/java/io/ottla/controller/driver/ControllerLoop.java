@@ -294,15 +294,17 @@ final class ControllerLoop implements Controller, QuorumMember {
             count++;
         }
         VoterEvent event = log.hasStaged() ? null : inbox.pollVoterEvent();
-        if (event instanceof VoterEvent.Answered answer) {
-            ownVote.take(answer);
-            count++;
-        } else if (event instanceof VoterEvent.ForLeader request) {
-            voterChanges.take(request, nowMs);
-            stepped(nowMs);
-            count++;
+        if (event == null) {
+            return count;
         }
-        return count;
+        switch (event) {
+            case VoterEvent.Answered answer -> ownVote.take(answer);
+            case VoterEvent.ForLeader request -> {
+                voterChanges.take(request, nowMs);
+                stepped(nowMs);
+            }
+        }
+        return count + 1;
     }
 
     private void step(RaftInput input, long nowMs) throws IOException {

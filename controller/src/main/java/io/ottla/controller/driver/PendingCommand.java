@@ -47,11 +47,7 @@ final class PendingCommand<R> {
 
     /** Sends the reply of the decision. */
     void release() {
-        if (decision instanceof Decision.Accepted<R> accepted) {
-            answer(() -> reply.done(accepted.reply()));
-        } else if (decision instanceof Decision.Rejected<R> rejected) {
-            refuse(rejected.error());
-        }
+        answer(() -> decision.tell(reply::done, reply::refused));
     }
 
     /** Sends an error in place of the decision. Has no effect after an earlier answer. */

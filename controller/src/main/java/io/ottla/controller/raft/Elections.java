@@ -52,15 +52,17 @@ final class Elections {
         boolean isAlone = member.voters().isOnlyVoter(member.self);
         long untilMs = isAlone ? nowMs : nowMs + member.electionMs();
         Role role = member.role;
-        if (role instanceof Role.Unattached unattached) {
-            member.role = isAlone
-                    ? new Role.Unattached(role.epoch(), unattached.knownLeader(), untilMs)
-                    : rejoin(unattached, untilMs);
-        } else if (role instanceof Role.Candidate candidate) {
-            member.role = new Role.Candidate(role.epoch(), candidate.votes(), untilMs);
-        } else if (role instanceof Role.Resigned) {
-            member.role = new Role.Resigned(role.epoch(), List.of(), Votes.NONE, untilMs);
-        }
+        member.role = switch (role.kind()) {
+            case UNATTACHED -> {
+                Role.Unattached unattached = (Role.Unattached) role;
+                yield isAlone
+                        ? new Role.Unattached(role.epoch(), unattached.knownLeader(), untilMs)
+                        : rejoin(unattached, untilMs);
+            }
+            case CANDIDATE -> new Role.Candidate(role.epoch(), ((Role.Candidate) role).votes(), untilMs);
+            case RESIGNED -> new Role.Resigned(role.epoch(), List.of(), Votes.NONE, untilMs);
+            case PROSPECTIVE, LEADER, FOLLOWER -> role;
+        };
     }
 
     /** Goes on with the leader from before the restart, if there was one. */
@@ -74,26 +76,15 @@ final class Elections {
     /** Changes the role if this is due, as after a timeout or a won vote. Returns true if the role has changed. */
     boolean hasNewRole(long nowMs) {
         Role before = member.role;
-        if (before instanceof Role.Leader leader) {
-            if (nowMs >= leaderUntilMs(leader) || isRemoved()) {
-                member.resign(nowMs);
-            }
-        } else if (before instanceof Role.Follower follower) {
-            if (nowMs >= follower.untilMs()) {
-                leaderIsLost(follower, nowMs);
-            }
-        } else if (before instanceof Role.Unattached unattached) {
-            if (member.mayLead() && nowMs >= unattached.untilMs()) {
-                stand(unattached.knownLeader(), nowMs);
-            }
-        } else if (before instanceof Role.Prospective prospective) {
-            count(prospective, nowMs);
-        } else if (before instanceof Role.Candidate candidate) {
-            count(candidate, nowMs);
-        } else if (before instanceof Role.Resigned resigned && nowMs >= resigned.untilMs()) {
-            resignationIsOver(resigned, nowMs);
-        }
-        return member.role != before;
+        Role after = switch (before.kind()) {
+            case UNATTACHED -> advance((Role.Unattached) before, nowMs);
+            case PROSPECTIVE -> advance((Role.Prospective) before, nowMs);
+            case CANDIDATE -> advance((Role.Candidate) before, nowMs);
+            case LEADER -> advance((Role.Leader) before, nowMs);
+            case FOLLOWER -> advance((Role.Follower) before, nowMs);
+            case RESIGNED -> advance((Role.Resigned) before, nowMs);
+        };
+        return after != before;
     }
 
     /**
@@ -139,27 +130,49 @@ final class Elections {
         return member.random.nextInt(1 + member.timeouts.electionMs() / SPREAD_OF_SUCCESSORS);
     }
 
-    private void leaderIsLost(Role.Follower follower, long nowMs) {
+    private Role advance(Role.Unattached unattached, long nowMs) {
+        if (member.mayLead() && nowMs >= unattached.untilMs()) {
+            stand(unattached.knownLeader(), nowMs);
+        }
+        return member.role;
+    }
+
+    private Role advance(Role.Leader leader, long nowMs) {
+        if (nowMs >= leaderUntilMs(leader) || isRemoved()) {
+            member.resign(nowMs);
+        }
+        return member.role;
+    }
+
+    private Role advance(Role.Follower follower, long nowMs) {
+        if (nowMs < follower.untilMs()) {
+            return follower;
+        }
         if (member.mayLead()) {
             stand(OptionalInt.of(follower.leaderId()), nowMs);
         } else {
             member.become(new Role.Unattached(follower.epoch(), OptionalInt.empty(), Role.FOREVER));
         }
+        return member.role;
     }
 
     /**
-     * Ends the resignation. The member cannot lead its old epoch again, so it moves to the next one. The only voter
-     * stands for election there at once.
+     * Ends the resignation when its time is over. The member cannot lead its old epoch again, so it moves to the next
+     * one. The only voter stands for election there at once.
      */
-    private void resignationIsOver(Role.Resigned resigned, long nowMs) {
+    private Role advance(Role.Resigned resigned, long nowMs) {
+        if (nowMs < resigned.untilMs()) {
+            return resigned;
+        }
         if (member.voters().isOnlyVoter(member.self)) {
             stand(OptionalInt.empty(), nowMs);
         } else {
             member.observe(resigned.epoch() + 1, OptionalInt.empty(), nowMs);
         }
+        return member.role;
     }
 
-    private void count(Role.Prospective prospective, long nowMs) {
+    private Role advance(Role.Prospective prospective, long nowMs) {
         if (prospective.votes().isWon(member.voters())) {
             int epoch = prospective.epoch() + 1;
             member.peers.clear();
@@ -176,9 +189,10 @@ final class Elections {
                 member.become(new Role.Unattached(prospective.epoch(), leader, nowMs + member.electionMs()));
             }
         }
+        return member.role;
     }
 
-    private void count(Role.Candidate candidate, long nowMs) {
+    private Role advance(Role.Candidate candidate, long nowMs) {
         if (candidate.votes().isWon(member.voters())) {
             int id = member.self.id();
             member.peers.clear();
@@ -194,6 +208,7 @@ final class Elections {
         } else if (nowMs >= candidate.untilMs()) {
             stand(OptionalInt.empty(), nowMs);
         }
+        return member.role;
     }
 
     /**
@@ -284,15 +299,22 @@ final class Elections {
     }
 
     void counted(int voter, boolean isGranted, long nowMs) {
-        if (member.role instanceof Role.Prospective now) {
-            Votes votes = now.votes().with(voter, isGranted);
-            member.role = new Role.Prospective(now.epoch(), now.knownLeader(), votes, now.untilMs());
-        } else if (member.role instanceof Role.Candidate now) {
-            Votes votes = now.votes().with(voter, isGranted);
-            boolean isLostNow = votes.isLost(member.voters()) && !now.votes().isLost(member.voters());
-            long untilMs = isLostNow ? Math.min(now.untilMs(), afterLossMs(nowMs)) : now.untilMs();
-            member.role = new Role.Candidate(now.epoch(), votes, untilMs);
-        }
+        member.role = switch (member.role.kind()) {
+            case PROSPECTIVE -> {
+                Role.Prospective now = (Role.Prospective) member.role;
+                Votes votes = now.votes().with(voter, isGranted);
+                yield new Role.Prospective(now.epoch(), now.knownLeader(), votes, now.untilMs());
+            }
+            case CANDIDATE -> {
+                Role.Candidate now = (Role.Candidate) member.role;
+                Votes votes = now.votes().with(voter, isGranted);
+                boolean isLostNow =
+                        votes.isLost(member.voters()) && !now.votes().isLost(member.voters());
+                long untilMs = isLostNow ? Math.min(now.untilMs(), afterLossMs(nowMs)) : now.untilMs();
+                yield new Role.Candidate(now.epoch(), votes, untilMs);
+            }
+            case UNATTACHED, LEADER, FOLLOWER, RESIGNED -> member.role;
+        };
     }
 
     /**

@@ -19,6 +19,7 @@ public final class RaftCore {
     private final Member member;
     private final Elections elections;
     private final Replication replication;
+    private final Receivers receivers;
 
     /**
      * Creates a member; {@link RaftInput.Start} starts it.
@@ -38,6 +39,7 @@ public final class RaftCore {
         this.member = new Member(self, voters, remembered, log, timeouts, random);
         this.elections = new Elections(member);
         this.replication = new Replication(member);
+        this.receivers = new Receivers(member, elections, replication);
         elections.restore();
     }
 
@@ -45,7 +47,7 @@ public final class RaftCore {
     public Ready step(RaftInput input, long nowMs) {
         member.result = new StepResult();
         OptionalLong before = member.highWatermark;
-        process(input, nowMs);
+        input.passTo(receivers, nowMs);
         boolean isSettled = false;
         while (!isSettled) {
             // A role may be over as soon as it begins, as when the only voter votes for itself.
@@ -54,34 +56,6 @@ public final class RaftCore {
         long deadlineMs = work(nowMs);
         OptionalLong after = member.highWatermark;
         return member.result.ready(member.election, after.equals(before) ? OptionalLong.empty() : after, deadlineMs);
-    }
-
-    /** Processes an event. A {@link RaftInput.Tick} needs nothing here, since each step checks the timeouts. */
-    private void process(RaftInput input, long nowMs) {
-        if (input instanceof RaftInput.Received received) {
-            receive(received.envelope(), nowMs);
-        } else if (input instanceof RaftInput.Appended appended) {
-            replication.appended(appended.endOffset());
-        } else if (input instanceof RaftInput.Durable durable) {
-            replication.durable(durable.endOffset());
-        } else if (input instanceof RaftInput.Failed failed) {
-            if (member.peers.isAnswered(failed.peer(), failed.correlation())) {
-                member.pause(failed.peer(), nowMs);
-                elections.unreached(failed.peer(), nowMs);
-            }
-        } else if (input instanceof RaftInput.Ended ended) {
-            elections.hasEnded(ended.peer(), nowMs);
-        } else if (input instanceof RaftInput.Trimmed trimmed) {
-            member.log = member.log.trimmed(trimmed.snapshot(), trimmed.startOffset());
-        } else if (input instanceof RaftInput.ChangeVoters change) {
-            replication.change(change.voters(), nowMs);
-        } else if (input instanceof RaftInput.KnownVoters known) {
-            member.voterHistory = known.voters();
-        } else if (input instanceof RaftInput.Start) {
-            elections.start(nowMs);
-        } else if (input instanceof RaftInput.Resign) {
-            member.resign(nowMs);
-        }
     }
 
     public Role role() {
@@ -125,89 +99,35 @@ public final class RaftCore {
      */
     private long work(long nowMs) {
         Role role = member.role;
-        if (role instanceof Role.Leader leader) {
-            replication.answerFetches(nowMs);
-            long ownMs = Math.min(elections.leaderUntilMs(leader), member.parked.deadlineMs());
-            return Math.min(ownMs, elections.remind(leader, nowMs));
-        }
-        if (role instanceof Role.Follower follower) {
-            return Math.min(follower.untilMs(), replication.fetch(follower.leaderId(), nowMs));
-        }
-        if (role instanceof Role.Prospective prospective) {
-            return Math.min(prospective.untilMs(), elections.askForVotes(prospective.votes(), true, nowMs));
-        }
-        if (role instanceof Role.Candidate candidate) {
-            return Math.min(candidate.untilMs(), elections.askForVotes(candidate.votes(), false, nowMs));
-        }
-        if (role instanceof Role.Resigned resigned) {
-            return Math.min(resigned.untilMs(), elections.tellOfEnd(resigned, nowMs));
-        }
-        // The other voters may have new addresses that this log lacks. So even a voter asks the bootstrap servers for
-        // the leader.
-        long nextLookMs = replication.lookForLeader(nowMs);
-        return member.mayLead() ? Math.min(((Role.Unattached) role).untilMs(), nextLookMs) : nextLookMs;
-    }
-
-    private void receive(Envelope envelope, long nowMs) {
-        switch (envelope.message()) {
-            case RaftMessage.Request request -> {
-                if (request.epoch() > member.role.epoch() && isOfElection(request)) {
-                    member.observe(request.epoch(), OptionalInt.empty(), nowMs);
-                }
-                answer(envelope, request, nowMs);
+        return switch (role.kind()) {
+            case LEADER -> {
+                Role.Leader leader = (Role.Leader) role;
+                replication.answerFetches(nowMs);
+                long ownMs = Math.min(elections.leaderUntilMs(leader), member.parked.deadlineMs());
+                yield Math.min(ownMs, elections.remind(leader, nowMs));
             }
-            case RaftMessage.Answer answer -> {
-                if (member.peers.isAnswered(envelope.peer(), envelope.correlation())) {
-                    OptionalInt leader = elections.isOutdated(answer, nowMs) ? OptionalInt.empty() : answer.leaderId();
-                    member.observe(answer.epoch(), leader, nowMs);
-                    if (answer.epoch() == member.role.epoch()) {
-                        take(envelope.peer(), answer, nowMs);
-                    } else {
-                        // The other node is still in an earlier epoch.
-                        member.pause(envelope.peer(), nowMs);
-                    }
-                }
+            case FOLLOWER -> {
+                Role.Follower follower = (Role.Follower) role;
+                yield Math.min(follower.untilMs(), replication.fetch(follower.leaderId(), nowMs));
             }
-        }
-    }
-
-    /**
-     * Tells if a request with a later epoch ends the present epoch. A fetch does not, since nodes without a vote must
-     * not end a leadership.
-     */
-    private static boolean isOfElection(RaftMessage.Request request) {
-        return switch (request) {
-            case RaftMessage.Vote vote -> true;
-            case RaftMessage.BeginEpoch begin -> true;
-            case RaftMessage.EndEpoch end -> true;
-            case RaftMessage.Fetch fetch -> false;
-            case RaftMessage.FetchSnapshot fetch -> false;
+            case PROSPECTIVE -> {
+                Role.Prospective prospective = (Role.Prospective) role;
+                yield Math.min(prospective.untilMs(), elections.askForVotes(prospective.votes(), true, nowMs));
+            }
+            case CANDIDATE -> {
+                Role.Candidate candidate = (Role.Candidate) role;
+                yield Math.min(candidate.untilMs(), elections.askForVotes(candidate.votes(), false, nowMs));
+            }
+            case RESIGNED -> {
+                Role.Resigned resigned = (Role.Resigned) role;
+                yield Math.min(resigned.untilMs(), elections.tellOfEnd(resigned, nowMs));
+            }
+            case UNATTACHED -> {
+                // The other voters may have new addresses that this log lacks. So even a voter asks the bootstrap
+                // servers for the leader.
+                long nextLookMs = replication.lookForLeader(nowMs);
+                yield member.mayLead() ? Math.min(((Role.Unattached) role).untilMs(), nextLookMs) : nextLookMs;
+            }
         };
-    }
-
-    private void answer(Envelope envelope, RaftMessage.Request request, long nowMs) {
-        switch (request) {
-            case RaftMessage.Vote vote -> elections.vote(envelope, vote, nowMs);
-            case RaftMessage.BeginEpoch begin -> elections.begin(envelope, begin, nowMs);
-            case RaftMessage.EndEpoch end -> elections.end(envelope, end, nowMs);
-            case RaftMessage.Fetch fetch -> replication.fetched(envelope, fetch, nowMs);
-            case RaftMessage.FetchSnapshot fetch -> replication.fetchedSnapshot(envelope, fetch, nowMs);
-        }
-    }
-
-    /** Processes an answer of the present epoch. */
-    private void take(int peer, RaftMessage.Answer answer, long nowMs) {
-        switch (answer) {
-            case RaftMessage.VoteAnswer vote -> elections.counted(peer, vote.isGranted(), nowMs);
-            case RaftMessage.BeginEpochAnswer begun -> member.pause(peer, nowMs);
-            case RaftMessage.EndEpochAnswer ended -> elections.toldOfEnd(peer);
-            case RaftMessage.FetchRefused refused -> member.pause(peer, nowMs);
-            case RaftMessage.Contradiction contradiction -> member.pause(peer, nowMs);
-            case RaftMessage.Records records -> replication.append(peer, records, nowMs);
-            case RaftMessage.SnapshotFirst first -> replication.begin(peer, first.snapshot(), nowMs);
-            case RaftMessage.SnapshotPiece piece -> replication.add(peer, piece, nowMs);
-            case RaftMessage.SnapshotGone gone -> replication.forgetSnapshot();
-            case RaftMessage.Diverging diverging -> replication.truncate(peer, diverging.end(), nowMs);
-        }
     }
 }

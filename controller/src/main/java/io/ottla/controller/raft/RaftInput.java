@@ -5,35 +5,81 @@ import io.ottla.controller.image.OffsetAndEpoch;
 /** The events that a quorum member processes in {@link RaftCore#step}. */
 public sealed interface RaftInput {
 
+    /** Passes this event to the part that handles it. A switch over the types would make each start slower. */
+    void passTo(Receivers receivers, long nowMs);
+
     /** The member starts. */
-    record Start() implements RaftInput {}
+    record Start() implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            receivers.elections().start(nowMs);
+        }
+    }
 
     /** Nothing happened, but {@link Ready#deadlineMs} has passed. */
-    record Tick() implements RaftInput {}
+    record Tick() implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            // Each step checks the timeouts.
+        }
+    }
 
     /** A request or an answer of another node has come in. */
-    record Received(Envelope envelope) implements RaftInput {}
+    record Received(Envelope envelope) implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            receivers.receive(envelope, nowMs);
+        }
+    }
 
     /** A request could not be sent, or its connection broke before the answer. */
-    record Failed(int peer, long correlation) implements RaftInput {}
+    record Failed(int peer, long correlation) implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            if (receivers.member().peers.isAnswered(peer, correlation)) {
+                receivers.member().pause(peer, nowMs);
+                receivers.elections().unreached(peer, nowMs);
+            }
+        }
+    }
 
     /**
      * The process of another node has ended, as far as this node can tell. If that node was the leader, this member
      * soon stands for election. So a wrong report costs one election at most.
      */
-    record Ended(int peer) implements RaftInput {}
+    record Ended(int peer) implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            receivers.elections().hasEnded(peer, nowMs);
+        }
+    }
 
     /**
      * This member leads, and has written records up to {@code endOffset}, exclusive. Followers may read the records
      * before this member has synced them.
      */
-    record Appended(long endOffset) implements RaftInput {}
+    record Appended(long endOffset) implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            receivers.replication().appended(endOffset);
+        }
+    }
 
     /** The member's own log is on disk up to {@code endOffset}, exclusive. */
-    record Durable(long endOffset) implements RaftInput {}
+    record Durable(long endOffset) implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            receivers.replication().durable(endOffset);
+        }
+    }
 
     /** A snapshot was written, and the log begins at {@code startOffset} now. */
-    record Trimmed(OffsetAndEpoch snapshot, long startOffset) implements RaftInput {}
+    record Trimmed(OffsetAndEpoch snapshot, long startOffset) implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            receivers.member().log = receivers.member().log.trimmed(snapshot, startOffset);
+        }
+    }
 
     /**
      * The leader is asked to add or remove one voter. If the leader accepts, {@link Ready#voters} has the record to
@@ -41,14 +87,29 @@ public sealed interface RaftInput {
      *
      * @param voters all voters after the change
      */
-    record ChangeVoters(VoterSet voters) implements RaftInput {}
+    record ChangeVoters(VoterSet voters) implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            receivers.replication().change(voters, nowMs);
+        }
+    }
 
     /**
      * These voters replace all that the member knows. This is the next event after the member has installed a snapshot.
      * It also comes when the member, as the leader, has written the static voters to the log.
      */
-    record KnownVoters(VoterHistory voters) implements RaftInput {}
+    record KnownVoters(VoterHistory voters) implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            receivers.member().voterHistory = voters;
+        }
+    }
 
     /** The member is shutting down, and gives up its leadership. */
-    record Resign() implements RaftInput {}
+    record Resign() implements RaftInput {
+        @Override
+        public void passTo(Receivers receivers, long nowMs) {
+            receivers.member().resign(nowMs);
+        }
+    }
 }

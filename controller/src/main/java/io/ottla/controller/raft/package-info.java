@@ -5,6 +5,7 @@
  *
  * <pre>
  *   event ──► RaftCore ──► Ready
+ *               ├─ Receivers    passes each event to the parts below
  *               ├─ Member       state and changes of role
  *               ├─ Elections    timeouts and votes
  *               └─ Replication  fetches, truncation, high watermark

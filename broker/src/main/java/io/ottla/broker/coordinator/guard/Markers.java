@@ -125,7 +125,10 @@ public final class Markers implements MarkerWriter {
         }
 
         private static ErrorCode errorOf(AppendReply reply) {
-            return reply instanceof AppendReply.Refused refused ? refused.error() : ErrorCode.NONE;
+            return switch (reply) {
+                case AppendReply.Acknowledged acknowledged -> ErrorCode.NONE;
+                case AppendReply.Refused refused -> refused.error();
+            };
         }
 
         private void tell(TopicPartition target, ErrorCode error) {
