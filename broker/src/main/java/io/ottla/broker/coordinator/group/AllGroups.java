@@ -8,30 +8,30 @@ import io.ottla.broker.coordinator.group.part.GroupPart;
 import io.ottla.broker.coordinator.group.part.GroupType;
 import io.ottla.broker.coordinator.group.part.OffsetExpiry;
 import io.ottla.wire.api.ErrorCode;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Finds groups by their ids, in the classic and in the consumer protocol. A client may commit offsets for a group that
- * nobody has joined. Such a group is shown as an empty classic group.
+ * Finds groups by their ids, in all parts. A client may commit offsets for a group that nobody has joined. Such a group
+ * is shown as an empty classic group.
  */
-record AllGroups(GroupPart classic, GroupPart consumer, OffsetBook offsets) {
+record AllGroups(List<GroupPart> parts, OffsetBook offsets) {
 
-    /**
-     * The classic or the consumer part, whichever has the group; empty if the group has only offsets or does not exist.
-     */
+    /** The last part that has the group; empty if the group has only offsets or does not exist. */
     Optional<GroupPart> partOf(String groupId) {
-        if (consumer.has(groupId)) {
-            return Optional.of(consumer);
+        for (int i = parts.size() - 1; i >= 0; i--) {
+            if (parts.get(i).has(groupId)) {
+                return Optional.of(parts.get(i));
+            }
         }
-        return classic.has(groupId) ? Optional.of(classic) : Optional.empty();
+        return Optional.empty();
     }
 
     SortedSet<String> groupIds() {
         SortedSet<String> ids = new TreeSet<>(offsets.groupIds());
-        ids.addAll(classic.groupIds());
-        ids.addAll(consumer.groupIds());
+        parts.forEach(part -> ids.addAll(part.groupIds()));
         return ids;
     }
 

@@ -17,6 +17,7 @@ import io.ottla.wire.batch.Compression;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -75,7 +76,7 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
                 new GroupConversion(settings.classic()),
                 () -> newUuid().toString(),
                 (caller, topic) -> caller.visibleTopics().test(topic));
-        return new GroupMachine(classic, consumer, offsets);
+        return new GroupMachine(List.of(classic, consumer), new ClassicRouter(classic, consumer), offsets);
     }
 
     /** A random id. Its text has the same form as the member ids that Kafka's consumers create. */

@@ -1,10 +1,6 @@
 package io.ottla.broker.coordinator.group;
 
-import io.ottla.broker.coordinator.group.classic.ClassicPart;
-import io.ottla.broker.coordinator.group.classic.ClassicTimer;
 import io.ottla.broker.coordinator.group.classic.UnjoinedGroup;
-import io.ottla.broker.coordinator.group.consumer.ConsumerGroupPart;
-import io.ottla.broker.coordinator.group.consumer.change.ConsumerGroupTimer;
 import io.ottla.broker.coordinator.group.offset.OffsetBook;
 import io.ottla.broker.coordinator.group.offset.OffsetCommitDecider;
 import io.ottla.broker.coordinator.group.offset.OffsetDeleteDecider;
@@ -31,8 +27,6 @@ import io.ottla.storage.Moment;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.message.ConsumerGroupDescribeRequest;
-import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
 import io.ottla.wire.message.DeleteGroupsRequest;
 import io.ottla.wire.message.DeleteGroupsResponse;
 import io.ottla.wire.message.DescribeGroupsRequest;
@@ -58,9 +52,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The state machine of a group coordinator, for one partition of {@code __consumer_offsets}. {@link ClassicPart} has
- * the groups of the classic protocol, and {@link ConsumerGroupPart} those of the consumer protocol. This class has the
- * offsets of all groups, and deletes groups. Owned by its {@code Coordinator}, which calls it on the partition's shard.
+ * The state machine of a group coordinator, for one partition of {@code __consumer_offsets}. Each {@link GroupPart} has
+ * the groups of one protocol. This class has the offsets of all groups, and deletes groups. Owned by its
+ * {@code Coordinator}, which calls it on the partition's shard.
  *
  * <p>A client's request about several groups arrives as one command for each group.
  */
@@ -68,19 +62,19 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     /** The first version of DescribeGroups with an error for unknown groups. Earlier versions answer "Dead". */
     private static final int FIRST_VERSION_WITH_GROUP_ID_NOT_FOUND = 6;
 
-    private final ClassicPart classic;
-    private final ConsumerGroupPart consumer;
+    private final List<GroupPart> parts;
+    private final ClassicRouter classic;
     private final OffsetSettings settings;
     private final OffsetBook offsets = new OffsetBook();
     private final AllGroups groups;
     private final OffsetRemoval removal;
     private TopicsView topics = TopicsView.NOTHING;
 
-    public GroupMachine(ClassicPart classic, ConsumerGroupPart consumer, OffsetSettings settings) {
+    GroupMachine(List<GroupPart> parts, ClassicRouter classic, OffsetSettings settings) {
+        this.parts = List.copyOf(parts);
         this.classic = classic;
-        this.consumer = consumer;
         this.settings = settings;
-        this.groups = new AllGroups(classic, consumer, offsets);
+        this.groups = new AllGroups(this.parts, offsets);
         this.removal = new OffsetRemoval(offsets, settings.retentionMs());
     }
 
@@ -98,49 +92,35 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     private CoordinatorDecision<GroupEvent, ApiMessage> decide(GroupCommand.Request<?> request, long nowMs) {
         GroupCommand.Caller caller = request.caller();
         return switch (request.message()) {
-            case JoinGroupRequest join -> join(new GroupCommand.Request<>(caller, join), nowMs);
+            case JoinGroupRequest join -> classic.join(new GroupCommand.Request<>(caller, join), nowMs);
             case SyncGroupRequest sync ->
-                classicProtocolPart(sync.groupId()).syncGroup(new GroupCommand.Request<>(caller, sync), nowMs);
+                classic.partFor(sync.groupId()).syncGroup(new GroupCommand.Request<>(caller, sync), nowMs);
             case HeartbeatRequest heartbeat ->
-                classicProtocolPart(heartbeat.groupId())
-                        .heartbeat(new GroupCommand.Request<>(caller, heartbeat), nowMs);
+                classic.partFor(heartbeat.groupId()).heartbeat(new GroupCommand.Request<>(caller, heartbeat), nowMs);
             case LeaveGroupRequest leave ->
-                classicProtocolPart(leave.groupId()).leaveGroup(new GroupCommand.Request<>(caller, leave), nowMs);
-            case ConsumerGroupHeartbeatRequest heartbeat ->
-                consumer.consumerGroupHeartbeat(new GroupCommand.Request<>(caller, heartbeat), nowMs);
-            case ConsumerGroupDescribeRequest describe -> consumer.describeGroups(describe);
+                classic.partFor(leave.groupId()).leaveGroup(new GroupCommand.Request<>(caller, leave), nowMs);
             case OffsetCommitRequest commit -> commit(commit, caller, nowMs);
             case OffsetFetchRequest fetch -> fetch(fetch, nowMs);
             case OffsetDeleteRequest delete -> deleteOffsets(delete, nowMs);
             case ListGroupsRequest list -> CoordinatorDecision.reply(GroupListing.list(groups, list));
-            case DescribeGroupsRequest describe -> describe(new GroupCommand.Request<>(caller, describe));
+            case DescribeGroupsRequest describe ->
+                askParts(request, nowMs).orElseGet(() -> describeOther(describe, caller));
             case DeleteGroupsRequest delete -> delete(delete.groupsNames().getFirst());
-            default -> throw new IllegalArgumentException("group coordinators do not handle " + request);
+            default ->
+                askParts(request, nowMs)
+                        .orElseThrow(() -> new IllegalArgumentException("group coordinators do not handle " + request));
         };
     }
 
-    /** Decides on JoinGroup. A consumer group without members is replaced by a classic one. */
-    private CoordinatorDecision<GroupEvent, ApiMessage> join(
-            GroupCommand.Request<JoinGroupRequest> request, long nowMs) {
-        String groupId = request.message().groupId();
-        if (!consumer.has(groupId) || !consumer.facts(groupId).empty()) {
-            return classicProtocolPart(groupId).joinGroup(request, nowMs);
+    private Optional<CoordinatorDecision<GroupEvent, ApiMessage>> askParts(
+            GroupCommand.Request<?> request, long nowMs) {
+        for (GroupPart part : parts) {
+            Optional<CoordinatorDecision<GroupEvent, ApiMessage>> decision = part.decideIfOwn(request, nowMs);
+            if (decision.isPresent()) {
+                return decision;
+            }
         }
-        CoordinatorDecision<GroupEvent, ApiMessage> joined = classic.joinGroup(request, nowMs);
-        if (joined.events().isEmpty()) {
-            return joined;
-        }
-        GroupPart.Removal replaced = consumer.removal(groupId);
-        List<GroupEvent> events = new ArrayList<>(replaced.events());
-        events.addAll(joined.events());
-        List<TimerCommand> timers = new ArrayList<>(replaced.timers());
-        timers.addAll(joined.timers());
-        return new CoordinatorDecision<>(events, joined.outcome(), joined.wakes(), timers);
-    }
-
-    /** The part that handles requests of the classic protocol. Consumer groups may have classic members. */
-    private GroupPart classicProtocolPart(String groupId) {
-        return consumer.has(groupId) ? consumer : classic;
+        return Optional.empty();
     }
 
     private CoordinatorDecision<GroupEvent, ApiMessage> commit(
@@ -217,15 +197,15 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         return new CoordinatorDecision<>(events, deleted.outcome(), deleted.wakes(), deleted.timers()).divisible();
     }
 
-    private CoordinatorDecision<GroupEvent, ApiMessage> describe(GroupCommand.Request<DescribeGroupsRequest> request) {
-        String groupId = request.message().groups().getFirst();
-        if (classic.has(groupId)) {
-            return classic.describeGroup(request);
-        }
-        boolean offsetsAlone = offsets.has(groupId) && !consumer.has(groupId);
+    /** Answers DescribeGroups for a group that no part describes. */
+    private CoordinatorDecision<GroupEvent, ApiMessage> describeOther(
+            DescribeGroupsRequest request, GroupCommand.Caller caller) {
+        String groupId = request.groups().getFirst();
+        boolean hasOtherProtocol = groups.partOf(groupId).isPresent();
+        boolean offsetsAlone = offsets.has(groupId) && !hasOtherProtocol;
         DescribedGroup described = new DescribedGroup().groupId(groupId).groupState(offsetsAlone ? "Empty" : "Dead");
-        if (!offsetsAlone && request.caller().apiVersion() >= FIRST_VERSION_WITH_GROUP_ID_NOT_FOUND) {
-            String kind = consumer.has(groupId) ? " is not a classic group." : " not found.";
+        if (!offsetsAlone && caller.apiVersion() >= FIRST_VERSION_WITH_GROUP_ID_NOT_FOUND) {
+            String kind = hasOtherProtocol ? " is not a classic group." : " not found.";
             described.errorCode(ErrorCode.GROUP_ID_NOT_FOUND.code()).errorMessage("Group " + groupId + kind);
         }
         return CoordinatorDecision.reply(new DescribeGroupsResponse().groups(List.of(described)));
@@ -254,8 +234,8 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     // Timers and changes of the cluster.
 
     private CoordinatorDecision<GroupEvent, ApiMessage> clusterChanged(GroupCommand.ClusterChanged change, long nowMs) {
-        Decisions decisions =
-                new Decisions().add(classic.clusterChanged(change, nowMs)).add(consumer.clusterChanged(change, nowMs));
+        Decisions decisions = new Decisions();
+        parts.forEach(part -> decisions.add(part.clusterChanged(change, nowMs)));
         Map<String, Uuid> deleted = new TreeMap<>();
         change.delta()
                 .ifPresent(delta -> delta.topics().values().forEach(topic -> {
@@ -271,9 +251,9 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
 
     @Override
     public CoordinatorDecision<GroupEvent, ApiMessage> loaded(long nowMs) {
-        return new Decisions()
-                .add(classic.loaded(nowMs))
-                .add(consumer.loaded(nowMs))
+        Decisions decisions = new Decisions();
+        parts.forEach(part -> decisions.add(part.loaded(nowMs)));
+        return decisions
                 .set(
                         new GroupTimer.Expiry(GroupTimer.FIRST_GROUP),
                         Moment.later(nowMs, settings.retentionCheckIntervalMs()))
@@ -282,11 +262,11 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
 
     @Override
     public CoordinatorDecision<GroupEvent, ApiMessage> due(TimerCommand.Key timer, long nowMs) {
-        if (timer instanceof ClassicTimer ofClassic) {
-            return classic.due(ofClassic, nowMs);
-        }
-        if (timer instanceof ConsumerGroupTimer ofConsumer) {
-            return consumer.due(ofConsumer, nowMs);
+        for (GroupPart part : parts) {
+            Optional<CoordinatorDecision<GroupEvent, ApiMessage>> decision = part.dueIfOwn(timer, nowMs);
+            if (decision.isPresent()) {
+                return decision.get();
+            }
         }
         return switch ((GroupTimer) timer) {
             case GroupTimer.Expiry expiry -> expire(expiry, nowMs);
@@ -346,8 +326,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         if (event instanceof GroupEvent.Stored stored && stored.stored().key() instanceof OffsetCommitKey key) {
             offsets.apply(key, offset(stored.stored()));
         } else {
-            classic.apply(event);
-            consumer.apply(event);
+            parts.forEach(part -> part.apply(event));
         }
     }
 

@@ -3,6 +3,7 @@ package io.ottla.broker.coordinator.group.classic;
 import io.ottla.broker.coordinator.group.classic.state.ClassicGroup;
 import io.ottla.broker.coordinator.group.classic.state.ClassicGroups;
 import io.ottla.broker.coordinator.group.classic.state.ClassicState;
+import io.ottla.broker.coordinator.group.part.ClassicRequests;
 import io.ottla.broker.coordinator.group.part.CommitClaim;
 import io.ottla.broker.coordinator.group.part.CommitPermission;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
@@ -28,7 +29,7 @@ import java.util.Optional;
  * The classic groups of a coordinator. Passes each request, timer and event to the class that handles it. Owned by the
  * {@code GroupMachine}.
  */
-public final class ClassicPart implements GroupPart {
+public final class ClassicPart implements GroupPart, ClassicRequests {
     private final ClassicGroups groups = new ClassicGroups();
     private final JoinGroup join;
     private final SyncGroup sync = new SyncGroup();
@@ -99,19 +100,24 @@ public final class ClassicPart implements GroupPart {
     }
 
     /**
-     * Describes the only group that the request names. If a client asks for several groups, {@code
-     * DescribeGroupsHandler} makes one request for each.
+     * Answers DescribeGroups for a classic group. If a client asks for several groups, {@code DescribeGroupsHandler}
+     * makes one request for each.
      */
-    public CoordinatorDecision<GroupEvent, ApiMessage> describeGroup(
-            GroupCommand.Request<DescribeGroupsRequest> request) {
-        String groupId = request.message().groups().getFirst();
-        return CoordinatorDecision.reply(new DescribeGroupsResponse()
-                .groups(List.of(
-                        DescribeGroup.describe(groups, groupId, request.caller().apiVersion()))));
+    @Override
+    public Optional<CoordinatorDecision<GroupEvent, ApiMessage>> decideIfOwn(
+            GroupCommand.Request<?> request, long nowMs) {
+        if (!(request.message() instanceof DescribeGroupsRequest describe)
+                || !has(describe.groups().getFirst())) {
+            return Optional.empty();
+        }
+        DescribeGroupsResponse.DescribedGroup group = DescribeGroup.describe(
+                groups, describe.groups().getFirst(), request.caller().apiVersion());
+        return Optional.of(CoordinatorDecision.reply(new DescribeGroupsResponse().groups(List.of(group))));
     }
 
-    public CoordinatorDecision<GroupEvent, ApiMessage> due(ClassicTimer timer, long nowMs) {
-        return timeouts.due(groups, timer, nowMs);
+    @Override
+    public Optional<CoordinatorDecision<GroupEvent, ApiMessage>> dueIfOwn(TimerCommand.Key timer, long nowMs) {
+        return timer instanceof ClassicTimer own ? Optional.of(timeouts.due(groups, own, nowMs)) : Optional.empty();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.ottla.broker.coordinator.group.consumer.state.ConfiguredTimings;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupEvent;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroups;
+import io.ottla.broker.coordinator.group.part.ClassicRequests;
 import io.ottla.broker.coordinator.group.part.CommitClaim;
 import io.ottla.broker.coordinator.group.part.CommitPermission;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
@@ -47,7 +48,7 @@ import java.util.function.Supplier;
  * The consumer groups of a coordinator. Passes each request, timer and event to the class that handles it. Some members
  * may still use the classic protocol, and send requests such as JoinGroup. Owned by the {@code GroupMachine}.
  */
-public final class ConsumerGroupPart implements GroupPart {
+public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
     static final String PROTOCOL_TYPE = "consumer";
 
     private final ConsumerGroups groups;
@@ -161,21 +162,33 @@ public final class ConsumerGroupPart implements GroupPart {
         return leaves.decide(group(message.groupId()), message, request.caller().apiVersion(), nowMs);
     }
 
+    @Override
+    public Optional<CoordinatorDecision<GroupEvent, ApiMessage>> decideIfOwn(
+            GroupCommand.Request<?> request, long nowMs) {
+        return switch (request.message()) {
+            case ConsumerGroupHeartbeatRequest heartbeat ->
+                Optional.of(consumerGroupHeartbeat(new GroupCommand.Request<>(request.caller(), heartbeat), nowMs));
+            case ConsumerGroupDescribeRequest describe -> Optional.of(describeGroups(describe));
+            default -> Optional.empty();
+        };
+    }
+
     /** Decides on a heartbeat of the consumer protocol, which may create its group. */
-    public CoordinatorDecision<GroupEvent, ApiMessage> consumerGroupHeartbeat(
+    CoordinatorDecision<GroupEvent, ApiMessage> consumerGroupHeartbeat(
             GroupCommand.Request<ConsumerGroupHeartbeatRequest> request, long nowMs) {
         return heartbeats.decide(request, nowMs);
     }
 
     /** Describes the groups that the request names. Unknown groups get an error. */
-    public CoordinatorDecision<GroupEvent, ApiMessage> describeGroups(ConsumerGroupDescribeRequest request) {
+    private CoordinatorDecision<GroupEvent, ApiMessage> describeGroups(ConsumerGroupDescribeRequest request) {
         return CoordinatorDecision.reply(new ConsumerGroupDescribeResponse()
                 .groups(new ArrayList<>(
                         request.groupIds().stream().map(descriptions::describe).toList())));
     }
 
-    public CoordinatorDecision<GroupEvent, ApiMessage> due(ConsumerGroupTimer timer, long nowMs) {
-        return timers.due(timer, nowMs);
+    @Override
+    public Optional<CoordinatorDecision<GroupEvent, ApiMessage>> dueIfOwn(TimerCommand.Key timer, long nowMs) {
+        return timer instanceof ConsumerGroupTimer own ? Optional.of(timers.due(own, nowMs)) : Optional.empty();
     }
 
     @Override

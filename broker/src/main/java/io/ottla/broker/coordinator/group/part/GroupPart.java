@@ -4,17 +4,11 @@ import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.coordinator.runtime.TimerCommand;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
-import io.ottla.wire.message.HeartbeatRequest;
-import io.ottla.wire.message.JoinGroupRequest;
-import io.ottla.wire.message.LeaveGroupRequest;
-import io.ottla.wire.message.SyncGroupRequest;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
-/**
- * The groups of one protocol, classic or consumer. Owned by a {@code GroupMachine}, which passes each request to the
- * part that {@link #has} the group. Requests for unknown groups go to the part for classic groups.
- */
+/** The groups of one protocol, such as classic or consumer. Owned by a {@code GroupMachine}. */
 public interface GroupPart {
 
     boolean has(String groupId);
@@ -24,13 +18,11 @@ public interface GroupPart {
 
     GroupFacts facts(String groupId);
 
-    CoordinatorDecision<GroupEvent, ApiMessage> joinGroup(GroupCommand.Request<JoinGroupRequest> request, long nowMs);
+    /** Decides on a request that only this part can answer; empty for any other request. */
+    Optional<CoordinatorDecision<GroupEvent, ApiMessage>> decideIfOwn(GroupCommand.Request<?> request, long nowMs);
 
-    CoordinatorDecision<GroupEvent, ApiMessage> syncGroup(GroupCommand.Request<SyncGroupRequest> request, long nowMs);
-
-    CoordinatorDecision<GroupEvent, ApiMessage> heartbeat(GroupCommand.Request<HeartbeatRequest> request, long nowMs);
-
-    CoordinatorDecision<GroupEvent, ApiMessage> leaveGroup(GroupCommand.Request<LeaveGroupRequest> request, long nowMs);
+    /** Decides what to do when a timer of this part fires; empty for any other timer. */
+    Optional<CoordinatorDecision<GroupEvent, ApiMessage>> dueIfOwn(TimerCommand.Key timer, long nowMs);
 
     /** Called once, when the log has been loaded. For example, starts the timers of all members. */
     CoordinatorDecision<GroupEvent, ApiMessage> loaded(long nowMs);

@@ -198,7 +198,7 @@ final class TestCoordinator {
             }
             timers.remove(next);
             if (next instanceof ConsumerGroupTimer timer) {
-                carryOut(part.due(timer, nowMs));
+                carryOut(part.dueIfOwn(timer, nowMs).orElseThrow());
             }
         }
     }
