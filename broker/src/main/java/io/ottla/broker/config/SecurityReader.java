@@ -5,7 +5,7 @@ import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.sasl.OwnLogins;
 import io.ottla.broker.security.oauth.IssuerTls;
 import io.ottla.broker.security.sasl.ClientLogin;
-import io.ottla.broker.security.sasl.SaslKeys;
+import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.broker.security.sasl.WrongKeyException;
 import java.io.IOException;
 import java.util.Map;
@@ -43,7 +43,8 @@ final class SecurityReader {
 
     private static Security logins(String listener, Map<String, String> given, Optional<Security.Tls> tls) {
         try {
-            return new Security.Sasl(tls, new SaslKeys(listener, given, SecurityReader::issuerTls).settings());
+            return new Security.Sasl(
+                    tls, new SaslSettingsReader(listener, given, SecurityReader::issuerTls).settings());
         } catch (WrongKeyException e) {
             throw SettingsException.about(e.key(), e.getMessage());
         }
@@ -76,7 +77,7 @@ final class SecurityReader {
             return Optional.empty();
         }
         try {
-            return Optional.of(new SaslKeys(listener, given, SecurityReader::issuerTls).ownLogin(key));
+            return Optional.of(new SaslSettingsReader(listener, given, SecurityReader::issuerTls).ownLogin(key));
         } catch (WrongKeyException e) {
             throw SettingsException.about(e.key(), e.getMessage());
         }

@@ -30,7 +30,7 @@ final class LoginRefusals {
             "sasl.oauthbearer.expected.audience",
             "sasl.oauthbearer.sub.claim.name",
             "sasl.oauthbearer.clock.skew.seconds",
-            SaslKeys.MAX_SESSION);
+            SaslSettingsReader.MAX_SESSION);
 
     private LoginRefusals() {}
 
@@ -47,9 +47,9 @@ final class LoginRefusals {
 
     /** Allows only those of Kafka's classes whose work Ottla does itself. */
     private static void checkClass(String prefix, String key, String value) {
-        boolean isKnown = (key.equals(prefix + "oauthbearer." + SERVER_HANDLER) && TokenKeys.isKnown(value))
+        boolean isKnown = (key.equals(prefix + "oauthbearer." + SERVER_HANDLER) && OauthSettingsReader.isKnown(value))
                 || DEFAULTS.contains(value)
-                || (key.endsWith(LOGIN_HANDLER) && OwnTokenKeys.isKnown(value));
+                || (key.endsWith(LOGIN_HANDLER) && OwnOauthSettingsReader.isKnown(value));
         if (!isKnown && CLASSES.stream().anyMatch(key::endsWith)) {
             throw WrongKeyException.of(key, value, "nothing, since callback handlers cannot be loaded");
         }
@@ -71,7 +71,8 @@ final class LoginRefusals {
                 return true;
             }
             if (key.equals(prefix + ofMechanism)) {
-                return !rule.equals(SaslKeys.MAX_SESSION) && !rule.startsWith("sasl." + mechanism.keyName() + ".");
+                return !rule.equals(SaslSettingsReader.MAX_SESSION)
+                        && !rule.startsWith("sasl." + mechanism.keyName() + ".");
             }
         }
         // Keys with other beginnings, such as confluent., belong to other software.

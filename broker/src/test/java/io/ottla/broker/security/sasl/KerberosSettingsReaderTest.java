@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 
 /** Tests the check that the Java runtime has the modules for Kerberos logins. */
-class KerberosKeysTest {
+class KerberosSettingsReaderTest {
     private static final String MODULE = "jdk.security.jgss";
 
     @Test
     void aJavaRuntimeWithoutKerberosIsRefused() {
-        assertThatThrownBy(() -> KerberosKeys.checkRuntime(ModuleLayer.empty(), MODULE))
+        assertThatThrownBy(() -> KerberosSettingsReader.checkRuntime(ModuleLayer.empty(), MODULE))
                 .isInstanceOf(WrongKeyException.class)
                 .hasMessageContaining(MODULE);
-        assertThatCode(() -> KerberosKeys.checkRuntime(ModuleLayer.boot(), MODULE))
+        assertThatCode(() -> KerberosSettingsReader.checkRuntime(ModuleLayer.boot(), MODULE))
                 .doesNotThrowAnyException();
     }
 }

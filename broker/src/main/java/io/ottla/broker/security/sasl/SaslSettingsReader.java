@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * this node's connections to other nodes. A key with the prefix {@code listener.name.<listener>.} prevails over the
  * same key without the prefix. Messages never show the value of a JAAS configuration.
  */
-public final class SaslKeys {
+public final class SaslSettingsReader {
     private static final String MECHANISMS = "sasl.enabled.mechanisms";
     private static final String JAAS = "sasl.jaas.config";
     static final String MAX_SESSION = "connections.max.reauth.ms";
@@ -42,7 +42,7 @@ public final class SaslKeys {
      * @param listener the name of the listener
      * @param given the keys that were set explicitly
      */
-    public SaslKeys(String listener, Map<String, String> given, IssuerTls.Reader tls) {
+    public SaslSettingsReader(String listener, Map<String, String> given, IssuerTls.Reader tls) {
         this.listener = listener.toLowerCase(Locale.ROOT);
         this.prefix = "listener.name." + this.listener + ".";
         this.given = given;
@@ -59,12 +59,12 @@ public final class SaslKeys {
                 mechanisms,
                 mechanisms.contains(SaslMechanism.PLAIN) ? plainUsers() : Map.of(),
                 mechanisms.contains(SaslMechanism.OAUTHBEARER)
-                        ? Optional.of(new TokenKeys(this)
+                        ? Optional.of(new OauthSettingsReader(this)
                                 .read(given.getOrDefault(prefix + TOKEN_CHECK, "")
                                         .strip()))
                         : Optional.empty(),
                 mechanisms.contains(SaslMechanism.GSSAPI)
-                        ? Optional.of(new KerberosKeys(this).service())
+                        ? Optional.of(new KerberosSettingsReader(this).service())
                         : Optional.empty(),
                 DelegationTokenKeys.key(BrokerConfigs.of(given)),
                 (Integer) value("sasl.server.max.receive.size"),
@@ -95,10 +95,10 @@ public final class SaslKeys {
         SaslMechanism mechanism = SaslMechanism.named(name)
                 .orElseThrow(() -> WrongKeyException.of(key, name, names(Stream.of(SaslMechanism.values()))));
         if (mechanism == SaslMechanism.GSSAPI) {
-            return new KerberosKeys(this).ownLogin(key);
+            return new KerberosSettingsReader(this).ownLogin(key);
         }
         if (mechanism == SaslMechanism.OAUTHBEARER) {
-            return new TokenLogin(TokenSource.of(new OwnTokenKeys(this).read()));
+            return new TokenLogin(TokenSource.of(new OwnOauthSettingsReader(this).read()));
         }
         MechanismModules modules = modules(mechanism);
         Credentials own = modules.own()

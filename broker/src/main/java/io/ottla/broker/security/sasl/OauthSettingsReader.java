@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * Reads the settings for the OAUTHBEARER tokens that a listener accepts. By default, a token needs a signature, an
  * issuer and an audience.
  */
-final class TokenKeys {
+final class OauthSettingsReader {
     /** Kafka's classes that check tokens. They only serve as names, and are never loaded. */
     private static final Set<String> SIGNED = Set.of(
             "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
@@ -52,12 +52,12 @@ final class TokenKeys {
     private static final String USER_OPTION = "unsecuredValidatorPrincipalClaimName";
     private static final String SKEW_OPTION = "unsecuredValidatorAllowableClockSkewMs";
 
-    private final SaslKeys keys;
+    private final SaslSettingsReader sasl;
     private final MechanismModules modules;
 
-    TokenKeys(SaslKeys keys) {
-        this.keys = keys;
-        this.modules = keys.modules(SaslMechanism.OAUTHBEARER);
+    OauthSettingsReader(SaslSettingsReader sasl) {
+        this.sasl = sasl;
+        this.modules = sasl.modules(SaslMechanism.OAUTHBEARER);
     }
 
     /** Tells if a callback handler stands for checks that Ottla has. */
@@ -69,13 +69,13 @@ final class TokenKeys {
     TokenSettings read(String handler) {
         boolean isSigned = !handler.equals(UNSIGNED);
         checkOptions();
-        Object validator = keys.value(VALIDATOR);
+        Object validator = sasl.value(VALIDATOR);
         if (!VALIDATORS.contains(validator)) {
-            throw keys.wrongValue(VALIDATOR, validator, "not set, since validators cannot be loaded");
+            throw sasl.wrongValue(VALIDATOR, validator, "not set, since validators cannot be loaded");
         }
         Optional<URI> address = isSigned ? Optional.of(address(KEYS, keySet())) : Optional.empty();
         Optional<String> issuer = text("expected.issuer");
-        List<String> audiences = ((List<?>) keys.value(PREFIX + "expected.audience"))
+        List<String> audiences = ((List<?>) sasl.value(PREFIX + "expected.audience"))
                 .stream().map(Object::toString).toList();
         if (isSigned) {
             check(issuer.isPresent(), "issuer", "the issuer of the tokens");
@@ -83,7 +83,7 @@ final class TokenKeys {
         }
         return new TokenSettings(
                 address,
-                address.map(keys::issuerTls).orElse(IssuerTls.OF_JAVA),
+                address.map(sasl::issuerTls).orElse(IssuerTls.OF_JAVA),
                 new JwtRules(
                         issuer,
                         audiences,
@@ -136,7 +136,7 @@ final class TokenKeys {
         String shown = AddressText.withoutLogin(text);
         String allowed = System.getProperty(ALLOWED, "");
         if (!allowed.isBlank() && !List.of(allowed.split("\\s*,\\s*")).contains(text)) {
-            throw keys.wrongValue(key, shown, "the addresses in -D" + ALLOWED);
+            throw sasl.wrongValue(key, shown, "the addresses in -D" + ALLOWED);
         }
         try {
             URI address = new URI(text);
@@ -146,7 +146,7 @@ final class TokenKeys {
                     address.getAuthority() == null || address.getAuthority().equalsIgnoreCase("localhost");
             boolean isFile = scheme.equals("file") && address.getPath() != null && isLocal;
             if (isFile && !Files.isReadable(Path.of(address.getPath()))) {
-                throw keys.wrongValue(key, shown, "a file that can be read");
+                throw sasl.wrongValue(key, shown, "a file that can be read");
             }
             if (isFile || ((scheme.equals("https") || scheme.equals("http")) && address.getHost() != null)) {
                 return address;
@@ -154,12 +154,12 @@ final class TokenKeys {
         } catch (URISyntaxException e) {
             // Refused below, as other texts are.
         }
-        throw keys.wrongValue(key, shown, "an address that begins with https://, http:// or file:///");
+        throw sasl.wrongValue(key, shown, "an address that begins with https://, http:// or file:///");
     }
 
     private void check(boolean isSet, String claim, String meaning) {
         String leave = PREFIX + "allow.unverified." + claim;
-        if (!isSet && !(Boolean) keys.value(leave)) {
+        if (!isSet && !(Boolean) sasl.value(leave)) {
             throw new WrongKeyException(
                     "",
                     "OAUTHBEARER needs " + PREFIX + "expected." + claim + " (" + meaning + "), or " + leave + "=true");
@@ -167,15 +167,15 @@ final class TokenKeys {
     }
 
     private Optional<String> text(String name) {
-        return Optional.ofNullable((String) keys.value(PREFIX + name))
+        return Optional.ofNullable((String) sasl.value(PREFIX + name))
                 .map(String::strip)
                 .filter(text -> !text.isEmpty());
     }
 
     private long positive(String name, long least) {
-        long number = ((Number) keys.value(PREFIX + name)).longValue();
+        long number = ((Number) sasl.value(PREFIX + name)).longValue();
         if (number < least) {
-            throw keys.wrongValue(PREFIX + name, number, least + " or more");
+            throw sasl.wrongValue(PREFIX + name, number, least + " or more");
         }
         return number;
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the settings that tell where this node gets the tokens with which it logs in to other nodes. */
-class OwnTokenKeysTest {
+class OwnOauthSettingsReaderTest {
     private static final String ADDRESS = "sasl.oauthbearer.token.endpoint.url";
     private static final String ID = "sasl.oauthbearer.client.credentials.client.id";
     private static final String SECRET = "sasl.oauthbearer.client.credentials.client.secret";
@@ -28,7 +28,7 @@ class OwnTokenKeysTest {
     private final Map<String, String> keys = new HashMap<>(Map.of(ADDRESS, "https://issuer.test/token"));
 
     private OwnTokenSettings read() {
-        return new OwnTokenKeys(new SaslKeys("INSIDE", keys, options -> IssuerTls.OF_JAVA)).read();
+        return new OwnOauthSettingsReader(new SaslSettingsReader("INSIDE", keys, options -> IssuerTls.OF_JAVA)).read();
     }
 
     private void refused(String message) {

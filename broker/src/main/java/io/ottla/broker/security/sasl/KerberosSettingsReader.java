@@ -10,20 +10,20 @@ import java.util.Map;
  * Reads the Kerberos settings of one listener. This node's principal and key tab are options of the listener's JAAS
  * login module.
  */
-final class KerberosKeys {
+final class KerberosSettingsReader {
     private static final String SERVICE = "sasl.kerberos.service.name";
     private static final String RULES = "sasl.kerberos.principal.to.local.rules";
 
     /** The login module's option for the name of the service. It counts if {@link #SERVICE} is not set. */
     private static final String SERVICE_OPTION = "serviceName";
 
-    private final SaslKeys keys;
+    private final SaslSettingsReader sasl;
     private final MechanismModules modules;
     private final Map<String, String> options;
 
-    KerberosKeys(SaslKeys keys) {
-        this.keys = keys;
-        this.modules = keys.modules(SaslMechanism.GSSAPI);
+    KerberosSettingsReader(SaslSettingsReader sasl) {
+        this.sasl = sasl;
+        this.modules = sasl.modules(SaslMechanism.GSSAPI);
         this.options = modules.joined().options();
     }
 
@@ -40,7 +40,7 @@ final class KerberosKeys {
     ClientLogin ownLogin(String mechanismKey) {
         KerberosService own = read("this node could not log in to others by GSSAPI", mechanismKey);
         checkRuntime(ModuleLayer.boot(), "jdk.security.auth");
-        String service = (String) keys.value(SERVICE);
+        String service = (String) sasl.value(SERVICE);
         if (service == null) {
             service = modules.optionOfAny(SERVICE_OPTION).orElse(own.name());
         }
@@ -58,7 +58,7 @@ final class KerberosKeys {
                     "",
                     problem + (gap.isEmpty() ? ", which is the default of " + mechanismKey : gap)
                             + ": name another mechanism in " + mechanismKey + ", or set "
-                            + keys.jaasKey(SaslMechanism.GSSAPI) + " to " + SaslMechanism.GSSAPI.moduleClass()
+                            + sasl.jaasKey(SaslMechanism.GSSAPI) + " to " + SaslMechanism.GSSAPI.moduleClass()
                             + " required useKeyTab=true storeKey=true keyTab=\"FILE\" principal=\"kafka/HOST@REALM\";");
         }
         if (!"true".equalsIgnoreCase(options.get("useKeyTab"))) {
@@ -71,7 +71,7 @@ final class KerberosKeys {
         File keyTab = new File(file.replaceFirst("(?i)^file:", ""));
         if (!keyTab.isFile() || !keyTab.canRead()) {
             throw new WrongKeyException(
-                    keys.jaasKey(SaslMechanism.GSSAPI),
+                    sasl.jaasKey(SaslMechanism.GSSAPI),
                     "the key tab " + keyTab.getAbsolutePath() + " for logins by GSSAPI "
                             + (keyTab.exists() ? "cannot be read" : "is missing"));
         }
@@ -92,7 +92,7 @@ final class KerberosKeys {
 
     private WrongKeyException lacks(String option, String problem) {
         return new WrongKeyException(
-                keys.jaasKey(SaslMechanism.GSSAPI),
+                sasl.jaasKey(SaslMechanism.GSSAPI),
                 problem + ": the login module " + SaslMechanism.GSSAPI.moduleClass() + " lacks the option " + option);
     }
 
@@ -106,11 +106,11 @@ final class KerberosKeys {
 
     private ShortNames names() {
         List<String> rules =
-                ((List<?>) keys.value(RULES)).stream().map(Object::toString).toList();
+                ((List<?>) sasl.value(RULES)).stream().map(Object::toString).toList();
         try {
             return new ShortNames(rules, KerberosService.defaultRealm());
         } catch (IllegalArgumentException e) {
-            throw keys.wrongValue(
+            throw sasl.wrongValue(
                     RULES, e.getMessage(), "DEFAULT, and rules such as RULE:[1:$1@$0](.*@EXAMPLE.COM)s/@.*//");
         }
     }

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Reads the settings for the OAUTHBEARER tokens with which this node logs in to other nodes. */
-final class OwnTokenKeys {
+final class OwnOauthSettingsReader {
     private static final String PACKAGE = "org.apache.kafka.common.security.oauthbearer.";
 
     /** Kafka's classes that log in with tokens. They only serve as names, and are never loaded. */
@@ -41,17 +41,17 @@ final class OwnTokenKeys {
      */
     private static final int TIMEOUT_MS = 4_000;
 
-    private final SaslKeys keys;
+    private final SaslSettingsReader sasl;
     private final String jaasKey;
     private final MechanismModules modules;
 
     /** Older configurations have some of the settings in the options of the login module. */
     private final Map<String, String> options;
 
-    OwnTokenKeys(SaslKeys keys) {
-        this.keys = keys;
-        this.jaasKey = keys.jaasKey(SaslMechanism.OAUTHBEARER);
-        this.modules = keys.modules(SaslMechanism.OAUTHBEARER);
+    OwnOauthSettingsReader(SaslSettingsReader sasl) {
+        this.sasl = sasl;
+        this.jaasKey = sasl.jaasKey(SaslMechanism.OAUTHBEARER);
+        this.modules = sasl.modules(SaslMechanism.OAUTHBEARER);
         this.options = modules.joined().options();
     }
 
@@ -66,19 +66,19 @@ final class OwnTokenKeys {
                         "",
                         "this node has no token for its connections to others: set " + ADDRESS
                                 + " to the https address of the issuer's token endpoint, or to a file"));
-        URI address = new TokenKeys(keys).address(ADDRESS, text);
+        URI address = new OauthSettingsReader(sasl).address(ADDRESS, text);
         boolean isFile = address.getScheme().equals("file");
-        Object retriever = keys.value(RETRIEVER);
+        Object retriever = sasl.value(RETRIEVER);
         if (!RETRIEVERS.contains(retriever)) {
-            throw keys.wrongValue(RETRIEVER, retriever, String.join(", ", RETRIEVERS));
+            throw sasl.wrongValue(RETRIEVER, retriever, String.join(", ", RETRIEVERS));
         }
         if (retriever.equals(isFile ? FROM_ISSUERS : FROM_FILES)) {
-            throw keys.wrongValue(RETRIEVER, retriever, "a class that fits the address in " + ADDRESS);
+            throw sasl.wrongValue(RETRIEVER, retriever, "a class that fits the address in " + ADDRESS);
         }
         return new OwnTokenSettings(
-                keys.keyOf(ADDRESS),
+                sasl.keyOf(ADDRESS),
                 address,
-                keys.issuerTls(address),
+                sasl.issuerTls(address),
                 isFile ? Optional.empty() : Optional.of(client()),
                 timeoutMs("sasl.login.connect.timeout.ms"),
                 timeoutMs("sasl.login.read.timeout.ms"),
@@ -88,19 +88,19 @@ final class OwnTokenKeys {
     private Client client() {
         for (String key : ASSERTIONS) {
             if (text(key).isPresent()) {
-                throw keys.wrongValue(key, keys.value(key), "not set, since nodes get their tokens by a secret");
+                throw sasl.wrongValue(key, sasl.value(key), "not set, since nodes get their tokens by a secret");
             }
         }
         String id = text(ID).or(() -> option("clientId")).orElseThrow(() -> missing("an id", ID, "clientId"));
-        Optional<String> secret = Optional.ofNullable((Secret) keys.value(SECRET))
+        Optional<String> secret = Optional.ofNullable((Secret) sasl.value(SECRET))
                 .map(Secret::value)
                 .filter(value -> !value.isBlank());
         return new Client(
-                secret.isPresent() ? keys.keyOf(SECRET) : modules.place(),
+                secret.isPresent() ? sasl.keyOf(SECRET) : modules.place(),
                 id,
                 secret.or(() -> option("clientSecret")).orElseThrow(() -> missing("a secret", SECRET, "clientSecret")),
                 text(SCOPE).or(() -> option("scope")).orElse(""),
-                keys.isTrue(Client.ENCODE_KEY));
+                sasl.isTrue(Client.ENCODE_KEY));
     }
 
     private WrongKeyException missing(String what, String key, String option) {
@@ -112,28 +112,28 @@ final class OwnTokenKeys {
 
     private TokenTimes times() {
         return new TokenTimes(
-                (Double) keys.value("sasl.login.refresh.window.factor"),
-                (Double) keys.value("sasl.login.refresh.window.jitter"),
-                TimeUnit.SECONDS.toMillis((Short) keys.value("sasl.login.refresh.min.period.seconds")),
-                TimeUnit.SECONDS.toMillis((Short) keys.value("sasl.login.refresh.buffer.seconds")),
+                (Double) sasl.value("sasl.login.refresh.window.factor"),
+                (Double) sasl.value("sasl.login.refresh.window.jitter"),
+                TimeUnit.SECONDS.toMillis((Short) sasl.value("sasl.login.refresh.min.period.seconds")),
+                TimeUnit.SECONDS.toMillis((Short) sasl.value("sasl.login.refresh.buffer.seconds")),
                 positive("sasl.login.retry.backoff.ms"),
                 positive("sasl.login.retry.backoff.max.ms"));
     }
 
     private int timeoutMs(String name) {
-        return keys.value(name) == null ? TIMEOUT_MS : positive(name);
+        return sasl.value(name) == null ? TIMEOUT_MS : positive(name);
     }
 
     private int positive(String name) {
-        long number = ((Number) keys.value(name)).longValue();
+        long number = ((Number) sasl.value(name)).longValue();
         if (number < 1 || number > Integer.MAX_VALUE) {
-            throw keys.wrongValue(name, number, "1 to " + Integer.MAX_VALUE);
+            throw sasl.wrongValue(name, number, "1 to " + Integer.MAX_VALUE);
         }
         return (int) number;
     }
 
     private Optional<String> text(String name) {
-        return Optional.ofNullable((String) keys.value(name)).map(String::strip).filter(text -> !text.isEmpty());
+        return Optional.ofNullable((String) sasl.value(name)).map(String::strip).filter(text -> !text.isEmpty());
     }
 
     private Optional<String> option(String name) {
