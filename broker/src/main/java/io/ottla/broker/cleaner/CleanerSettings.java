@@ -1,12 +1,12 @@
 package io.ottla.broker.cleaner;
 
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.ConfigValues;
 import java.util.Map;
 
 /**
  * The broker's settings for compaction. All except {@code enabled} may change while the broker runs.
  *
- * @param enabled {@code log.cleaner.enable}
  * @param threads {@code log.cleaner.threads}: how many logs are compacted at a time
  * @param dedupeBytes {@code log.cleaner.dedupe.buffer.size}: memory for keys, shared by all running compactions
  * @param mapLoadFactor {@code log.cleaner.io.buffer.load.factor}: how much of that memory may be filled
@@ -32,6 +32,17 @@ public record CleanerSettings(
     public CleanerSettings {
         threads = Math.max(1, threads);
         backoffMs = Math.max(1, backoffMs);
+    }
+
+    public static CleanerSettings of(ConfigValues values) {
+        return new CleanerSettings(
+                values.booleanValue("log.cleaner.enable"),
+                values.intValue("log.cleaner.threads"),
+                values.longValue("log.cleaner.dedupe.buffer.size"),
+                values.doubleValue("log.cleaner.io.buffer.load.factor"),
+                values.intValue("log.cleaner.io.buffer.size"),
+                values.doubleValue("log.cleaner.io.max.bytes.per.second"),
+                values.longValue("log.cleaner.backoff.ms"));
     }
 
     /** These settings, with the dynamic value of each key that has one in {@code configs}. */

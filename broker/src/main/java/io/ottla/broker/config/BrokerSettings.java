@@ -1,5 +1,7 @@
 package io.ottla.broker.config;
 
+import io.ottla.controller.configdef.ConfigValues;
+
 /**
  * The settings with which the request handlers start. Some settings can change later. Their current values are in the
  * cluster image.
@@ -19,4 +21,18 @@ public record BrokerSettings(
         int maxRequestPartitions,
         int fetchMaxBytes,
         int fetchSessionSlots,
-        int requestTimeoutMs) {}
+        int requestTimeoutMs) {
+
+    static BrokerSettings of(ConfigValues values) {
+        return new BrokerSettings(
+                Runtime.getRuntime().availableProcessors(),
+                values.booleanValue("auto.create.topics.enable"),
+                values.booleanValue("delete.topic.enable"),
+                values.intValue("num.partitions"),
+                (short) values.intValue("default.replication.factor"),
+                values.intValue("max.request.partition.size.limit"),
+                values.intValue("fetch.max.bytes"),
+                values.intValue("max.incremental.fetch.session.cache.slots"),
+                values.intValue("request.timeout.ms"));
+    }
+}

@@ -77,7 +77,7 @@ public record FormatSettings(
         String name = names.stream().filter(bound::containsKey).findFirst().orElse(names.getFirst());
         Endpoint address = advertised.getOrDefault(name, bound.getOrDefault(name, UNREACHABLE));
         boolean isOpenToAll = address.host().isEmpty() || ListenerReader.isEveryAddress(address.host());
-        List<Path> logDirs = SettingsReader.logDirs(values);
+        List<Path> logDirs = StorageSettings.readLogDirs(values);
         return new FormatSettings(
                 values.intValue("node.id"),
                 given.containsKey("node.id") || given.containsKey("broker.id"),
@@ -86,7 +86,7 @@ public record FormatSettings(
                 name,
                 isOpenToAll ? new Endpoint("localhost", address.port()) : address,
                 logDirs,
-                SettingsReader.metadataLogDir(values, logDirs),
+                StorageSettings.readMetadataLogDir(values, logDirs),
                 warnings);
     }
 

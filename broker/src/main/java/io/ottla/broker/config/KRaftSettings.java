@@ -1,6 +1,10 @@
 package io.ottla.broker.config;
 
+import io.ottla.controller.configdef.ConfigValues;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Settings for the metadata quorum, its log, and the broker's registration with the controller.
@@ -21,6 +25,41 @@ public record KRaftSettings(
         long preferredElectionMs,
         long uncleanElectionMs,
         MetadataLog log) {
+
+    static KRaftSettings of(ConfigValues values, Map<String, String> given, QuorumSettings quorum) {
+        return new KRaftSettings(
+                quorum,
+                values.intValue("broker.heartbeat.interval.ms"),
+                values.intValue("broker.session.timeout.ms"),
+                values.intValue("metadata.max.idle.interval.ms"),
+                values.longValue("metadata.log.max.record.bytes.between.snapshots"),
+                values.longValue("metadata.log.max.snapshot.interval.ms"),
+                values.booleanValue("auto.leader.rebalance.enable")
+                        ? TimeUnit.SECONDS.toMillis(values.longValue("leader.imbalance.check.interval.seconds"))
+                        : 0,
+                values.longValue("unclean.leader.election.interval.ms"),
+                new MetadataLog(
+                        values.intValue("metadata.log.segment.bytes"),
+                        values.longValue("metadata.log.segment.ms"),
+                        values.longValue("metadata.max.retention.bytes"),
+                        values.longValue("metadata.max.retention.ms"),
+                        // If metadata records are lost, the node refuses to start. Its message names this offset.
+                        OttlaKeys.number(
+                                given,
+                                OttlaKeys.METADATA_ACCEPTED_END,
+                                "the offset from the message of the refused start")));
+    }
+
+    /** A warning if heartbeats are too rare for the session. */
+    static Optional<String> lateHeartbeats(ConfigValues values) {
+        int intervalMs = values.intValue("broker.heartbeat.interval.ms");
+        int sessionMs = values.intValue("broker.session.timeout.ms");
+        return intervalMs <= sessionMs / 2
+                ? Optional.empty()
+                : Optional.of("broker.heartbeat.interval.ms is " + intervalMs
+                        + ", more than half of broker.session.timeout.ms, which is " + sessionMs
+                        + ": the broker may be fenced between two heartbeats");
+    }
 
     /**
      * Settings for the log of the metadata partition.

@@ -11,6 +11,7 @@ import io.ottla.broker.sasl.OwnLogins;
 import io.ottla.broker.security.sasl.SaslLogins;
 import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.image.SecurityImage;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,23 @@ public record NetworkSettings(
             ServerSettings server,
             OwnLogins ownLogins) {
         this(listeners, controllerListeners, interBrokerListenerName, ofControllers, server, ownLogins, Map.of());
+    }
+
+    static NetworkSettings of(
+            NodeSettings node,
+            ListenerReader listeners,
+            BrokerConfigs configs,
+            ConfigValues values,
+            Map<String, ValueSource> sources) {
+        listeners.checkRoles(node);
+        return new NetworkSettings(
+                listeners.forClients(),
+                listeners.forControllers(),
+                node.isBroker() ? listeners.interBroker() : "",
+                listeners.ofControllers(),
+                ServerSettings.of(values, configs.given(), ConnectionLimits.of(configs)),
+                OwnLogins.NONE,
+                Map.copyOf(sources));
     }
 
     NetworkSettings withOwnLogins(OwnLogins logins) {

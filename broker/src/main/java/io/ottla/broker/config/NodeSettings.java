@@ -1,8 +1,12 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.security.jaas.Credentials;
+import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.image.ScramMechanism;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -20,6 +24,17 @@ public record NodeSettings(
     /** A node that gives a new cluster no users. */
     public NodeSettings(int nodeId, Set<Role> roles, Optional<String> rack, Optional<String> newClusterId) {
         this(nodeId, roles, rack, newClusterId, List.of());
+    }
+
+    static NodeSettings of(ConfigValues values, Optional<String> newClusterId, List<NewUser> newUsers) {
+        Set<Role> roles = EnumSet.noneOf(Role.class);
+        values.list("process.roles").forEach(role -> roles.add(Role.valueOf(role.toUpperCase(Locale.ROOT))));
+        return new NodeSettings(
+                values.intValue("node.id"),
+                Collections.unmodifiableSet(roles),
+                values.optionalText("broker.rack"),
+                newClusterId,
+                newUsers);
     }
 
     /** A user that logs in by SCRAM. */

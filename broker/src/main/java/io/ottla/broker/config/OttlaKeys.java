@@ -4,9 +4,11 @@ import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.controller.driver.MetadataCheck;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
-/** The keys that only Ottla has. */
+/** Names and reads the keys that only Ottla has. */
 final class OttlaKeys {
     /** The number of bytes of each volume that stay free of records. */
     static final String DISK_RESERVE_BYTES = "ottla.disk.reserve.bytes";
@@ -38,6 +40,8 @@ final class OttlaKeys {
             METADATA_ACCEPTED_END,
             COMPRESSION_CHECK);
 
+    private static final int DEFAULT_SERIES_MAX = 100;
+
     private OttlaKeys() {}
 
     static boolean has(String key) {
@@ -52,5 +56,52 @@ final class OttlaKeys {
             case "all" -> CompressionCheck.ALL;
             default -> throw SettingsException.wrong(COMPRESSION_CHECK, text, "sample or all");
         };
+    }
+
+    static Optional<Endpoint> metricsListener(Map<String, String> given) {
+        String text = given.get(METRICS_LISTENER);
+        return text != null
+                ? Optional.of(endpoint(METRICS_LISTENER, text, "host:port, or :port for every address"))
+                : Optional.empty();
+    }
+
+    static int metricsSeriesMax(Map<String, String> given) {
+        OptionalLong max = number(given, METRICS_SERIES_MAX, "a whole number, at least 0");
+        return (int) Math.min(Integer.MAX_VALUE, max.orElse(DEFAULT_SERIES_MAX));
+    }
+
+    /** The console's address, if it is set. Refused if the console can use no listener. */
+    static Optional<Endpoint> consoleListener(Map<String, String> given, NodeSettings node, NetworkSettings network) {
+        String text = given.get(CONSOLE_LISTENER);
+        if (text == null) {
+            return Optional.empty();
+        }
+        Endpoint found = endpoint(CONSOLE_LISTENER, text, "host:port, or :port for this machine alone");
+        if (!node.isBroker()) {
+            throw SettingsException.wrong(CONSOLE_LISTENER, text, "nothing on a node that is only a controller");
+        }
+        Listener unused = network.consoleSource(given);
+        return Optional.of(found.host().isEmpty() ? new Endpoint("localhost", found.port()) : found);
+    }
+
+    private static Endpoint endpoint(String key, String text, String allowed) {
+        return Endpoint.parse(text.strip()).orElseThrow(() -> SettingsException.wrong(key, text, allowed));
+    }
+
+    /** A whole number, at least 0; empty when the key is not set. */
+    static OptionalLong number(Map<String, String> given, String key, String allowed) {
+        String text = given.get(key);
+        if (text == null) {
+            return OptionalLong.empty();
+        }
+        try {
+            long number = Long.parseLong(text.strip());
+            if (number >= 0) {
+                return OptionalLong.of(number);
+            }
+        } catch (NumberFormatException noNumber) {
+            // Refused below, like a negative number.
+        }
+        throw SettingsException.wrong(key, text, allowed);
     }
 }

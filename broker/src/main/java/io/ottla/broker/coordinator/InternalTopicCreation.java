@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator;
 
+import io.ottla.broker.coordinator.runtime.ReplicaCounts;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinatorSettings;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
@@ -20,13 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class InternalTopicCreation {
     private static final Logger LOG = LoggerFactory.getLogger(InternalTopicCreation.class);
 
-    /**
-     * Stands for a setting that was not given. If this is the replication factor, the topic has as many replicas as
-     * there are brokers, but at most {@link #REPLICAS_MAX}. If it is {@code min.insync.replicas}, it becomes one less
-     * than the number of replicas, but at least 1.
-     */
-    public static final short AS_MANY_AS_BROKERS = 0;
-
+    /** Without a configured replication factor, each broker gets a replica, up to this number. */
     private static final int REPLICAS_MAX = 3;
 
     private final TopicCreator creator;
@@ -50,7 +45,7 @@ public final class InternalTopicCreation {
     }
 
     private static IntSupplier replicas(short replicationFactor, IntSupplier brokers) {
-        return () -> replicationFactor == AS_MANY_AS_BROKERS
+        return () -> replicationFactor == ReplicaCounts.AS_MANY_AS_BROKERS
                 ? Math.clamp(brokers.getAsInt(), 1, REPLICAS_MAX)
                 : replicationFactor;
     }
@@ -58,7 +53,7 @@ public final class InternalTopicCreation {
     /**
      * The topic of the group coordinators. Its batches keep the compression that the coordinators use.
      *
-     * @param replicationFactor a number, or {@link #AS_MANY_AS_BROKERS}
+     * @param replicationFactor a number, or {@link ReplicaCounts#AS_MANY_AS_BROKERS}
      * @param brokers how many brokers the cluster has when the topic is created
      */
     public static InternalTopicCreation ofOffsets(
@@ -93,7 +88,7 @@ public final class InternalTopicCreation {
 
     private static Map<String, String> configs(TransactionCoordinatorSettings settings, int replicas) {
         // The default is one less than the number of replicas, so that transactions go on when one broker is lost.
-        int minInSync = settings.topicMinInSyncReplicas() == AS_MANY_AS_BROKERS
+        int minInSync = settings.topicMinInSyncReplicas() == ReplicaCounts.AS_MANY_AS_BROKERS
                 ? Math.max(1, replicas - 1)
                 : settings.topicMinInSyncReplicas();
         return Map.of(

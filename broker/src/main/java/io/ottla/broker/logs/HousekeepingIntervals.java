@@ -1,14 +1,9 @@
 package io.ottla.broker.logs;
 
+import io.ottla.controller.configdef.ConfigValues;
+
 /**
  * The intervals of the periodic tasks in {@code Housekeeping}. A value of 0 or less turns a task off.
- *
- * @param retentionMs {@code log.retention.check.interval.ms}
- * @param flushMs {@code log.flush.scheduler.interval.ms}
- * @param recoveryPointMs {@code log.flush.offset.checkpoint.interval.ms}
- * @param logStartMs {@code log.flush.start.offset.checkpoint.interval.ms}
- * @param highWatermarkMs {@code replica.high.watermark.checkpoint.interval.ms}
- * @param producerExpiryMs {@code producer.id.expiration.check.interval.ms}
  */
 public record HousekeepingIntervals(
         long retentionMs,
@@ -16,4 +11,15 @@ public record HousekeepingIntervals(
         long recoveryPointMs,
         long logStartMs,
         long highWatermarkMs,
-        long producerExpiryMs) {}
+        long producerExpiryMs) {
+
+    public static HousekeepingIntervals of(ConfigValues values) {
+        return new HousekeepingIntervals(
+                values.longValue("log.retention.check.interval.ms"),
+                values.longValue("log.flush.scheduler.interval.ms"),
+                values.intValue("log.flush.offset.checkpoint.interval.ms"),
+                values.intValue("log.flush.start.offset.checkpoint.interval.ms"),
+                values.longValue("replica.high.watermark.checkpoint.interval.ms"),
+                values.intValue("producer.id.expiration.check.interval.ms"));
+    }
+}

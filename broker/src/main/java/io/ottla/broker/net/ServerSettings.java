@@ -1,5 +1,6 @@
 package io.ottla.broker.net;
 
+import io.ottla.controller.configdef.ConfigValues;
 import java.util.Map;
 
 /**
@@ -8,6 +9,36 @@ import java.util.Map;
  * @param ioThreads the number of I/O loops
  */
 public record ServerSettings(int ioThreads, Sockets sockets, Connections connections, Requests requests) {
+    private static final int STOCK_RECEIVE_BUFFER_BYTES = 102_400;
+
+    /** @param given the keys that were set explicitly */
+    public static ServerSettings of(ConfigValues values, Map<String, String> given, Connections connections) {
+        return new ServerSettings(
+                ioThreads(values, given),
+                new Sockets(
+                        values.intValue("socket.send.buffer.bytes"),
+                        receiveBufferBytes(values),
+                        values.intValue("socket.listen.backlog.size")),
+                connections,
+                new Requests(
+                        values.intValue("socket.request.max.bytes"), values.longValue("queued.max.request.bytes")));
+    }
+
+    /** The configured number of threads. By default three, as in Kafka, but at most one for each core. */
+    private static int ioThreads(ConfigValues values, Map<String, String> given) {
+        int threads = values.intValue("num.network.threads");
+        boolean isGiven = given.containsKey("num.network.threads");
+        return isGiven ? threads : Math.min(threads, Runtime.getRuntime().availableProcessors());
+    }
+
+    /**
+     * Treats Kafka's default as unset, because every stock server.properties repeats it. The kernel then sizes the
+     * buffer, and enlarges it for fast connections.
+     */
+    private static int receiveBufferBytes(ConfigValues values) {
+        int bytes = values.intValue("socket.receive.buffer.bytes");
+        return bytes == STOCK_RECEIVE_BUFFER_BYTES ? Sockets.LEFT_TO_SYSTEM : bytes;
+    }
 
     /**
      * The options of each socket.

@@ -1,5 +1,7 @@
 package io.ottla.broker.transaction;
 
+import io.ottla.controller.configdef.ConfigValues;
+
 /**
  * The settings of {@code TransactionGuards}. Immutable.
  *
@@ -11,6 +13,13 @@ package io.ottla.broker.transaction;
  */
 public record GuardSettings(boolean verifies, int retryBackoffMs, int retryMaxMs) {
     public static final GuardSettings DEFAULTS = new GuardSettings(true, 20, 100);
+
+    public static GuardSettings of(ConfigValues values) {
+        return new GuardSettings(
+                values.booleanValue("transaction.partition.verification.enable"),
+                values.intValue("add.partitions.to.txn.retry.backoff.ms"),
+                values.intValue("add.partitions.to.txn.retry.backoff.max.ms"));
+    }
 
     public GuardSettings verifying(boolean other) {
         return new GuardSettings(other, retryBackoffMs, retryMaxMs);

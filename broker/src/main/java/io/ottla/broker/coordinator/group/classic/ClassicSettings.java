@@ -1,12 +1,9 @@
 package io.ottla.broker.coordinator.group.classic;
 
+import io.ottla.controller.configdef.ConfigValues;
+
 /**
  * The broker's settings for classic groups. Immutable.
- *
- * @param maxSize {@code group.max.size}
- * @param initialRebalanceDelayMs {@code group.initial.rebalance.delay.ms}
- * @param minSessionTimeoutMs {@code group.min.session.timeout.ms}
- * @param maxSessionTimeoutMs {@code group.max.session.timeout.ms}
  */
 public record ClassicSettings(
         int maxSize, int initialRebalanceDelayMs, int minSessionTimeoutMs, int maxSessionTimeoutMs) {
@@ -16,6 +13,14 @@ public record ClassicSettings(
      * given up. Kafka has the same limit.
      */
     static final int NEW_MEMBER_JOIN_TIMEOUT_MS = 5 * 60 * 1000;
+
+    public static ClassicSettings of(ConfigValues values) {
+        return new ClassicSettings(
+                values.intValue("group.max.size"),
+                values.intValue("group.initial.rebalance.delay.ms"),
+                values.intValue("group.min.session.timeout.ms"),
+                values.intValue("group.max.session.timeout.ms"));
+    }
 
     boolean allowsSessionTimeout(int sessionTimeoutMs) {
         return sessionTimeoutMs >= minSessionTimeoutMs && sessionTimeoutMs <= maxSessionTimeoutMs;
