@@ -8,10 +8,9 @@ import io.ottla.broker.api.log.DescribeProducersHandler;
 import io.ottla.broker.api.log.ListOffsetsHandler;
 import io.ottla.broker.api.log.OffsetForLeaderEpochHandler;
 import io.ottla.broker.api.produce.ProduceHandler;
-import io.ottla.broker.api.transaction.WriteTxnMarkersHandler;
 import io.ottla.broker.config.BrokerSettings;
 import io.ottla.broker.config.Settings;
-import io.ottla.broker.coordinator.guard.TransactionParts;
+import io.ottla.broker.coordinator.guard.TransactionGuards;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partitions;
@@ -31,7 +30,7 @@ final class DataHandlers {
      */
     static List<ApiHandler<?, ?>> of(
             PartitionService service,
-            TransactionParts transactions,
+            TransactionGuards guards,
             ClientQuotas quotas,
             Settings settings,
             RandomGenerator random) {
@@ -39,15 +38,13 @@ final class DataHandlers {
         ClusterViews views = service.views();
         BrokerSettings broker = settings.broker();
         return List.of(
-                new ProduceHandler(
-                        partitions, views, transactions.guarded().guards(), quotas, settings.compressionCheck()),
+                new ProduceHandler(partitions, views, guards, quotas, settings.compressionCheck()),
                 new FetchHandler(partitions, views, quotas, broker.fetchMaxBytes(), broker.fetchSessionSlots(), random),
                 new ListOffsetsHandler(partitions),
                 new OffsetForLeaderEpochHandler(partitions),
                 new DeleteRecordsHandler(partitions, service.logStarts()),
                 new DescribeLogDirsHandler(service.reports()),
                 new AlterReplicaLogDirsHandler(service.moves()),
-                new DescribeProducersHandler(partitions),
-                new WriteTxnMarkersHandler(transactions.markers()));
+                new DescribeProducersHandler(partitions));
     }
 }

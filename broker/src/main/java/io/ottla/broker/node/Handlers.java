@@ -13,19 +13,14 @@ import io.ottla.broker.api.discovery.DescribeTopicPartitionsHandler;
 import io.ottla.broker.api.discovery.FindCoordinatorHandler;
 import io.ottla.broker.api.discovery.MetadataHandler;
 import io.ottla.broker.api.discovery.NodeAddresses;
-import io.ottla.broker.api.group.ConsumerProtocol;
-import io.ottla.broker.api.group.GroupRequests;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.control.link.BrokerCommands;
 import io.ottla.broker.control.link.ControllerLink;
 import io.ottla.broker.coordinator.InternalTopicCreation;
 import io.ottla.broker.coordinator.group.GroupCoordinatorSettings;
-import io.ottla.broker.coordinator.guard.TransactionParts;
-import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.HandlerTable;
-import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsException;
 import io.ottla.broker.net.tls.TlsSettings;
@@ -35,7 +30,6 @@ import io.ottla.controller.configdef.BrokerConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 
 /**
  * The handlers of all APIs that the broker offers to clients. The response to ApiVersions lists these APIs. Filled on
@@ -70,29 +64,8 @@ final class Handlers {
         all.addAll(SecurityHandlers.of(settings, controller));
     }
 
-    /**
-     * Adds the APIs that write and read partitions.
-     *
-     * @param random must be safe for use by several threads
-     */
-    Handlers withData(
-            PartitionService partitions, TransactionParts transactions, ClientQuotas quotas, RandomGenerator random) {
-        all.addAll(DataHandlers.of(partitions, transactions, quotas, settings, random));
-        return this;
-    }
-
-    /** Adds the APIs for groups and transactions. */
-    Handlers withCoordinators(GroupRequests groups, TransactionParts transactions) {
-        all.addAll(GroupHandlers.of(groups, consumerProtocol(), controller::image, transactions.guarded()));
-        all.addAll(TransactionHandlers.of(
-                transactions.coordinators(), transactions.producerIds(), groups, controller::image));
-        return this;
-    }
-
-    /** Adds the APIs that change the voters of the controller quorum. */
-    Handlers withVoters(List<ApiHandler<?, ?>> handlers) {
+    void add(List<ApiHandler<?, ?>> handlers) {
         all.addAll(handlers);
-        return this;
     }
 
     /** @param link sends requests to the active controller; empty if the controller serves only this broker */
@@ -102,11 +75,6 @@ final class Handlers {
         offered.add(new ApiVersionsHandler(
                 List.copyOf(all), node(), new ClusterFeatures(controller), link.map(active -> active::offered)));
         return new HandlerTable(offered);
-    }
-
-    private ConsumerProtocol consumerProtocol() {
-        List<?> protocols = (List<?>) settings.configs().get("group.coordinator.rebalance.protocols");
-        return new ConsumerProtocol(protocols.contains("consumer"), controller::image);
     }
 
     private List<ApiHandler<?, ?>> cluster(NodeAddresses addresses) {

@@ -110,8 +110,8 @@ public final class NodeStart {
         // The broker reaches the active controller over the quorum's I/O loop. So this loop starts before the broker,
         // and ends after it.
         Optional<QuorumEndpoint> quorum = openQuorumEndpoint(tls);
-        Optional<BrokerRole> broker =
-                settings.node().isBroker() ? Optional.of(BrokerRole.bind(node, tls)) : Optional.empty();
+        Optional<NetworkWiring> network =
+                settings.node().isBroker() ? Optional.of(new NetworkWiring(node, tls)) : Optional.empty();
         LogDirs dirs = DataFolderOpening.open(node);
         // The folders are locked now. Before, they might have belonged to another broker with the same settings.
         if (settings.storage().deleteOnClose()) {
@@ -120,9 +120,8 @@ public final class NodeStart {
                             "The temporary folder",
                             () -> TemporaryFolders.delete(settings.storage().logDirs()));
         }
-        if (broker.isPresent()) {
-            broker.get().host(dirs);
-        } else {
+        Optional<BrokerRole> broker = network.map(bound -> new BrokerRole(node, bound, dirs));
+        if (broker.isEmpty()) {
             node.parts().add("The data folders", dirs::close);
         }
         // A program that embeds the broker may lack the class TopicsImage. This line then fails, and start() cleans up.
@@ -153,7 +152,7 @@ public final class NodeStart {
             consoleEndpoint = Optional.of(serve(console.get(), broker.get(), controller));
         }
         return new RunningBroker(
-                broker.map(BrokerRole::endpoints).orElse(List.of()),
+                network.map(NetworkWiring::endpoints).orElse(List.of()),
                 node.metrics(),
                 metricsEndpoint,
                 consoleEndpoint,
@@ -197,7 +196,7 @@ public final class NodeStart {
         // The metrics ask this listener how far consumer groups lag. They cannot use TLS or log in.
         if (network.listener(network.interBrokerListenerName()).orElseThrow().securityProtocol()
                 == SecurityProtocol.PLAINTEXT) {
-            values.addGroups(node.id(), broker.ownAddress(network.interBrokerListenerName()));
+            values.addGroups(node.id(), broker.network().ownAddress(network.interBrokerListenerName()));
         }
     }
 
@@ -243,7 +242,7 @@ public final class NodeStart {
     private Endpoint serve(ConsoleEndpoint console, BrokerRole broker, Controller controller) {
         console.serve(
                 node.id(),
-                broker.ownAddress(settings.consoleSource().name()),
+                broker.network().ownAddress(settings.consoleSource().name()),
                 () -> controller.image().security());
         InetSocketAddress bound = console.address();
         String host = bound.getAddress().isAnyLocalAddress()

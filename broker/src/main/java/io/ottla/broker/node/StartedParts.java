@@ -2,6 +2,9 @@ package io.ottla.broker.node;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,6 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StartedParts {
     private static final Logger LOG = LoggerFactory.getLogger(StartedParts.class);
+    private static final long STOP_PATIENCE_S = 30;
 
     private final Deque<Part> parts = new ArrayDeque<>();
 
@@ -26,6 +30,11 @@ final class StartedParts {
     /** Adds a part that has just been started. */
     void add(String name, Stop stop) {
         parts.push(new Part(name, stop));
+    }
+
+    /** Adds a part that stops in the background. The next part waits for it, for a limited time. */
+    void addAwaited(String name, Supplier<CompletableFuture<Void>> stop) {
+        add(name, () -> stop.get().get(STOP_PATIENCE_S, TimeUnit.SECONDS));
     }
 
     /**

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.ottla.broker.api.DecidingController;
 import io.ottla.broker.api.discovery.NodeAddresses;
+import io.ottla.broker.api.group.GroupHandlers;
 import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.api.transaction.TransactionHandlers;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.link.BrokerCommands;
 import io.ottla.broker.control.quorum.InboundRequests;
@@ -59,20 +61,15 @@ class RefusedVersionsTest {
         SimulatedBroker broker = SimulatedBroker.start(1);
         TransactionParts transactions =
                 new TransactionParts(new GuardedPartitions(broker.service.partitions(), null), null, null, null);
-        return new Handlers(
-                        settings,
-                        controller,
-                        BrokerCommands.to(controller),
-                        new NodeAddresses(1, Set.of()),
-                        Optional.empty())
-                .withData(
-                        broker.service,
-                        transactions,
-                        new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000)),
-                        new Random(1))
-                .withCoordinators(new GroupRequests(null), transactions)
-                .withVoters(ControllerHandlers.forVoters(settings, quorum))
-                .table(Optional.empty());
+        Handlers handlers = new Handlers(
+                settings, controller, BrokerCommands.to(controller), new NodeAddresses(1, Set.of()), Optional.empty());
+        ClientQuotas quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000));
+        GroupRequests groups = new GroupRequests(null);
+        handlers.add(DataHandlers.of(broker.service, null, quotas, settings, new Random(1)));
+        handlers.add(GroupHandlers.of(groups, settings.configs(), controller::image));
+        handlers.add(TransactionHandlers.of(transactions, groups, controller::image));
+        handlers.add(ControllerHandlers.forVoters(settings, quorum));
+        return handlers.table(Optional.empty());
     }
 
     @Test

@@ -1,16 +1,11 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.broker.api.fetch.FetchHandler;
+import io.ottla.broker.api.group.GroupHandlers;
 import io.ottla.broker.api.group.GroupRequests;
-import io.ottla.broker.api.group.OffsetCommitHandler;
-import io.ottla.broker.api.group.OffsetFetchHandler;
-import io.ottla.broker.api.group.TxnOffsetCommitHandler;
 import io.ottla.broker.api.log.ListOffsetsHandler;
 import io.ottla.broker.api.produce.ProduceHandler;
-import io.ottla.broker.api.transaction.AddPartitionsToTxnHandler;
-import io.ottla.broker.api.transaction.EndTxnHandler;
-import io.ottla.broker.api.transaction.InitProducerIdHandler;
-import io.ottla.broker.api.transaction.WriteTxnMarkersHandler;
+import io.ottla.broker.api.transaction.TransactionHandlers;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.broker.coordinator.group.GroupCoordinatorSettings;
@@ -20,6 +15,7 @@ import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.guard.GuardedPartitions;
 import io.ottla.broker.coordinator.guard.Markers;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
+import io.ottla.broker.coordinator.guard.TransactionParts;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.coordinator.guard.remote.RemoteMarkers;
 import io.ottla.broker.coordinator.guard.remote.RemoteTransactions;
@@ -90,18 +86,18 @@ final class SimulatedServer {
         broker.follow(transactions::clusterChanged);
         ClientQuotas quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000));
         GroupRequests groupRequests = new GroupRequests(groups);
-        List.of(
-                        new ProduceHandler(partitions, views, guards, quotas, CompressionCheck.SAMPLE),
-                        new FetchHandler(partitions, views, quotas, 55 << 20, 100, random),
-                        new ListOffsetsHandler(partitions),
-                        new InitProducerIdHandler(producerIds, transactions),
-                        new AddPartitionsToTxnHandler(transactions, images),
-                        new EndTxnHandler(transactions),
-                        new WriteTxnMarkersHandler(markers),
-                        new OffsetCommitHandler(groupRequests, images),
-                        new OffsetFetchHandler(groupRequests, images),
-                        new TxnOffsetCommitHandler(groupRequests, images, new GuardedPartitions(partitions, guards)))
-                .forEach(handler -> handlers.put(handler.key(), handler));
+        offer(List.of(
+                new ProduceHandler(partitions, views, guards, quotas, CompressionCheck.SAMPLE),
+                new FetchHandler(partitions, views, quotas, 55 << 20, 100, random),
+                new ListOffsetsHandler(partitions)));
+        offer(GroupHandlers.of(groupRequests, CONFIGS, images));
+        TransactionParts parts =
+                new TransactionParts(new GuardedPartitions(partitions, guards), markers, transactions, producerIds);
+        offer(TransactionHandlers.of(parts, groupRequests, images));
+    }
+
+    private void offer(List<ApiHandler<?, ?>> offered) {
+        offered.forEach(handler -> handlers.put(handler.key(), handler));
     }
 
     /** Starts the coordinators. Called when clients are let in. */

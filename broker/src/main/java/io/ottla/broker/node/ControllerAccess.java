@@ -1,0 +1,27 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.control.link.BrokerCommands;
+import io.ottla.broker.control.link.ControllerLink;
+import io.ottla.controller.Controller;
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.image.TopicsImage;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * How a broker reads and changes the cluster's metadata.
+ *
+ * @param controller this node's own controller
+ * @param link the link to the active controller; empty if this node is the only one of its quorum
+ * @param beforeStop the topics that this node knew when it last stopped
+ */
+record ControllerAccess(Controller controller, Optional<ControllerLink> link, TopicsImage beforeStop) {
+    BrokerCommands commands() {
+        return link.isPresent() ? link.get() : BrokerCommands.to(controller);
+    }
+
+    /** Calls {@code changed} with the node's configuration each time it changes. */
+    void whenConfigured(Node node, Consumer<BrokerConfigs> changed) {
+        controller.addListener(new OwnConfigsFollower(node.settings().configs(), node.id(), changed));
+    }
+}

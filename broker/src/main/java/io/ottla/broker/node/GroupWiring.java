@@ -1,0 +1,57 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.api.group.GroupHandlers;
+import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
+import io.ottla.broker.coordinator.group.part.GroupCommand;
+import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.runtime.CoordinatorMetrics;
+import io.ottla.broker.coordinator.runtime.Coordinators;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.wire.io.ApiMessage;
+import java.util.List;
+
+/** The group coordinators and their APIs. */
+final class GroupWiring implements BrokerPart {
+    private final Node node;
+    private final Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators;
+
+    GroupWiring(Node node, PartitionService partitions) {
+        this.node = node;
+        Settings settings = node.settings();
+        coordinators = new Coordinators<>(
+                new GroupCoordinatorKind(
+                        settings.groups(), image -> settings.configs().at(image, node.id()), node.random()),
+                partitions,
+                new CoordinatorMetrics(node.metrics(), "group_coordinator"));
+        node.parts().addAwaited("The group coordinators", coordinators::stop);
+    }
+
+    Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators() {
+        return coordinators;
+    }
+
+    @Override
+    public void follow(ControllerAccess cluster) {
+        cluster.controller().addListener((before, after, delta) -> coordinators.clusterChanged(after, delta));
+    }
+
+    @Override
+    public List<ApiHandler<?, ?>> handlers(ControllerAccess cluster) {
+        return GroupHandlers.of(
+                new GroupRequests(coordinators), node.settings().configs(), cluster.controller()::image);
+    }
+
+    @Override
+    public void afterJoin() {
+        // Otherwise, a stopping broker would wait for JoinGroup requests, which may take minutes.
+        node.parts().addAwaited("The answers to waiting group members", coordinators::stop);
+    }
+
+    @Override
+    public void begin() {
+        coordinators.begin();
+    }
+}

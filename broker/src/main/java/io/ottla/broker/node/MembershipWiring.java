@@ -1,0 +1,193 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.control.membership.DirectoryReports;
+import io.ottla.broker.control.membership.Introduction;
+import io.ottla.broker.control.membership.Membership;
+import io.ottla.broker.control.membership.RegisteredDirs;
+import io.ottla.broker.control.membership.RunningVoters;
+import io.ottla.broker.data.logs.OfflineDirs;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.peer.Peers;
+import io.ottla.broker.shard.Shard;
+import io.ottla.controller.Controller;
+import io.ottla.controller.decide.FeaturePolicy;
+import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
+import io.ottla.controller.image.NodesImage;
+import io.ottla.storage.dirs.LogDir;
+import io.ottla.storage.log.StorageFailure;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The broker's registration at the active controller, the reports about its data folders, and its leaving. */
+final class MembershipWiring implements BrokerPart, OfflineDirs {
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerRole.class);
+
+    /** The interval at which a stopping broker checks if enough controllers are left to let it stop. */
+    private static final int VOTERS_INTERVAL_MS = 100;
+
+    private final Node node;
+    private final Settings settings;
+    private final NetworkWiring network;
+    private final RegisteredDirs registered;
+
+    /** Completes when the broker begins to register. Reports about data folders wait until then. */
+    private final CompletableFuture<Membership> membership = new CompletableFuture<>();
+
+    /** Reports in which data folders replicas lie. Set before {@link #membership}. */
+    private DirectoryReports directoryReports;
+
+    MembershipWiring(Node node, NetworkWiring network, RegisteredDirs registered) {
+        this.node = node;
+        this.settings = node.settings();
+        this.network = network;
+        this.registered = registered;
+    }
+
+    /** Called after {@link #join}. */
+    Membership member() {
+        return membership.join();
+    }
+
+    /** The broker's epoch, or -1 before it registers. Any thread may call this method. */
+    long epoch() {
+        Membership known = membership.getNow(null);
+        return known == null ? -1 : known.epoch();
+    }
+
+    @Override
+    public void failed(LogDir dir, List<Assignment> replicas) {
+        var unused = membership.thenAccept(known -> {
+            directoryReports.report(replicas);
+            directoryReports.whenTaken(() -> known.logDirFailed(dir.id()));
+        });
+    }
+
+    @Override
+    public void noneLeft(StorageFailure last) {
+        node.fail(new BrokerStartException("no usable data folder is left: " + last.getMessage(), last));
+    }
+
+    @Override
+    public void follow(ControllerAccess cluster) {
+        cluster.whenConfigured(node, configs -> {
+            var unused = membership.thenAccept(Membership::logDirsConfigured);
+        });
+    }
+
+    /**
+     * Registers the broker. Returns when the controller has accepted it and all logs are open.
+     *
+     * @return the reports about data folders that remain to be sent
+     */
+    FirstFolderReports join(ControllerAccess cluster, PartitionWiring partitions)
+            throws TimeoutException, InterruptedException {
+        Shard shard = network.shards().all().getFirst();
+        Membership member = new Membership(
+                shard,
+                cluster.controller(),
+                cluster.commands(),
+                introduction(partitions.service()),
+                partitions.service()::cordonedDirs,
+                settings.controller().brokerHeartbeatIntervalMs());
+        directoryReports = new DirectoryReports(shard, cluster.commands(), node.id(), this::epoch);
+        membership.complete(member);
+        cluster.controller().addListener((before, after, delta) -> member.clusterChanged(after, delta));
+        FirstFolderReports folders = new FirstFolderReports(node, partitions.service(), directoryReports);
+        if (cluster.link().isEmpty()) {
+            CompletableFuture<Void> joined = member.join();
+            node.progress().awaitPatiently(partitions.opened(), "opening the logs");
+            node.progress().await(joined, "joining the cluster");
+        } else {
+            // Other brokers can lead this broker's partitions until the logs are open. The waits have no time limit,
+            // since the other controllers may start later.
+            CompletableFuture<Void> mayLead = new CompletableFuture<>();
+            CompletableFuture<Void> joined = member.join(mayLead);
+            node.progress().awaitPatiently(partitions.opened(), "getting the cluster's metadata and opening the logs");
+            node.progress().awaitPatiently(member.registration(), "joining the cluster");
+            folders.sendForSoleReplicas();
+            mayLead.complete(null);
+            node.progress().awaitPatiently(joined, "joining the cluster");
+        }
+        return folders;
+    }
+
+    private Introduction introduction(PartitionService partitions) {
+        return new Introduction(
+                node.id(),
+                partitions.views().current().incarnationId(),
+                network.endpointsToRegister(),
+                FeaturePolicy.CURRENT.supported(),
+                settings.node().rack(),
+                registered.ids(),
+                registered.cleanShutdownEpoch());
+    }
+
+    void leaveIfOthersAreActive(ControllerAccess cluster) throws InterruptedException, ExecutionException {
+        NodesImage nodes = cluster.controller().image().nodes();
+        if (nodes.allBrokers().stream().anyMatch(other -> other.id() != node.id() && nodes.isActive(other.id()))) {
+            leave(cluster);
+        }
+    }
+
+    /** Asks the active controller to let the broker stop. Waits no longer than the broker's session. */
+    void leave(ControllerAccess cluster) throws InterruptedException, ExecutionException {
+        int patienceMs = settings.controller().brokerSessionTimeoutMs();
+        CompletableFuture<Void> gone = member().leave();
+        boolean isSettled = cluster.link().isEmpty()
+                ? isDone(gone, patienceMs)
+                : isDoneOrHopeless(cluster.controller(), gone, patienceMs);
+        if (!isSettled) {
+            LOG.warn(
+                    "Broker {} stops without the controller's consent, after waiting for it for {} ms",
+                    node.id(),
+                    patienceMs);
+        }
+        // Without the controller's consent, this ends the heartbeats.
+        gone.complete(null);
+    }
+
+    /**
+     * True if the controller has let the broker stop, or if too few voters run to elect a controller. The latter
+     * happens when the whole cluster stops.
+     */
+    private boolean isDoneOrHopeless(Controller controller, CompletableFuture<Void> gone, int patienceMs)
+            throws InterruptedException, ExecutionException {
+        try (RunningVoters voters = runningVoters(controller)) {
+            for (int waitedMs = 0; waitedMs < patienceMs; waitedMs += VOTERS_INTERVAL_MS) {
+                if (isDone(gone, VOTERS_INTERVAL_MS)) {
+                    return true;
+                }
+                if (!voters.mayHaveMajority()) {
+                    LOG.info(
+                            "Broker {} stops without the controller's consent: most controllers have stopped",
+                            node.id());
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private RunningVoters runningVoters(Controller controller) {
+        String listener = settings.controller().quorum().listenerName();
+        Peers peers = network.connections(network.toControllers());
+        return new RunningVoters(controller::quorum, controller.image().clusterId(), node.id(), listener, peers);
+    }
+
+    private static boolean isDone(CompletableFuture<Void> gone, int waitMs)
+            throws InterruptedException, ExecutionException {
+        try {
+            gone.get(waitMs, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException notYet) {
+            return false;
+        }
+    }
+}

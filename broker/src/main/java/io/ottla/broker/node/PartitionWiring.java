@@ -1,0 +1,114 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.StorageSettings;
+import io.ottla.broker.data.logs.LogEnvironments;
+import io.ottla.broker.data.logs.OfflineDirs;
+import io.ottla.broker.data.logs.PartitionHost;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.logs.PartitionStore;
+import io.ottla.broker.data.logs.PartitionThreads;
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.shard.Shards;
+import io.ottla.controller.ImageListener;
+import io.ottla.controller.decide.Ids;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ImageDelta;
+import io.ottla.controller.image.TopicsImage;
+import io.ottla.storage.dirs.LogDirs;
+import io.ottla.storage.producer.ProducerSettings;
+import io.ottla.wire.io.Uuid;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The broker's partitions. They get each image of the cluster's metadata. The first opens the logs in the data
+ * folders. {@link #onImage} runs on the controller's thread. The other methods run on the threads that start and stop
+ * the broker.
+ */
+final class PartitionWiring implements BrokerPart, ImageListener {
+    private final PartitionHost partitions;
+    private final CompletableFuture<Void> opened = new CompletableFuture<>();
+    private Supplier<Set<Uuid>> deletedTopics = Set::of;
+    /**
+     * The topics that this broker knew when it last stopped. Null before {@link #follow}, and after the first image.
+     */
+    private TopicsImage beforeStop;
+
+    /** @param offlineDirs is told of data folders that fail */
+    PartitionWiring(Node node, Shards shards, LogDirs dirs, OfflineDirs offlineDirs, LongSupplier brokerEpoch) {
+        StorageSettings storage = node.settings().storage();
+        PartitionThreads threads = new PartitionThreads(
+                storage.recoveryThreadsPerLogDir() * storage.logDirs().size(),
+                storage.cleaner().threads(),
+                storage.moveThreads(),
+                node.clockMs());
+        LogEnvironments environments = new LogEnvironments(
+                dirs, node.random(), shards.all().size(), OpenFiles.forSegments(), SystemMemory.forPageCache());
+        PartitionStore store = new PartitionStore(
+                emptyView(node.settings(), Ids.random(node.random()), dirs.clusterId()),
+                shards,
+                dirs,
+                environments,
+                threads,
+                offlineDirs);
+        partitions = new PartitionHost(
+                threads, new PartitionService(store, threads, storage.housekeeping(), storage.cleaner()));
+        node.parts().add("The host of the partitions", () -> close(brokerEpoch.getAsLong()));
+    }
+
+    private static ClusterView emptyView(Settings settings, Uuid incarnationId, String clusterId) {
+        // "true" means that a log refuses a batch whose transaction is not verified. If
+        // transaction.partition.verification.enable is false, TransactionGuards tells the log that all are verified.
+        ProducerSettings producers = new ProducerSettings(settings.storage().producerIdExpirationMs(), true);
+        return ClusterView.empty(
+                settings.node().nodeId(), incarnationId, settings.configs(), producers, ClusterImage.empty(clusterId));
+    }
+
+    @Override
+    public void follow(ControllerAccess cluster) {
+        beforeStop = cluster.beforeStop();
+        deletedTopics = cluster.controller()::deletedTopics;
+        cluster.controller().addListener(this);
+    }
+
+    /** Completes when all logs that were found at the start are open, or with the exception that prevented it. */
+    CompletableFuture<Void> opened() {
+        return opened;
+    }
+
+    PartitionService service() {
+        return partitions.service();
+    }
+
+    /**
+     * Closes the partitions. The data folders are marked as cleanly closed only if all logs had been opened. A log that
+     * was not opened may still need recovery.
+     */
+    private void close(long brokerEpoch) throws InterruptedException {
+        if (opened.isDone() && !opened.isCompletedExceptionally()) {
+            partitions.close(brokerEpoch);
+        } else {
+            partitions.abandon();
+        }
+    }
+
+    @Override
+    public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+        if (beforeStop == null) {
+            partitions.service().imageFollower().changed(after, delta);
+            return;
+        }
+        CompletableFuture<Void> started = partitions.start(after, beforeStop, deletedTopics);
+        beforeStop = null;
+        var unused = started.whenComplete((done, failure) -> {
+            if (failure == null) {
+                opened.complete(null);
+            } else {
+                opened.completeExceptionally(failure);
+            }
+        });
+    }
+}

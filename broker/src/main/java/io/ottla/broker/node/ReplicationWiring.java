@@ -1,0 +1,73 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.control.link.InSyncCommands;
+import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
+import io.ottla.broker.data.follow.CopiedPartitions;
+import io.ottla.broker.data.follow.CopyThrottle;
+import io.ottla.broker.data.follow.FollowSettings;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.observe.health.BrokerHealth;
+import io.ottla.broker.peer.PeerSettings;
+import io.ottla.controller.configdef.ConfigValues;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** The connections to other brokers, the copying from them, and the changes and metrics of in-sync replicas. */
+final class ReplicationWiring implements BrokerPart {
+    private final Node node;
+    private final NetworkWiring network;
+    private final PartitionService service;
+    private final LongSupplier brokerEpoch;
+    private final Optional<OtherBrokers> others;
+
+    ReplicationWiring(Node node, NetworkWiring network, PartitionService service, LongSupplier brokerEpoch) {
+        this.node = node;
+        this.network = network;
+        this.service = service;
+        this.brokerEpoch = brokerEpoch;
+        this.others = node.settings().controller().quorum().isOpen() ? Optional.of(otherBrokers()) : Optional.empty();
+    }
+
+    private OtherBrokers otherBrokers() {
+        return new OtherBrokers(
+                node.id(),
+                node.settings().network().interBrokerListenerName(),
+                () -> service.views().current().image(),
+                network.connections(network.toBrokers()),
+                network.connections(network.toBrokers()),
+                node.settings().broker().requestTimeoutMs());
+    }
+
+    /** Empty if no other node can join this one. */
+    Optional<OtherBrokers> others() {
+        return others;
+    }
+
+    @Override
+    public void follow(ControllerAccess cluster) {
+        cluster.controller().addListener(new BrokerHealth(service.views(), service.partitions(), node.metrics()));
+    }
+
+    @Override
+    public void beforeJoin(ControllerAccess cluster) {
+        if (others.isPresent()) {
+            node.parts().add("The connections to other brokers", others.get()::close);
+            copyFrom(others.get());
+        }
+        service.partitions().changeInSyncThrough(new InSyncCommands(cluster.commands(), node.id(), brokerEpoch));
+    }
+
+    /** Starts to copy the partitions that other brokers lead. */
+    private void copyFrom(OtherBrokers brokers) {
+        ConfigValues values = node.settings().configs().values();
+        PeerSettings peers = network.toBrokers().withResponseBytes(FollowSettings.answerBytesMax(values));
+        CopiedPartitions copied = new CopiedPartitions(
+                () -> network.connections(peers),
+                brokers::addressOf,
+                FollowSettings.of(node.id(), values),
+                brokerEpoch,
+                new CopyThrottle(service.views()::current));
+        copied.start(service.partitions(), service::storeRecoveryPoint);
+        node.parts().add("The copying from other brokers", copied::close);
+    }
+}

@@ -1,0 +1,43 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.coordinator.guard.TransactionGuards;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.quota.ClientQuotas;
+import io.ottla.broker.dispatch.quota.QuotaWindow;
+import io.ottla.broker.shard.Shards;
+import java.util.List;
+
+/** The APIs that write and read partitions, with their quotas and metrics. */
+final class TrafficWiring implements BrokerPart {
+    private final Node node;
+    private final PartitionService service;
+    private final TransactionGuards guards;
+    private final ClientQuotas quotas;
+
+    TrafficWiring(Node node, Shards shards, PartitionService service, TransactionGuards guards) {
+        this.node = node;
+        this.service = service;
+        this.guards = guards;
+        this.quotas = new ClientQuotas(
+                shards.all(), QuotaWindow.of(node.settings().configs().values()));
+        service.register(node.metrics());
+        if (node.settings().metricsListener().isPresent()) {
+            service.partitions().countTraffic();
+        }
+    }
+
+    ClientQuotas quotas() {
+        return quotas;
+    }
+
+    @Override
+    public void follow(ControllerAccess cluster) {
+        cluster.controller().addListener(quotas);
+    }
+
+    @Override
+    public List<ApiHandler<?, ?>> handlers(ControllerAccess cluster) {
+        return DataHandlers.of(service, guards, quotas, node.settings(), node.random());
+    }
+}

@@ -1,0 +1,86 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.api.transaction.FreshProducerIds;
+import io.ottla.broker.api.transaction.TransactionHandlers;
+import io.ottla.broker.control.link.BrokerCommands;
+import io.ottla.broker.coordinator.guard.GuardedPartitions;
+import io.ottla.broker.coordinator.guard.Markers;
+import io.ottla.broker.coordinator.guard.TransactionGuards;
+import io.ottla.broker.coordinator.guard.TransactionParts;
+import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
+import io.ottla.broker.coordinator.guard.remote.RemoteMarkers;
+import io.ottla.broker.coordinator.guard.remote.RemoteTransactions;
+import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.shard.Shards;
+import io.ottla.controller.configdef.BrokerConfigs;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** The transaction coordinators, the guards of partitions, and their APIs. */
+final class TransactionWiring implements BrokerPart {
+    private final Node node;
+    private final GroupWiring groups;
+    private final TransactionParts transactions;
+
+    /** Set by {@link #follow}, and read on other threads. */
+    private volatile BrokerCommands commands;
+
+    TransactionWiring(
+            Node node,
+            Shards shards,
+            PartitionService partitions,
+            GroupWiring groups,
+            Optional<OtherBrokers> others,
+            LongSupplier brokerEpoch) {
+        this.node = node;
+        this.groups = groups;
+        Markers markers = new Markers(partitions.partitions(), groups.coordinators());
+        FreshProducerIds producerIds = new FreshProducerIds(
+                shards.all().getFirst(), new ControllerProducerIds(() -> commands, node.id(), brokerEpoch));
+        TransactionCoordinators coordinators = new TransactionCoordinators(
+                node.settings().transactions(),
+                partitions,
+                others.isPresent() ? new RemoteMarkers(markers, others.get()) : markers,
+                producerIds,
+                node.metrics());
+        TransactionGuards guards = new TransactionGuards(
+                partitions.partitions(),
+                others.isPresent() ? new RemoteTransactions(coordinators, others.get()) : coordinators,
+                node.settings().transactionGuards(),
+                node.metrics());
+        transactions = new TransactionParts(
+                new GuardedPartitions(partitions.partitions(), guards), markers, coordinators, producerIds);
+        node.parts().addAwaited("The transaction coordinators", coordinators::stop);
+    }
+
+    TransactionGuards guards() {
+        return transactions.guarded().guards();
+    }
+
+    @Override
+    public void follow(ControllerAccess cluster) {
+        commands = cluster.commands();
+        TransactionCoordinators coordinators = transactions.coordinators();
+        cluster.controller().addListener((before, after, delta) -> coordinators.clusterChanged(after, delta));
+        cluster.whenConfigured(node, this::configure);
+    }
+
+    private void configure(BrokerConfigs configs) {
+        guards().configure(configs.values().booleanValue("transaction.partition.verification.enable"));
+    }
+
+    @Override
+    public List<ApiHandler<?, ?>> handlers(ControllerAccess cluster) {
+        return TransactionHandlers.of(
+                transactions, new GroupRequests(groups.coordinators()), cluster.controller()::image);
+    }
+
+    @Override
+    public void begin() {
+        transactions.coordinators().begin();
+    }
+}
