@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks the name and the package of each handler. Its name ends with that of its API, and it lies in a family below
- * {@code api}. The handlers in {@code control.link} are left out, since they forward requests of several APIs.
+ * {@code api}. {@code RaftHandler} and the handlers in {@code control.link} are left out, since they serve several
+ * APIs.
  */
 class HandlersTest {
     private static final String PACKAGE = "io.ottla.broker.api.";
@@ -29,6 +30,8 @@ class HandlersTest {
                 .doNotHaveModifier(JavaModifier.ABSTRACT)
                 .and()
                 .resideOutsideOfPackage("io.ottla.broker.control.link")
+                .and()
+                .doNotHaveSimpleName("RaftHandler")
                 .should(beNamedForTheirApi())
                 .check(ProductionClasses.ALL);
     }

@@ -4,7 +4,9 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.ErrorSink;
 import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.ApiMessages;
 import java.util.Optional;
 
 /**
@@ -25,8 +27,11 @@ public interface ApiHandler<Q extends ApiMessage, R extends ApiMessage> {
         return key().versions();
     }
 
-    /** Reads a request body; usually {@code XRequest::read}. */
-    Q read(WireReader body, int version);
+    /** Reads a request body. A handler must override this if {@code Q} is not the request class of its API. */
+    @SuppressWarnings("unchecked")
+    default Q read(WireReader body, int version) {
+        return (Q) ApiMessages.readRequest(key().id(), body, version);
+    }
 
     /**
      * Handles a request. The response is written in the request's version. A field that this version lacks must keep
@@ -89,12 +94,6 @@ public interface ApiHandler<Q extends ApiMessage, R extends ApiMessage> {
 
     /** Reports every error of a response to {@code errors}, for the metrics. */
     default void countErrors(R response, ErrorSink errors) {
-        // By default, the response has no error field.
-    }
-
-    /** Receives the errors of a response. {@link ErrorCode#NONE} is not counted. */
-    @FunctionalInterface
-    interface ErrorSink {
-        void error(short code);
+        response.reportErrors(errors);
     }
 }

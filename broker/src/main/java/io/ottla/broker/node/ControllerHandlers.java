@@ -14,13 +14,9 @@ import io.ottla.broker.api.discovery.ApiVersionsHandler;
 import io.ottla.broker.api.discovery.ControllerMembers;
 import io.ottla.broker.api.discovery.DescribeClusterHandler;
 import io.ottla.broker.api.quorum.AddRaftVoterHandler;
-import io.ottla.broker.api.quorum.BeginQuorumEpochHandler;
-import io.ottla.broker.api.quorum.EndQuorumEpochHandler;
-import io.ottla.broker.api.quorum.FetchSnapshotHandler;
-import io.ottla.broker.api.quorum.MetadataFetchHandler;
+import io.ottla.broker.api.quorum.RaftHandler;
 import io.ottla.broker.api.quorum.RemoveRaftVoterHandler;
 import io.ottla.broker.api.quorum.UpdateRaftVoterHandler;
-import io.ottla.broker.api.quorum.VoteHandler;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.dispatch.ApiHandler;
@@ -54,11 +50,11 @@ final class ControllerHandlers {
 
     private static List<ApiHandler<?, ?>> forMembers(InboundRequests quorum) {
         return List.of(
-                new VoteHandler(quorum),
-                new BeginQuorumEpochHandler(quorum),
-                new EndQuorumEpochHandler(quorum),
-                new MetadataFetchHandler(quorum),
-                new FetchSnapshotHandler(quorum),
+                new RaftHandler(RaftHandler.Api.VOTE, quorum),
+                new RaftHandler(RaftHandler.Api.BEGIN_QUORUM_EPOCH, quorum),
+                new RaftHandler(RaftHandler.Api.END_QUORUM_EPOCH, quorum),
+                new RaftHandler(RaftHandler.Api.FETCH, quorum),
+                new RaftHandler(RaftHandler.Api.FETCH_SNAPSHOT, quorum),
                 new UpdateRaftVoterHandler(quorum));
     }
 

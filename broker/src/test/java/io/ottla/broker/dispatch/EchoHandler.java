@@ -3,6 +3,7 @@ package io.ottla.broker.dispatch;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
+import io.ottla.wire.io.ErrorSink;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.FindCoordinatorRequest;
 import io.ottla.wire.message.FindCoordinatorResponse;

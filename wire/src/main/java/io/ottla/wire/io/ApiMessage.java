@@ -4,4 +4,9 @@ package io.ottla.wire.io;
 public interface ApiMessage extends Message {
     /** The id of the API, or of the record type. */
     short apiKey();
+
+    /** Reports the error code of a response, and that of each of its parts, such as topics and partitions. */
+    default void reportErrors(ErrorSink errors) {
+        // Requests and records report nothing.
+    }
 }

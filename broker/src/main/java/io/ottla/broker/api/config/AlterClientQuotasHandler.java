@@ -16,7 +16,6 @@ import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ClientQuotasImage.Part;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.AlterClientQuotasRequest;
 import io.ottla.wire.message.AlterClientQuotasResponse;
 import io.ottla.wire.message.AlterClientQuotasResponse.EntityData;
@@ -46,11 +45,6 @@ public final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuo
     public Permit<AlterClientQuotasRequest, AlterClientQuotasResponse> permit(
             RequestContext context, AlterClientQuotasRequest request) {
         return Permit.cluster(context, Operation.ALTER_CONFIGS);
-    }
-
-    @Override
-    public AlterClientQuotasRequest read(WireReader body, int version) {
-        return AlterClientQuotasRequest.read(body, version);
     }
 
     @Override
@@ -121,10 +115,5 @@ public final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuo
                 .map(AlterClientQuotasHandler::alteration)
                 .toList();
         return Optional.of(response(allFail(alterations, new ApiError(error, null))));
-    }
-
-    @Override
-    public void countErrors(AlterClientQuotasResponse response, ErrorSink errors) {
-        response.entries().forEach(entry -> errors.error(entry.errorCode()));
     }
 }

@@ -1,7 +1,5 @@
 package io.ottla.broker.api.config;
 
-import io.ottla.broker.api.ControllerAnswer;
-import io.ottla.broker.api.DuplicateNames;
 import io.ottla.broker.control.link.SharedHandler;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
@@ -15,14 +13,12 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.AlterConfigsRequest;
 import io.ottla.wire.message.AlterConfigsRequest.AlterConfigsResource;
 import io.ottla.wire.message.AlterConfigsRequest.AlterableConfig;
 import io.ottla.wire.message.AlterConfigsResponse;
 import io.ottla.wire.message.AlterConfigsResponse.AlterConfigsResourceResponse;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,64 +74,36 @@ public final class AlterConfigsHandler implements SharedHandler<AlterConfigsRequ
     }
 
     @Override
-    public AlterConfigsRequest read(WireReader body, int version) {
-        return AlterConfigsRequest.read(body, version);
-    }
-
-    @Override
     public void handle(RequestContext context, AlterConfigsRequest request, Responder<AlterConfigsResponse> responder) {
-        Map<AlteredResource, ApiError> refused = refused(request);
-        Map<ConfigResource, Map<String, Optional<String>>> changes = new LinkedHashMap<>();
-        for (AlterConfigsResource resource : request.resources()) {
-            if (!refused.containsKey(named(resource))) {
-                changes.put(named(resource).resource(), values(resource));
-            }
-        }
+        Alteration<AlterConfigsResource> alteration = settle(request);
+        Map<ConfigResource, Map<String, Optional<String>>> changes = alteration.changes(AlterConfigsHandler::values);
         if (changes.isEmpty()) {
-            responder.send(response(request, name -> Optional.ofNullable(refused.get(name))));
+            responder.send(response(request, alteration::result));
             return;
         }
         controller.submit(
                 new AlterConfigs(changes, request.validateOnly()),
-                new ControllerAnswer<>(
-                        responder,
-                        outcomes -> response(
-                                request,
-                                name -> Optional.ofNullable(refused.get(name))
-                                        .or(() -> outcomes.getOrDefault(name.resource(), Optional.empty()))),
-                        error -> response(request, name -> Optional.of(refused.getOrDefault(name, error)))));
+                alteration.answer(responder, () -> response(request, alteration::result)));
     }
 
-    /** The resources with an error that can be found without asking the controller. */
-    private Map<AlteredResource, ApiError> refused(AlterConfigsRequest request) {
-        DuplicateNames<AlteredResource> names = new DuplicateNames<>();
-        request.resources().forEach(resource -> names.add(named(resource)));
-        Map<AlteredResource, ApiError> refused = new HashMap<>();
-        for (AlterConfigsResource resource : request.resources()) {
-            AlteredResource name = named(resource);
-            Optional<ApiError> refusal = names.isRepeated(name) ? name.refusalOfRepetition() : refusalOf(resource);
-            refusal.ifPresent(error -> refused.put(name, error));
-        }
-        return refused;
+    /** Refuses the resources with an error that can be found without asking the controller. */
+    private Alteration<AlterConfigsResource> settle(AlterConfigsRequest request) {
+        return new Alteration<>(request.resources(), AlterConfigsHandler::named, this::refusalOf);
     }
 
     @Override
     public ControllerPart<AlterConfigsRequest, AlterConfigsResponse> doOwnPart(AlterConfigsRequest request) {
-        Map<AlteredResource, ApiError> refused = refused(request);
-        List<AlterConfigsResource> forController = request.resources().stream()
-                .filter(resource -> !refused.containsKey(named(resource)))
-                .toList();
+        Alteration<AlterConfigsResource> alteration = settle(request);
+        List<AlterConfigsResource> forController = alteration.open();
         return new ControllerPart<>(
                 new AlterConfigsRequest().resources(forController).validateOnly(request.validateOnly()),
                 forController.isEmpty(),
                 decided -> {
-                    Map<AlteredResource, Optional<ApiError>> results = new HashMap<>();
-                    refused.forEach((name, error) -> results.put(name, Optional.of(error)));
                     decided.responses()
-                            .forEach(each -> results.put(
+                            .forEach(each -> alteration.settle(
                                     new AlteredResource(each.resourceType(), each.resourceName()),
                                     AlteredResource.result(each.errorCode(), each.errorMessage())));
-                    return response(request, results::get);
+                    return response(request, alteration::result);
                 });
     }
 
@@ -143,11 +111,6 @@ public final class AlterConfigsHandler implements SharedHandler<AlterConfigsRequ
     public Optional<AlterConfigsResponse> failure(
             RequestContext context, AlterConfigsRequest request, ErrorCode error) {
         return Optional.of(response(request, name -> Optional.of(new ApiError(error, null))));
-    }
-
-    @Override
-    public void countErrors(AlterConfigsResponse response, ErrorSink errors) {
-        response.responses().forEach(resource -> errors.error(resource.errorCode()));
     }
 
     /** The error of a resource, if one can be found without asking the controller. */

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** A resource in a request that changes or describes configurations. Its type may be unknown. */
-public record AlteredResource(byte type, String name) {
+record AlteredResource(byte type, String name) {
 
-    public ConfigResource resource() {
+    ConfigResource resource() {
         return new ConfigResource(ConfigResource.Type.of(type), name);
     }
 
@@ -20,7 +20,7 @@ public record AlteredResource(byte type, String name) {
      * Returns the error if a client may not change or see the configuration of a resource, and otherwise {@link
      * ErrorCode#NONE}. Allows a resource of an unknown type, because the request's handler refuses it later.
      */
-    public static ErrorCode refusal(Access access, Operation operation, AlteredResource asked) {
+    static ErrorCode refusal(Access access, Operation operation, AlteredResource asked) {
         return switch (asked.resource().type()) {
             case TOPIC ->
                 access.may(operation, ResourceKind.TOPIC, asked.name())
@@ -41,7 +41,7 @@ public record AlteredResource(byte type, String name) {
      *
      * @param withoutValue the keys that need a value but have none
      */
-    public static Optional<ApiError> refusalOfKeys(List<String> keys, List<String> withoutValue) {
+    static Optional<ApiError> refusalOfKeys(List<String> keys, List<String> withoutValue) {
         if (keys.stream().distinct().count() != keys.size()) {
             return invalid("Error due to duplicate config keys");
         }
@@ -50,21 +50,21 @@ public record AlteredResource(byte type, String name) {
                 : invalid("Null value not supported for : " + String.join(", ", withoutValue));
     }
 
-    public Optional<ApiError> refusalOfRepetition() {
+    Optional<ApiError> refusalOfRepetition() {
         return invalid("Each resource must appear at most once.");
     }
 
-    public Optional<ApiError> refusalOfType() {
+    Optional<ApiError> refusalOfType() {
         return invalid("Unknown resource type " + type);
     }
 
     /** The result that a controller has sent for a resource: an error, or empty. */
-    public static Optional<ApiError> result(short errorCode, String errorMessage) {
+    static Optional<ApiError> result(short errorCode, String errorMessage) {
         ErrorCode code = ErrorCode.forCode(errorCode);
         return code == ErrorCode.NONE ? Optional.empty() : Optional.of(new ApiError(code, errorMessage));
     }
 
-    public static Optional<ApiError> invalid(String message) {
+    static Optional<ApiError> invalid(String message) {
         return Optional.of(new ApiError(ErrorCode.INVALID_REQUEST, message));
     }
 }

@@ -10,7 +10,6 @@ import io.ottla.controller.image.ClientQuotasImage.Entity;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DescribeClientQuotasRequest;
 import io.ottla.wire.message.DescribeClientQuotasResponse;
 import io.ottla.wire.message.DescribeClientQuotasResponse.EntityData;
@@ -43,11 +42,6 @@ public final class DescribeClientQuotasHandler
     public Permit<DescribeClientQuotasRequest, DescribeClientQuotasResponse> permit(
             RequestContext context, DescribeClientQuotasRequest request) {
         return Permit.cluster(context, Operation.DESCRIBE_CONFIGS);
-    }
-
-    @Override
-    public DescribeClientQuotasRequest read(WireReader body, int version) {
-        return DescribeClientQuotasRequest.read(body, version);
     }
 
     @Override
@@ -93,10 +87,5 @@ public final class DescribeClientQuotasHandler
     public Optional<DescribeClientQuotasResponse> failure(
             RequestContext context, DescribeClientQuotasRequest request, ErrorCode error) {
         return Optional.of(refused(new ApiError(error, null)));
-    }
-
-    @Override
-    public void countErrors(DescribeClientQuotasResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

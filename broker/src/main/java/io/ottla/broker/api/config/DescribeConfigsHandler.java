@@ -17,7 +17,6 @@ import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DescribeConfigsRequest;
 import io.ottla.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.ottla.wire.message.DescribeConfigsResponse;
@@ -91,11 +90,6 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
                                         .results())));
     }
 
-    @Override
-    public DescribeConfigsRequest read(WireReader body, int version) {
-        return DescribeConfigsRequest.read(body, version);
-    }
-
     /**
      * Requests above this size are not handled on the I/O loop, because they would delay its other connections. The
      * limit is lower than for other APIs: 4 KB can name a hundred resources, and the answer takes milliseconds.
@@ -133,11 +127,6 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     public Optional<DescribeConfigsResponse> failure(
             RequestContext context, DescribeConfigsRequest request, ErrorCode error) {
         return Optional.of(allFailed(request, error));
-    }
-
-    @Override
-    public void countErrors(DescribeConfigsResponse response, ErrorSink errors) {
-        response.results().forEach(result -> errors.error(result.errorCode()));
     }
 
     private DescribeConfigsResult describe(

@@ -3,8 +3,6 @@ package io.ottla.broker.api.config;
 import static io.ottla.controller.access.Operation.ALTER_CONFIGS;
 import static io.ottla.controller.access.Operation.CLUSTER_ACTION;
 
-import io.ottla.broker.api.ControllerAnswer;
-import io.ottla.broker.api.DuplicateNames;
 import io.ottla.broker.control.link.SharedHandler;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
@@ -20,14 +18,12 @@ import io.ottla.controller.decide.IncrementalAlterConfigs.Change;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.ottla.wire.message.IncrementalAlterConfigsResponse;
 import io.ottla.wire.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,73 +91,50 @@ public final class IncrementalAlterConfigsHandler
     }
 
     @Override
-    public IncrementalAlterConfigsRequest read(WireReader body, int version) {
-        return IncrementalAlterConfigsRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context,
             IncrementalAlterConfigsRequest request,
             Responder<IncrementalAlterConfigsResponse> responder) {
-        Map<AlteredResource, Optional<ApiError>> settled = settle(request);
-        Map<ConfigResource, Map<String, Change>> changes = new LinkedHashMap<>();
-        for (AlterConfigsResource resource : request.resources()) {
-            if (!settled.containsKey(named(resource))) {
-                changes.put(named(resource).resource(), changes(resource));
-            }
-        }
+        Alteration<AlterConfigsResource> alteration = settle(request);
+        Map<ConfigResource, Map<String, Change>> changes = alteration.changes(IncrementalAlterConfigsHandler::changes);
         if (changes.isEmpty()) {
-            responder.send(response(request, settled::get));
+            responder.send(response(request, alteration::result));
             return;
         }
         controller.submit(
                 new IncrementalAlterConfigs(changes, request.validateOnly()),
-                new ControllerAnswer<>(
-                        responder,
-                        outcomes -> response(
-                                request,
-                                name -> settled.getOrDefault(
-                                        name, outcomes.getOrDefault(name.resource(), Optional.empty()))),
-                        error -> response(request, name -> settled.getOrDefault(name, Optional.of(error)))));
+                alteration.answer(responder, () -> response(request, alteration::result)));
     }
 
     /**
      * Refuses invalid resources, and changes the levels of loggers unless the request only validates. Returns the
      * results of these resources. The controller decides on all other resources.
      */
-    private Map<AlteredResource, Optional<ApiError>> settle(IncrementalAlterConfigsRequest request) {
-        DuplicateNames<AlteredResource> names = new DuplicateNames<>();
-        request.resources().forEach(resource -> names.add(named(resource)));
-        Map<AlteredResource, Optional<ApiError>> settled = new HashMap<>();
-        for (AlterConfigsResource resource : request.resources()) {
-            AlteredResource name = named(resource);
-            Optional<ApiError> refusal = names.isRepeated(name) ? name.refusalOfRepetition() : refusalOf(resource);
-            if (refusal.isPresent()) {
-                settled.put(name, refusal);
-            } else if (name.resource().type() == ConfigResource.Type.BROKER_LOGGER) {
-                settled.put(name, loggers.apply(resource, request.validateOnly()));
+    private Alteration<AlterConfigsResource> settle(IncrementalAlterConfigsRequest request) {
+        Alteration<AlterConfigsResource> alteration =
+                new Alteration<>(request.resources(), IncrementalAlterConfigsHandler::named, this::refusalOf);
+        for (AlterConfigsResource resource : alteration.open()) {
+            if (ConfigResource.Type.of(resource.resourceType()) == ConfigResource.Type.BROKER_LOGGER) {
+                alteration.settle(named(resource), loggers.apply(resource, request.validateOnly()));
             }
         }
-        return settled;
+        return alteration;
     }
 
     @Override
     public ControllerPart<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> doOwnPart(
             IncrementalAlterConfigsRequest request) {
-        Map<AlteredResource, Optional<ApiError>> settled = settle(request);
-        List<AlterConfigsResource> forController = request.resources().stream()
-                .filter(resource -> !settled.containsKey(named(resource)))
-                .toList();
+        Alteration<AlterConfigsResource> alteration = settle(request);
+        List<AlterConfigsResource> forController = alteration.open();
         return new ControllerPart<>(
                 new IncrementalAlterConfigsRequest().resources(forController).validateOnly(request.validateOnly()),
                 forController.isEmpty(),
                 decided -> {
                     decided.responses()
-                            .forEach(each -> settled.put(
+                            .forEach(each -> alteration.settle(
                                     new AlteredResource(each.resourceType(), each.resourceName()),
                                     AlteredResource.result(each.errorCode(), each.errorMessage())));
-                    return response(request, settled::get);
+                    return response(request, alteration::result);
                 });
     }
 
@@ -169,11 +142,6 @@ public final class IncrementalAlterConfigsHandler
     public Optional<IncrementalAlterConfigsResponse> failure(
             RequestContext context, IncrementalAlterConfigsRequest request, ErrorCode error) {
         return Optional.of(response(request, name -> Optional.of(new ApiError(error, null))));
-    }
-
-    @Override
-    public void countErrors(IncrementalAlterConfigsResponse response, ErrorSink errors) {
-        response.responses().forEach(resource -> errors.error(resource.errorCode()));
     }
 
     /** The error that can be found without asking the controller; empty if there is none. */

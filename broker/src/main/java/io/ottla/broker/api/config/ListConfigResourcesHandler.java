@@ -10,7 +10,6 @@ import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ListConfigResourcesRequest;
 import io.ottla.wire.message.ListConfigResourcesResponse;
 import java.util.ArrayList;
@@ -46,11 +45,6 @@ public final class ListConfigResourcesHandler
     }
 
     @Override
-    public ListConfigResourcesRequest read(WireReader body, int version) {
-        return ListConfigResourcesRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context,
             ListConfigResourcesRequest request,
@@ -75,11 +69,6 @@ public final class ListConfigResourcesHandler
     public Optional<ListConfigResourcesResponse> failure(
             RequestContext context, ListConfigResourcesRequest request, ErrorCode error) {
         return Optional.of(new ListConfigResourcesResponse().errorCode(error.code()));
-    }
-
-    @Override
-    public void countErrors(ListConfigResourcesResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     private static List<ListConfigResourcesResponse.ConfigResource> list(

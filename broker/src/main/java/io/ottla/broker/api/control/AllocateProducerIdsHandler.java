@@ -8,7 +8,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.AllocateProducerIds;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.AllocateProducerIdsRequest;
 import io.ottla.wire.message.AllocateProducerIdsResponse;
 
@@ -31,11 +30,6 @@ public record AllocateProducerIdsHandler(ActiveController controller)
     }
 
     @Override
-    public AllocateProducerIdsRequest read(WireReader body, int version) {
-        return AllocateProducerIdsRequest.read(body, version);
-    }
-
-    @Override
     public AllocateProducerIds command(AllocateProducerIdsRequest request) {
         return new AllocateProducerIds(request.brokerId(), request.brokerEpoch());
     }
@@ -48,10 +42,5 @@ public record AllocateProducerIdsHandler(ActiveController controller)
     @Override
     public AllocateProducerIdsResponse failed(ApiError error) {
         return new AllocateProducerIdsResponse().errorCode(error.code().code());
-    }
-
-    @Override
-    public void countErrors(AllocateProducerIdsResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

@@ -17,7 +17,6 @@ import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.AlterPartitionRequest;
 import io.ottla.wire.message.AlterPartitionResponse;
 import io.ottla.wire.message.AlterPartitionResponse.PartitionData;
@@ -49,11 +48,6 @@ public final class AlterPartitionHandler implements ApiHandler<AlterPartitionReq
     public Permit<AlterPartitionRequest, AlterPartitionResponse> permit(
             RequestContext context, AlterPartitionRequest request) {
         return Permit.cluster(context, Operation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public AlterPartitionRequest read(WireReader body, int version) {
-        return AlterPartitionRequest.read(body, version);
     }
 
     @Override
@@ -133,12 +127,5 @@ public final class AlterPartitionHandler implements ApiHandler<AlterPartitionReq
     public Optional<AlterPartitionResponse> failure(
             RequestContext context, AlterPartitionRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(AlterPartitionResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.topics()
-                .forEach(topic -> topic.partitions().forEach(partition -> errors.error(partition.errorCode())));
     }
 }

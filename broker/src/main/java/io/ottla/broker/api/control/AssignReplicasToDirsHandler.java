@@ -11,7 +11,6 @@ import io.ottla.controller.decide.partition.AssignReplicasToDirs;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.AssignReplicasToDirsRequest;
 import io.ottla.wire.message.AssignReplicasToDirsResponse;
 import io.ottla.wire.message.AssignReplicasToDirsResponse.DirectoryData;
@@ -43,11 +42,6 @@ public final class AssignReplicasToDirsHandler
     public Permit<AssignReplicasToDirsRequest, AssignReplicasToDirsResponse> permit(
             RequestContext context, AssignReplicasToDirsRequest request) {
         return Permit.cluster(context, Operation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public AssignReplicasToDirsRequest read(WireReader body, int version) {
-        return AssignReplicasToDirsRequest.read(body, version);
     }
 
     @Override
@@ -94,14 +88,5 @@ public final class AssignReplicasToDirsHandler
     public Optional<AssignReplicasToDirsResponse> failure(
             RequestContext context, AssignReplicasToDirsRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(AssignReplicasToDirsResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.directories().stream()
-                .flatMap(directory -> directory.topics().stream())
-                .flatMap(topic -> topic.partitions().stream())
-                .forEach(partition -> errors.error(partition.errorCode()));
     }
 }

@@ -8,7 +8,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.BrokerHeartbeatRequest;
 import io.ottla.wire.message.BrokerHeartbeatResponse;
 import java.util.Optional;
@@ -29,11 +28,6 @@ public record BrokerHeartbeatHandler(ActiveController controller)
     public Permit<BrokerHeartbeatRequest, BrokerHeartbeatResponse> permit(
             RequestContext context, BrokerHeartbeatRequest request) {
         return Permit.cluster(context, Operation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public BrokerHeartbeatRequest read(WireReader body, int version) {
-        return BrokerHeartbeatRequest.read(body, version);
     }
 
     @Override
@@ -59,10 +53,5 @@ public record BrokerHeartbeatHandler(ActiveController controller)
     @Override
     public BrokerHeartbeatResponse failed(ApiError error) {
         return new BrokerHeartbeatResponse().errorCode(error.code().code());
-    }
-
-    @Override
-    public void countErrors(BrokerHeartbeatResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

@@ -11,7 +11,6 @@ import io.ottla.controller.image.FeatureRange;
 import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.BrokerRegistrationRequest;
 import io.ottla.wire.message.BrokerRegistrationRequest.Feature;
 import io.ottla.wire.message.BrokerRegistrationResponse;
@@ -36,11 +35,6 @@ public record BrokerRegistrationHandler(ActiveController controller)
     public Permit<BrokerRegistrationRequest, BrokerRegistrationResponse> permit(
             RequestContext context, BrokerRegistrationRequest request) {
         return Permit.cluster(context, Operation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public BrokerRegistrationRequest read(WireReader body, int version) {
-        return BrokerRegistrationRequest.read(body, version);
     }
 
     @Override
@@ -86,10 +80,5 @@ public record BrokerRegistrationHandler(ActiveController controller)
     @Override
     public BrokerRegistrationResponse failed(ApiError error) {
         return new BrokerRegistrationResponse().errorCode(error.code().code());
-    }
-
-    @Override
-    public void countErrors(BrokerRegistrationResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

@@ -12,7 +12,6 @@ import io.ottla.controller.image.FeatureRange;
 import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ControllerRegistrationRequest;
 import io.ottla.wire.message.ControllerRegistrationRequest.Feature;
 import io.ottla.wire.message.ControllerRegistrationRequest.Listener;
@@ -38,11 +37,6 @@ public record ControllerRegistrationHandler(Controller controller)
     public Permit<ControllerRegistrationRequest, ControllerRegistrationResponse> permit(
             RequestContext context, ControllerRegistrationRequest request) {
         return Permit.cluster(context, Operation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public ControllerRegistrationRequest read(WireReader body, int version) {
-        return ControllerRegistrationRequest.read(body, version);
     }
 
     @Override
@@ -93,10 +87,5 @@ public record ControllerRegistrationHandler(Controller controller)
         return new ControllerRegistrationResponse()
                 .errorCode(error.code().code())
                 .errorMessage(error.message());
-    }
-
-    @Override
-    public void countErrors(ControllerRegistrationResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

@@ -151,11 +151,6 @@ public final class EnvelopeHandler implements ApiHandler<OpenedEnvelope, Envelop
         return Optional.of(failed(error));
     }
 
-    @Override
-    public void countErrors(EnvelopeResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-    }
-
     /** The client that sent a request, and the context of the envelope around that request. */
     private record Sender(RequestContext envelope, Principal principal, InetAddress client) {
 

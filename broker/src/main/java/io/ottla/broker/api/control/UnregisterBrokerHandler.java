@@ -8,7 +8,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.UnregisterBroker;
 import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.UnregisterBrokerRequest;
 import io.ottla.wire.message.UnregisterBrokerResponse;
 
@@ -31,11 +30,6 @@ public record UnregisterBrokerHandler(ActiveController controller)
     }
 
     @Override
-    public UnregisterBrokerRequest read(WireReader body, int version) {
-        return UnregisterBrokerRequest.read(body, version);
-    }
-
-    @Override
     public UnregisterBroker command(UnregisterBrokerRequest request) {
         return new UnregisterBroker(request.brokerId());
     }
@@ -48,10 +42,5 @@ public record UnregisterBrokerHandler(ActiveController controller)
     @Override
     public UnregisterBrokerResponse failed(ApiError error) {
         return new UnregisterBrokerResponse().errorCode(error.code().code()).errorMessage(error.message());
-    }
-
-    @Override
-    public void countErrors(UnregisterBrokerResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

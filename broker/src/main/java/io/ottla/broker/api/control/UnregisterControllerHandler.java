@@ -8,7 +8,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.UnregisterController;
 import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.UnregisterControllerRequest;
 import io.ottla.wire.message.UnregisterControllerResponse;
 
@@ -32,11 +31,6 @@ public record UnregisterControllerHandler(ActiveController controller)
     }
 
     @Override
-    public UnregisterControllerRequest read(WireReader body, int version) {
-        return UnregisterControllerRequest.read(body, version);
-    }
-
-    @Override
     public UnregisterController command(UnregisterControllerRequest request) {
         return new UnregisterController(request.controllerId());
     }
@@ -49,10 +43,5 @@ public record UnregisterControllerHandler(ActiveController controller)
     @Override
     public UnregisterControllerResponse failed(ApiError error) {
         return new UnregisterControllerResponse().errorCode(error.code().code()).errorMessage(error.message());
-    }
-
-    @Override
-    public void countErrors(UnregisterControllerResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

@@ -13,7 +13,6 @@ import io.ottla.controller.decide.UpdateFeatures.Update;
 import io.ottla.controller.decide.UpdateFeatures.UpgradeType;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.UpdateFeaturesRequest;
 import io.ottla.wire.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.ottla.wire.message.UpdateFeaturesResponse;
@@ -50,11 +49,6 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
     }
 
     @Override
-    public UpdateFeaturesRequest read(WireReader body, int version) {
-        return UpdateFeaturesRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context, UpdateFeaturesRequest request, Responder<UpdateFeaturesResponse> responder) {
         List<Update> updates = request.featureUpdates().stream()
@@ -87,12 +81,6 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
     public Optional<UpdateFeaturesResponse> failure(
             RequestContext context, UpdateFeaturesRequest request, ErrorCode error) {
         return Optional.of(failed(new ApiError(error, null)));
-    }
-
-    @Override
-    public void countErrors(UpdateFeaturesResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.results().forEach(result -> errors.error(result.errorCode()));
     }
 
     private static UpdateFeaturesResponse failed(ApiError error) {

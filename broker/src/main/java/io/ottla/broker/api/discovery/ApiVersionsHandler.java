@@ -8,7 +8,6 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.ApiVersionsResponse.ApiVersion;
@@ -94,11 +93,6 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     }
 
     @Override
-    public ApiVersionsRequest read(WireReader body, int version) {
-        return ApiVersionsRequest.read(body, version);
-    }
-
-    @Override
     public void handle(RequestContext context, ApiVersionsRequest request, Responder<ApiVersionsResponse> responder) {
         ErrorCode error = error(context.apiVersion(), request);
         responder.send(
@@ -117,11 +111,6 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
         return Optional.of(new ApiVersionsResponse()
                 .errorCode(ErrorCode.UNSUPPORTED_VERSION.code())
                 .apiKeys(List.of(advertised(key(), versions()))));
-    }
-
-    @Override
-    public void countErrors(ApiVersionsResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     private ApiVersionsResponse answer(int version, Features now) {

@@ -9,26 +9,26 @@ import java.util.List;
 import java.util.Optional;
 
 /** One image of the cluster, as the client of one connection sees it. Immutable. */
-public final class ClientView {
+final class ClientView {
     /** Stands for a leader or controller that does not exist. */
-    public static final int NO_NODE = -1;
+    static final int NO_NODE = -1;
 
     private final ClusterImage image;
     private final NodeAddresses addresses;
     private final ConnectionInfo client;
 
-    public ClientView(ClusterImage image, NodeAddresses addresses, ConnectionInfo client) {
+    ClientView(ClusterImage image, NodeAddresses addresses, ConnectionInfo client) {
         this.image = image;
         this.addresses = addresses;
         this.client = client;
     }
 
-    public ClusterImage image() {
+    ClusterImage image() {
         return image;
     }
 
     /** The brokers that have the client's listener, in the order of their ids. Fenced ones are included. */
-    public List<Node> nodes() {
+    List<Node> nodes() {
         List<Node> nodes = new ArrayList<>();
         for (BrokerRegistration broker : image.nodes().allBrokers()) {
             addresses.nodeOf(broker, client).ifPresent(nodes::add);
@@ -37,12 +37,12 @@ public final class ClientView {
     }
 
     /** Those of {@link #nodes} that are not fenced. */
-    public List<Node> liveNodes() {
+    List<Node> liveNodes() {
         return nodes().stream().filter(node -> !node.fenced()).toList();
     }
 
     /** The broker, if it is registered and has the client's listener. */
-    public Optional<Node> node(int brokerId) {
+    Optional<Node> node(int brokerId) {
         return Optional.ofNullable(image.nodes().broker(brokerId)).flatMap(broker -> addresses.nodeOf(broker, client));
     }
 
@@ -50,7 +50,7 @@ public final class ClientView {
      * The broker that clients should send controller requests to: this broker if it is live, otherwise another live
      * one. Brokers pass these requests on to the active controller.
      */
-    public int controllerId() {
+    int controllerId() {
         List<Integer> ids = liveNodes().stream().map(Node::id).toList();
         if (ids.contains(addresses.nodeId())) {
             return addresses.nodeId();
@@ -62,7 +62,7 @@ public final class ClientView {
      * The replicas that cannot serve clients: their broker is missing, is fenced or lacks the client's listener, or
      * their data folder has failed.
      */
-    public List<Integer> offlineReplicas(PartitionRegistration partition) {
+    List<Integer> offlineReplicas(PartitionRegistration partition) {
         List<Integer> offline = new ArrayList<>();
         for (int id : partition.replicas().toList()) {
             boolean online = node(id).filter(node -> !node.fenced()).isPresent()

@@ -7,7 +7,6 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.access.Operation;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
 import java.util.Optional;
@@ -35,11 +34,6 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
         return members.kind() == ClusterMembers.Kind.CONTROLLER
                 ? Permit.cluster(context, Operation.ALTER)
                 : Permit.whole();
-    }
-
-    @Override
-    public DescribeClusterRequest read(WireReader body, int version) {
-        return DescribeClusterRequest.read(body, version);
     }
 
     @Override
@@ -81,10 +75,5 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
 
     private static DescribeClusterResponse failed(ErrorCode error, String message) {
         return new DescribeClusterResponse().errorCode(error.code()).errorMessage(message);
-    }
-
-    @Override
-    public void countErrors(DescribeClusterResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

@@ -8,7 +8,6 @@ import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DescribeTopicPartitionsRequest;
 import io.ottla.wire.message.DescribeTopicPartitionsRequest.TopicRequest;
 import io.ottla.wire.message.DescribeTopicPartitionsResponse;
@@ -51,11 +50,6 @@ public final class DescribeTopicPartitionsHandler
     }
 
     @Override
-    public DescribeTopicPartitionsRequest read(WireReader body, int version) {
-        return DescribeTopicPartitionsRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context,
             DescribeTopicPartitionsRequest request,
@@ -82,11 +76,6 @@ public final class DescribeTopicPartitionsHandler
     public Optional<DescribeTopicPartitionsResponse> failure(
             RequestContext context, DescribeTopicPartitionsRequest request, ErrorCode error) {
         return Optional.of(failed(request, error));
-    }
-
-    @Override
-    public void countErrors(DescribeTopicPartitionsResponse response, ErrorSink errors) {
-        response.topics().forEach(topic -> errors.error(topic.errorCode()));
     }
 
     private static boolean isValid(DescribeTopicPartitionsRequest request) {

@@ -14,7 +14,6 @@ import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.FindCoordinatorRequest;
 import io.ottla.wire.message.FindCoordinatorResponse;
 import io.ottla.wire.message.FindCoordinatorResponse.Coordinator;
@@ -84,11 +83,6 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     }
 
     @Override
-    public FindCoordinatorRequest read(WireReader body, int version) {
-        return FindCoordinatorRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context, FindCoordinatorRequest request, Responder<FindCoordinatorResponse> responder) {
         switch (request.keyType()) {
@@ -147,12 +141,6 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     public Optional<FindCoordinatorResponse> failure(
             RequestContext context, FindCoordinatorRequest request, ErrorCode error) {
         return Optional.of(failed(context, request, error));
-    }
-
-    @Override
-    public void countErrors(FindCoordinatorResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.coordinators().forEach(coordinator -> errors.error(coordinator.errorCode()));
     }
 
     private static FindCoordinatorResponse failed(

@@ -11,7 +11,6 @@ import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataRequest.MetadataRequestTopic;
 import io.ottla.wire.message.MetadataResponse;
@@ -61,11 +60,6 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest, Metada
     }
 
     @Override
-    public MetadataRequest read(WireReader body, int version) {
-        return MetadataRequest.read(body, version);
-    }
-
-    @Override
     public void handle(RequestContext context, MetadataRequest request, Responder<MetadataResponse> responder) {
         if (!isValid(context.apiVersion(), request)) {
             responder.send(failed(request, ErrorCode.INVALID_REQUEST));
@@ -112,14 +106,6 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest, Metada
     @Override
     public Optional<MetadataResponse> failure(RequestContext context, MetadataRequest request, ErrorCode error) {
         return Optional.of(failed(request, error));
-    }
-
-    @Override
-    public void countErrors(MetadataResponse response, ErrorSink errors) {
-        for (MetadataResponseTopic topic : response.topics()) {
-            errors.error(topic.errorCode());
-            topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
-        }
     }
 
     /** Before version 12, topics cannot be requested by id, although versions 10 and 11 have a field for it. */

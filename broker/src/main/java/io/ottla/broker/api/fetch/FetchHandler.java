@@ -25,7 +25,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import java.util.ArrayList;
@@ -100,11 +99,6 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
     @Override
     public Permit<FetchRequest, FetchResponse> permit(RequestContext context, FetchRequest request) {
         return Permit.whole();
-    }
-
-    @Override
-    public FetchRequest read(WireReader body, int version) {
-        return FetchRequest.read(body, version);
     }
 
     @Override
@@ -302,13 +296,5 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
     @Override
     public Optional<FetchResponse> failure(RequestContext context, FetchRequest request, ErrorCode error) {
         return Optional.of(FetchAnswers.refusal(request, context.apiVersion(), error));
-    }
-
-    @Override
-    public void countErrors(FetchResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        for (FetchResponse.FetchableTopicResponse topic : response.responses()) {
-            topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
-        }
     }
 }

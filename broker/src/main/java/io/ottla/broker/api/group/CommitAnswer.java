@@ -17,25 +17,25 @@ import java.util.function.ToIntFunction;
  *
  * @param <P> a partition of the response
  */
-public final class CommitAnswer<P> {
+final class CommitAnswer<P> {
     private final Map<Topic, List<P>> topics = new LinkedHashMap<>();
     private final Shape<P> shape;
 
     /** A topic as the response names it. Its name or its id may be missing, as in the request. */
-    public record Topic(String name, Uuid id) {}
+    record Topic(String name, Uuid id) {}
 
     /** Builds a partition of the response. */
     @FunctionalInterface
-    public interface Shape<P> {
+    interface Shape<P> {
         P partition(int index, short errorCode);
     }
 
-    public CommitAnswer(Shape<P> shape) {
+    CommitAnswer(Shape<P> shape) {
         this.shape = shape;
     }
 
     /** Adds partitions that are answered already. */
-    public void add(Topic topic, List<P> answered) {
+    void add(Topic topic, List<P> answered) {
         topics.computeIfAbsent(topic, any -> new ArrayList<>()).addAll(answered);
     }
 
@@ -44,7 +44,7 @@ public final class CommitAnswer<P> {
      *
      * @param index returns the number of a partition
      */
-    public <Q> void fail(Topic topic, List<Q> partitions, ToIntFunction<Q> index, ErrorCode error) {
+    <Q> void fail(Topic topic, List<Q> partitions, ToIntFunction<Q> index, ErrorCode error) {
         List<P> answered = topics.computeIfAbsent(topic, any -> new ArrayList<>());
         for (Q partition : partitions) {
             answered.add(shape.partition(index.applyAsInt(partition), error.code()));
@@ -52,7 +52,7 @@ public final class CommitAnswer<P> {
     }
 
     /** Returns the partitions that exist, and adds an error for each of the others. */
-    public <Q> List<Q> existing(TopicImage topic, List<Q> partitions, ToIntFunction<Q> index) {
+    <Q> List<Q> existing(TopicImage topic, List<Q> partitions, ToIntFunction<Q> index) {
         List<Q> existing = new ArrayList<>();
         List<Q> missing = new ArrayList<>();
         for (Q partition : partitions) {
@@ -65,7 +65,7 @@ public final class CommitAnswer<P> {
     }
 
     /** The topics of the response, in the order in which they were added; {@code build} creates each. */
-    public <T> List<T> topics(BiFunction<Topic, List<P>, T> build) {
+    <T> List<T> topics(BiFunction<Topic, List<P>, T> build) {
         List<T> answered = new ArrayList<>(topics.size());
         topics.forEach((topic, partitions) -> answered.add(build.apply(topic, partitions)));
         return answered;

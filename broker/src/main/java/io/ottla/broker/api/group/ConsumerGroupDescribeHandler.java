@@ -11,7 +11,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ConsumerGroupDescribeRequest;
 import io.ottla.wire.message.ConsumerGroupDescribeResponse;
 import io.ottla.wire.message.ConsumerGroupDescribeResponse.DescribedGroup;
@@ -51,11 +50,6 @@ public final class ConsumerGroupDescribeHandler
                                 failure(context, new ConsumerGroupDescribeRequest().groupIds(refused), error)
                                         .orElseThrow()
                                         .groups())));
-    }
-
-    @Override
-    public ConsumerGroupDescribeRequest read(WireReader body, int version) {
-        return ConsumerGroupDescribeRequest.read(body, version);
     }
 
     @Override
@@ -120,11 +114,6 @@ public final class ConsumerGroupDescribeHandler
                 .groups(request.groupIds().stream()
                         .map(groupId -> failed(groupId, error))
                         .toList()));
-    }
-
-    @Override
-    public void countErrors(ConsumerGroupDescribeResponse response, ErrorSink errors) {
-        response.groups().forEach(group -> errors.error(group.errorCode()));
     }
 
     private static DescribedGroup failed(String groupId, ErrorCode error) {

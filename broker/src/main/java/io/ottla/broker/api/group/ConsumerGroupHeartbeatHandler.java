@@ -8,7 +8,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
 import io.ottla.wire.message.ConsumerGroupHeartbeatResponse;
 import java.util.Optional;
@@ -46,11 +45,6 @@ public final class ConsumerGroupHeartbeatHandler
     }
 
     @Override
-    public ConsumerGroupHeartbeatRequest read(WireReader body, int version) {
-        return ConsumerGroupHeartbeatRequest.read(body, version);
-    }
-
-    @Override
     public ErrorCode refusal(ConsumerGroupHeartbeatRequest request) {
         return protocol.refusal();
     }
@@ -72,11 +66,6 @@ public final class ConsumerGroupHeartbeatHandler
     public Optional<ConsumerGroupHeartbeatResponse> failure(
             RequestContext context, ConsumerGroupHeartbeatRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(ConsumerGroupHeartbeatResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     private static ConsumerGroupHeartbeatResponse failed(ErrorCode error) {

@@ -8,7 +8,6 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.access.Operation;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DeleteGroupsRequest;
 import io.ottla.wire.message.DeleteGroupsResponse;
 import io.ottla.wire.message.DeleteGroupsResponse.DeletableGroupResult;
@@ -45,11 +44,6 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
     }
 
     @Override
-    public DeleteGroupsRequest read(WireReader body, int version) {
-        return DeleteGroupsRequest.read(body, version);
-    }
-
-    @Override
     public void handle(RequestContext context, DeleteGroupsRequest request, Responder<DeleteGroupsResponse> responder) {
         groups.askAll(
                 context,
@@ -73,11 +67,6 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
                         .distinct()
                         .map(groupId -> failed(groupId, error))
                         .toList()));
-    }
-
-    @Override
-    public void countErrors(DeleteGroupsResponse response, ErrorSink errors) {
-        response.results().forEach(result -> errors.error(result.errorCode()));
     }
 
     private static DeletableGroupResult failed(String groupId, ErrorCode error) {

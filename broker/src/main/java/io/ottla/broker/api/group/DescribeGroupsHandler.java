@@ -9,7 +9,6 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.access.Operation;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DescribeGroupsRequest;
 import io.ottla.wire.message.DescribeGroupsResponse;
 import io.ottla.wire.message.DescribeGroupsResponse.DescribedGroup;
@@ -48,11 +47,6 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
     }
 
     @Override
-    public DescribeGroupsRequest read(WireReader body, int version) {
-        return DescribeGroupsRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context, DescribeGroupsRequest request, Responder<DescribeGroupsResponse> responder) {
         boolean withOperations =
@@ -88,11 +82,6 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
                 .groups(request.groups().stream()
                         .map(groupId -> failed(groupId, error))
                         .toList()));
-    }
-
-    @Override
-    public void countErrors(DescribeGroupsResponse response, ErrorSink errors) {
-        response.groups().forEach(group -> errors.error(group.errorCode()));
     }
 
     private static DescribedGroup failed(String groupId, ErrorCode error) {

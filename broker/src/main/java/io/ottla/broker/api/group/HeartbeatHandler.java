@@ -7,7 +7,6 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.access.Operation;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.HeartbeatRequest;
 import io.ottla.wire.message.HeartbeatResponse;
 import java.util.Optional;
@@ -34,11 +33,6 @@ public final class HeartbeatHandler implements ApiHandler<HeartbeatRequest, Hear
     }
 
     @Override
-    public HeartbeatRequest read(WireReader body, int version) {
-        return HeartbeatRequest.read(body, version);
-    }
-
-    @Override
     public void handle(RequestContext context, HeartbeatRequest request, Responder<HeartbeatResponse> responder) {
         groups.askNamed(
                 context,
@@ -50,11 +44,6 @@ public final class HeartbeatHandler implements ApiHandler<HeartbeatRequest, Hear
     @Override
     public Optional<HeartbeatResponse> failure(RequestContext context, HeartbeatRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(HeartbeatResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     /**

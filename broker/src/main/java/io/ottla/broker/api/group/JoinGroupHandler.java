@@ -7,7 +7,6 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.access.Operation;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.JoinGroupRequest;
 import io.ottla.wire.message.JoinGroupResponse;
 import java.util.Optional;
@@ -37,11 +36,6 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
     }
 
     @Override
-    public JoinGroupRequest read(WireReader body, int version) {
-        return JoinGroupRequest.read(body, version);
-    }
-
-    @Override
     public void handle(RequestContext context, JoinGroupRequest request, Responder<JoinGroupResponse> responder) {
         groups.askNamed(
                 context,
@@ -56,11 +50,6 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
     @Override
     public Optional<JoinGroupResponse> failure(RequestContext context, JoinGroupRequest request, ErrorCode error) {
         return Optional.of(failed(context, request, error));
-    }
-
-    @Override
-    public void countErrors(JoinGroupResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     /** Sets the protocol name of a refusal to null. Versions that do not allow null keep the empty name. */

@@ -7,7 +7,6 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.access.Operation;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.LeaveGroupRequest;
 import io.ottla.wire.message.LeaveGroupResponse;
 import java.util.Optional;
@@ -31,11 +30,6 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, Le
     }
 
     @Override
-    public LeaveGroupRequest read(WireReader body, int version) {
-        return LeaveGroupRequest.read(body, version);
-    }
-
-    @Override
     public void handle(RequestContext context, LeaveGroupRequest request, Responder<LeaveGroupResponse> responder) {
         groups.askNamed(
                 context,
@@ -47,12 +41,6 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, Le
     @Override
     public Optional<LeaveGroupResponse> failure(RequestContext context, LeaveGroupRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(LeaveGroupResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.members().forEach(member -> errors.error(member.errorCode()));
     }
 
     private static LeaveGroupResponse failed(ErrorCode error) {

@@ -10,7 +10,6 @@ import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.ListGroupsResponse.ListedGroup;
@@ -46,11 +45,6 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, Li
     }
 
     @Override
-    public ListGroupsRequest read(WireReader body, int version) {
-        return ListGroupsRequest.read(body, version);
-    }
-
-    @Override
     public void handle(RequestContext context, ListGroupsRequest request, Responder<ListGroupsResponse> responder) {
         groups.askEveryone(context, request, outcomes -> responder.send(merge(outcomes)), responder::fail);
     }
@@ -76,11 +70,6 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, Li
     @Override
     public Optional<ListGroupsResponse> failure(RequestContext context, ListGroupsRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(ListGroupsResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     private static ListGroupsResponse failed(ErrorCode error) {

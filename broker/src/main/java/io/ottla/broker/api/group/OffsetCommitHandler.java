@@ -8,11 +8,8 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.image.ClusterImage;
-import io.ottla.controller.image.TopicImage;
-import io.ottla.controller.image.TopicsImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.OffsetCommitRequest;
 import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -54,14 +51,12 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
 
     private Permit<OffsetCommitRequest, OffsetCommitResponse> permitTopics(
             RequestContext context, OffsetCommitRequest request) {
-        TopicsImage topics = images.get().topics();
-        return Parted.topics(context, Operation.READ, request.topics(), topic -> {
-                    if (context.apiVersion() < FIRST_VERSION_BY_ID) {
-                        return topic.name();
-                    }
-                    TopicImage byId = topics.topic(topic.topicId());
-                    return byId == null ? null : byId.name();
-                })
+        CommitTopics topics = topics(context.apiVersion());
+        return Parted.topics(
+                        context,
+                        Operation.READ,
+                        request.topics(),
+                        topic -> topics.nameOf(topic.name(), topic.topicId()))
                 .permit(
                         request::topics,
                         (response, refused, error) -> response.topics(Parted.joined(
@@ -70,18 +65,26 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
                                         .topics())));
     }
 
-    @Override
-    public OffsetCommitRequest read(WireReader body, int version) {
-        return OffsetCommitRequest.read(body, version);
+    private CommitTopics topics(int version) {
+        return new CommitTopics(images.get().topics(), version >= FIRST_VERSION_BY_ID);
     }
 
     @Override
     public void handle(RequestContext context, OffsetCommitRequest request, Responder<OffsetCommitResponse> responder) {
         CommitAnswer<OffsetCommitResponsePartition> answer = newAnswer();
         List<OffsetCommitRequestTopic> known = new ArrayList<>();
-        ClusterImage image = images.get();
+        CommitTopics topics = topics(context.apiVersion());
         for (OffsetCommitRequestTopic topic : request.topics()) {
-            existing(topic, image, context.apiVersion(), answer).ifPresent(known::add);
+            topics.existing(
+                            new Topic(topic.name(), topic.topicId()),
+                            topic.partitions(),
+                            OffsetCommitRequestPartition::partitionIndex,
+                            answer,
+                            (found, existing) -> new OffsetCommitRequestTopic()
+                                    .name(found.name())
+                                    .topicId(found.id())
+                                    .partitions(existing))
+                    .ifPresent(known::add);
         }
         if (known.isEmpty()) {
             responder.send(response(answer));
@@ -105,43 +108,10 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
                 }));
     }
 
-    /**
-     * Returns the topic with its existing partitions, or empty if none exists. Adds an error to {@code answer} for each
-     * missing partition.
-     */
-    private static Optional<OffsetCommitRequestTopic> existing(
-            OffsetCommitRequestTopic topic,
-            ClusterImage image,
-            int version,
-            CommitAnswer<OffsetCommitResponsePartition> answer) {
-        boolean byId = version >= FIRST_VERSION_BY_ID;
-        TopicImage found =
-                byId ? image.topics().topic(topic.topicId()) : image.topics().topic(topic.name());
-        if (found == null) {
-            fail(answer, topic, byId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-            return Optional.empty();
-        }
-        List<OffsetCommitRequestPartition> existing =
-                answer.existing(found, topic.partitions(), OffsetCommitRequestPartition::partitionIndex);
-        return existing.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new OffsetCommitRequestTopic()
-                        .name(found.name())
-                        .topicId(found.id())
-                        .partitions(existing));
-    }
-
     @Override
     public Optional<OffsetCommitResponse> failure(
             RequestContext context, OffsetCommitRequest request, ErrorCode error) {
         return Optional.of(failed(request, error));
-    }
-
-    @Override
-    public void countErrors(OffsetCommitResponse response, ErrorSink errors) {
-        for (OffsetCommitResponseTopic topic : response.topics()) {
-            topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
-        }
     }
 
     /** Gives each partition the error, since the response has no field for an error of the whole request. */

@@ -9,7 +9,6 @@ import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.OffsetDeleteRequest;
 import io.ottla.wire.message.OffsetDeleteRequest.OffsetDeleteRequestPartition;
 import io.ottla.wire.message.OffsetDeleteRequest.OffsetDeleteRequestTopic;
@@ -46,11 +45,6 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
     public Permit<OffsetDeleteRequest, OffsetDeleteResponse> permit(
             RequestContext context, OffsetDeleteRequest request) {
         return Permit.group(context, Operation.DELETE, request.groupId());
-    }
-
-    @Override
-    public OffsetDeleteRequest read(WireReader body, int version) {
-        return OffsetDeleteRequest.read(body, version);
     }
 
     @Override
@@ -116,13 +110,6 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
     public Optional<OffsetDeleteResponse> failure(
             RequestContext context, OffsetDeleteRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(OffsetDeleteResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.topics()
-                .forEach(topic -> topic.partitions().forEach(partition -> errors.error(partition.errorCode())));
     }
 
     private static OffsetDeleteResponse failed(ErrorCode error) {

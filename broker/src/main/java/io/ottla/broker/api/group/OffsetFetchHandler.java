@@ -13,7 +13,6 @@ import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.OffsetFetchRequest;
 import io.ottla.wire.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.ottla.wire.message.OffsetFetchRequest.OffsetFetchRequestTopics;
@@ -60,11 +59,6 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
                                 failure(context, new OffsetFetchRequest().groups(refused), error)
                                         .orElseThrow()
                                         .groups())));
-    }
-
-    @Override
-    public OffsetFetchRequest read(WireReader body, int version) {
-        return OffsetFetchRequest.read(body, version);
     }
 
     @Override
@@ -198,16 +192,5 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
         return Optional.of(shape.response(shape.groups(request).stream()
                 .map(group -> shape.failed(group, error))
                 .toList()));
-    }
-
-    @Override
-    public void countErrors(OffsetFetchResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.topics()
-                .forEach(topic -> topic.partitions().forEach(partition -> errors.error(partition.errorCode())));
-        for (OffsetFetchResponseGroup group : response.groups()) {
-            errors.error(group.errorCode());
-            group.topics().forEach(topic -> topic.partitions().forEach(p -> errors.error(p.errorCode())));
-        }
     }
 }

@@ -7,7 +7,6 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.access.Operation;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.SyncGroupRequest;
 import io.ottla.wire.message.SyncGroupResponse;
 import java.util.Optional;
@@ -37,11 +36,6 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, Sync
     }
 
     @Override
-    public SyncGroupRequest read(WireReader body, int version) {
-        return SyncGroupRequest.read(body, version);
-    }
-
-    @Override
     public void handle(RequestContext context, SyncGroupRequest request, Responder<SyncGroupResponse> responder) {
         boolean named = request.protocolType() != null && request.protocolName() != null;
         if (context.apiVersion() >= FIRST_VERSION_WITH_PROTOCOL && !named) {
@@ -58,11 +52,6 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, Sync
     @Override
     public Optional<SyncGroupResponse> failure(RequestContext context, SyncGroupRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(SyncGroupResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     /**

@@ -13,12 +13,9 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.image.ClusterImage;
-import io.ottla.controller.image.TopicImage;
-import io.ottla.controller.image.TopicsImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.RecordBatch;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.TxnOffsetCommitRequest;
 import io.ottla.wire.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
 import io.ottla.wire.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
@@ -70,14 +67,12 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
 
     private Permit<TxnOffsetCommitRequest, TxnOffsetCommitResponse> permitTopics(
             RequestContext context, TxnOffsetCommitRequest request) {
-        TopicsImage topics = images.get().topics();
-        return Parted.topics(context, Operation.READ, request.topics(), topic -> {
-                    if (context.apiVersion() < FIRST_VERSION_BY_ID) {
-                        return topic.name();
-                    }
-                    TopicImage byId = topics.topic(topic.topicId());
-                    return byId == null ? null : byId.name();
-                })
+        CommitTopics topics = topics(context.apiVersion());
+        return Parted.topics(
+                        context,
+                        Operation.READ,
+                        request.topics(),
+                        topic -> topics.nameOf(topic.name(), topic.topicId()))
                 .permit(
                         request::topics,
                         (response, refused, error) -> response.topics(Parted.joined(
@@ -86,9 +81,8 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
                                         .topics())));
     }
 
-    @Override
-    public TxnOffsetCommitRequest read(WireReader body, int version) {
-        return TxnOffsetCommitRequest.read(body, version);
+    private CommitTopics topics(int version) {
+        return new CommitTopics(images.get().topics(), version >= FIRST_VERSION_BY_ID);
     }
 
     @Override
@@ -148,25 +142,19 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
     /** Copies the request without unknown topics and partitions, and adds their errors to {@code answer}. */
     private TxnOffsetCommitRequest existing(
             TxnOffsetCommitRequest request, int version, CommitAnswer<TxnOffsetCommitResponsePartition> answer) {
-        ClusterImage image = images.get();
-        boolean byId = version >= FIRST_VERSION_BY_ID;
+        CommitTopics topics = topics(version);
         List<TxnOffsetCommitRequestTopic> known = new ArrayList<>();
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
-            TopicImage found = byId
-                    ? image.topics().topic(topic.topicId())
-                    : image.topics().topic(topic.name());
-            if (found == null) {
-                fail(answer, topic, byId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-                continue;
-            }
-            List<TxnOffsetCommitRequestPartition> existing =
-                    answer.existing(found, topic.partitions(), TxnOffsetCommitRequestPartition::partitionIndex);
-            if (!existing.isEmpty()) {
-                known.add(new TxnOffsetCommitRequestTopic()
-                        .name(found.name())
-                        .topicId(found.id())
-                        .partitions(existing));
-            }
+            topics.existing(
+                            new Topic(topic.name(), topic.topicId()),
+                            topic.partitions(),
+                            TxnOffsetCommitRequestPartition::partitionIndex,
+                            answer,
+                            (found, existing) -> new TxnOffsetCommitRequestTopic()
+                                    .name(found.name())
+                                    .topicId(found.id())
+                                    .partitions(existing))
+                    .ifPresent(known::add);
         }
         return new TxnOffsetCommitRequest()
                 .transactionalId(request.transactionalId())
@@ -183,13 +171,6 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
     public Optional<TxnOffsetCommitResponse> failure(
             RequestContext context, TxnOffsetCommitRequest request, ErrorCode error) {
         return Optional.of(failed(context, request, error));
-    }
-
-    @Override
-    public void countErrors(TxnOffsetCommitResponse response, ErrorSink errors) {
-        for (TxnOffsetCommitResponseTopic topic : response.topics()) {
-            topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
-        }
     }
 
     /** Sets the error on each partition. The response has no field for an error of the whole request. */

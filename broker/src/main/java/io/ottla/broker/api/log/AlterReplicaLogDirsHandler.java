@@ -9,7 +9,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.AlterReplicaLogDirsRequest;
 import io.ottla.wire.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir;
 import io.ottla.wire.message.AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic;
@@ -44,11 +43,6 @@ public final class AlterReplicaLogDirsHandler
     public Permit<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse> permit(
             RequestContext context, AlterReplicaLogDirsRequest request) {
         return Permit.cluster(context, Operation.ALTER);
-    }
-
-    @Override
-    public AlterReplicaLogDirsRequest read(WireReader body, int version) {
-        return AlterReplicaLogDirsRequest.read(body, version);
     }
 
     @Override
@@ -90,12 +84,5 @@ public final class AlterReplicaLogDirsHandler
             RequestContext context, AlterReplicaLogDirsRequest request, ErrorCode error) {
         List<ReplicaMoves.Order> orders = orders(request);
         return Optional.of(response(orders, orders.stream().map(order -> error).toList()));
-    }
-
-    @Override
-    public void countErrors(AlterReplicaLogDirsResponse response, ErrorSink errors) {
-        for (AlterReplicaLogDirTopicResult topic : response.results()) {
-            topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
-        }
     }
 }

@@ -17,7 +17,6 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.CleanupPolicy;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DeleteRecordsRequest;
 import io.ottla.wire.message.DeleteRecordsRequest.DeleteRecordsPartition;
 import io.ottla.wire.message.DeleteRecordsRequest.DeleteRecordsTopic;
@@ -98,11 +97,6 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     }
 
     @Override
-    public DeleteRecordsRequest read(WireReader body, int version) {
-        return DeleteRecordsRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context, DeleteRecordsRequest request, Responder<DeleteRecordsResponse> responder) {
         List<Item> items = new ArrayList<>();
@@ -174,12 +168,5 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
         request.topics()
                 .forEach(topic -> topic.partitions().forEach(partition -> answers.add(DeletedRecords.failed(error))));
         return Optional.of(response(request, answers));
-    }
-
-    @Override
-    public void countErrors(DeleteRecordsResponse response, ErrorSink errors) {
-        for (DeleteRecordsTopicResult topic : response.topics()) {
-            topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
-        }
     }
 }

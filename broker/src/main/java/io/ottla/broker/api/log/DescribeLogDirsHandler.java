@@ -10,7 +10,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DescribeLogDirsRequest;
 import io.ottla.wire.message.DescribeLogDirsResponse;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
@@ -48,11 +47,6 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
     public Permit<DescribeLogDirsRequest, DescribeLogDirsResponse> permit(
             RequestContext context, DescribeLogDirsRequest request) {
         return Permit.cluster(context, Operation.DESCRIBE);
-    }
-
-    @Override
-    public DescribeLogDirsRequest read(WireReader body, int version) {
-        return DescribeLogDirsRequest.read(body, version);
     }
 
     @Override
@@ -104,11 +98,5 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
         return Optional.of(new DescribeLogDirsResponse()
                 .errorCode(context.apiVersion() >= FIRST_VERSION_WITH_ERROR ? error.code() : ErrorCode.NONE.code())
                 .results(List.of()));
-    }
-
-    @Override
-    public void countErrors(DescribeLogDirsResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.results().forEach(result -> errors.error(result.errorCode()));
     }
 }

@@ -13,7 +13,6 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.producer.ProducerView;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DescribeProducersRequest;
 import io.ottla.wire.message.DescribeProducersRequest.TopicRequest;
 import io.ottla.wire.message.DescribeProducersResponse;
@@ -80,11 +79,6 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     }
 
     @Override
-    public DescribeProducersRequest read(WireReader body, int version) {
-        return DescribeProducersRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context, DescribeProducersRequest request, Responder<DescribeProducersResponse> responder) {
         List<TopicPartition> items = new ArrayList<>();
@@ -113,12 +107,5 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
         List<PartitionResponse> answers = new ArrayList<>();
         request.topics().forEach(topic -> topic.partitionIndexes().forEach(partition -> answers.add(failed(error))));
         return Optional.of(response(request, answers));
-    }
-
-    @Override
-    public void countErrors(DescribeProducersResponse response, ErrorSink errors) {
-        for (TopicResponse topic : response.topics()) {
-            topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
-        }
     }
 }

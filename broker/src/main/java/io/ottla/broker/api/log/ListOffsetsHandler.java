@@ -13,7 +13,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ListOffsetsRequest;
 import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsPartition;
 import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsTopic;
@@ -63,11 +62,6 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
                                 failure(context, new ListOffsetsRequest().topics(refused), error)
                                         .orElseThrow()
                                         .topics())));
-    }
-
-    @Override
-    public ListOffsetsRequest read(WireReader body, int version) {
-        return ListOffsetsRequest.read(body, version);
     }
 
     @Override
@@ -173,12 +167,5 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
         List<Answer> answers = new ArrayList<>();
         request.topics().forEach(topic -> topic.partitions().forEach(partition -> answers.add(Answer.failed(error))));
         return Optional.of(response(request, answers, context.apiVersion()));
-    }
-
-    @Override
-    public void countErrors(ListOffsetsResponse response, ErrorSink errors) {
-        for (ListOffsetsTopicResponse topic : response.topics()) {
-            topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
-        }
     }
 }

@@ -13,7 +13,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.OffsetForLeaderEpochRequest;
 import io.ottla.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
 import io.ottla.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
@@ -89,11 +88,6 @@ public final class OffsetForLeaderEpochHandler
     }
 
     @Override
-    public OffsetForLeaderEpochRequest read(WireReader body, int version) {
-        return OffsetForLeaderEpochRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context,
             OffsetForLeaderEpochRequest request,
@@ -134,12 +128,5 @@ public final class OffsetForLeaderEpochHandler
         List<Answer> answers = new ArrayList<>();
         request.topics().forEach(topic -> topic.partitions().forEach(partition -> answers.add(Answer.failed(error))));
         return Optional.of(response(request, answers));
-    }
-
-    @Override
-    public void countErrors(OffsetForLeaderEpochResponse response, ErrorSink errors) {
-        for (OffsetForLeaderTopicResult topic : response.topics()) {
-            topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
-        }
     }
 }

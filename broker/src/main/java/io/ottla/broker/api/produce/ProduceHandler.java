@@ -22,7 +22,6 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
 import io.ottla.wire.batch.BatchRules.Unpack;
 import io.ottla.wire.batch.BatchRules.Unpacking;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
 import java.nio.ByteBuffer;
@@ -92,11 +91,6 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         return request.transactionalId() != null && ProduceRequestSorter.hasTransactional(request)
                 ? Permit.transactionalId(context, request.transactionalId())
                 : Permit.whole();
-    }
-
-    @Override
-    public ProduceRequest read(WireReader body, int version) {
-        return ProduceRequest.read(body, version);
     }
 
     @Override
@@ -264,12 +258,5 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         ProduceResponseBuilder writing = new ProduceResponseBuilder(
                 views.current(), context.apiVersion(), context.connection().listenerName());
         return Optional.of(writing.response(request, replies));
-    }
-
-    @Override
-    public void countErrors(ProduceResponse response, ErrorSink errors) {
-        for (ProduceResponse.TopicProduceResponse topic : response.responses()) {
-            topic.partitionResponses().forEach(partition -> errors.error(partition.errorCode()));
-        }
     }
 }

@@ -10,7 +10,6 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.quorum.AddRaftVoterMessages;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.AddRaftVoterRequest;
 import io.ottla.wire.message.AddRaftVoterResponse;
 import java.util.Optional;
@@ -41,11 +40,6 @@ public final class AddRaftVoterHandler implements ApiHandler<AddRaftVoterRequest
     }
 
     @Override
-    public AddRaftVoterRequest read(WireReader body, int version) {
-        return AddRaftVoterRequest.read(body, version);
-    }
-
-    @Override
     public void handle(RequestContext context, AddRaftVoterRequest request, Responder<AddRaftVoterResponse> responder) {
         requests.change(
                 AddRaftVoterMessages.check(requests.quorum(listener), request),
@@ -56,10 +50,5 @@ public final class AddRaftVoterHandler implements ApiHandler<AddRaftVoterRequest
     public Optional<AddRaftVoterResponse> failure(
             RequestContext context, AddRaftVoterRequest request, ErrorCode error) {
         return Optional.of(AddRaftVoterMessages.response(new ApiError(error, null)));
-    }
-
-    @Override
-    public void countErrors(AddRaftVoterResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

@@ -10,7 +10,6 @@ import io.ottla.controller.decide.TopicNames;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DescribeQuorumRequest;
 import io.ottla.wire.message.DescribeQuorumResponse;
 import io.ottla.wire.message.DescribeQuorumResponse.Listener;
@@ -51,11 +50,6 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
     }
 
     @Override
-    public DescribeQuorumRequest read(WireReader body, int version) {
-        return DescribeQuorumRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context, DescribeQuorumRequest request, Responder<DescribeQuorumResponse> responder) {
         if (asksForMetadata(request)) {
@@ -70,13 +64,6 @@ public final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumReq
     public Optional<DescribeQuorumResponse> failure(
             RequestContext context, DescribeQuorumRequest request, ErrorCode error) {
         return Optional.of(new DescribeQuorumResponse().errorCode(error.code()).errorMessage(null));
-    }
-
-    @Override
-    public void countErrors(DescribeQuorumResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.topics()
-                .forEach(topic -> topic.partitions().forEach(partition -> errors.error(partition.errorCode())));
     }
 
     private static boolean asksForMetadata(DescribeQuorumRequest request) {

@@ -10,7 +10,6 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.quorum.RemoveRaftVoterMessages;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.RemoveRaftVoterRequest;
 import io.ottla.wire.message.RemoveRaftVoterResponse;
 import java.util.Optional;
@@ -38,11 +37,6 @@ public final class RemoveRaftVoterHandler implements ApiHandler<RemoveRaftVoterR
     }
 
     @Override
-    public RemoveRaftVoterRequest read(WireReader body, int version) {
-        return RemoveRaftVoterRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context, RemoveRaftVoterRequest request, Responder<RemoveRaftVoterResponse> responder) {
         requests.change(
@@ -54,10 +48,5 @@ public final class RemoveRaftVoterHandler implements ApiHandler<RemoveRaftVoterR
     public Optional<RemoveRaftVoterResponse> failure(
             RequestContext context, RemoveRaftVoterRequest request, ErrorCode error) {
         return Optional.of(RemoveRaftVoterMessages.response(new ApiError(error, null)));
-    }
-
-    @Override
-    public void countErrors(RemoveRaftVoterResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

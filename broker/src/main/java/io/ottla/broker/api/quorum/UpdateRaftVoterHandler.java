@@ -9,7 +9,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.quorum.UpdateRaftVoterMessages;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.UpdateRaftVoterRequest;
 import io.ottla.wire.message.UpdateRaftVoterResponse;
 import java.util.Optional;
@@ -34,11 +33,6 @@ public final class UpdateRaftVoterHandler implements ApiHandler<UpdateRaftVoterR
     }
 
     @Override
-    public UpdateRaftVoterRequest read(WireReader body, int version) {
-        return UpdateRaftVoterRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context, UpdateRaftVoterRequest request, Responder<UpdateRaftVoterResponse> responder) {
         String listener = context.connection().listenerName();
@@ -52,10 +46,5 @@ public final class UpdateRaftVoterHandler implements ApiHandler<UpdateRaftVoterR
             RequestContext context, UpdateRaftVoterRequest request, ErrorCode error) {
         // The client may have no right to learn of the leader.
         return Optional.of(new UpdateRaftVoterResponse().errorCode(error.code()));
-    }
-
-    @Override
-    public void countErrors(UpdateRaftVoterResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

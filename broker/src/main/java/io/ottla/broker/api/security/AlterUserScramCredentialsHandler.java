@@ -16,7 +16,6 @@ import io.ottla.controller.image.OctetString;
 import io.ottla.controller.image.SecurityImage.ScramUser;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.AlterUserScramCredentialsRequest;
 import io.ottla.wire.message.AlterUserScramCredentialsResponse;
 import io.ottla.wire.message.AlterUserScramCredentialsResponse.AlterUserScramCredentialsResult;
@@ -47,11 +46,6 @@ public final class AlterUserScramCredentialsHandler
     public Permit<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse> permit(
             RequestContext context, AlterUserScramCredentialsRequest request) {
         return Permit.cluster(context, Operation.ALTER);
-    }
-
-    @Override
-    public AlterUserScramCredentialsRequest read(WireReader body, int version) {
-        return AlterUserScramCredentialsRequest.read(body, version);
     }
 
     @Override
@@ -105,10 +99,5 @@ public final class AlterUserScramCredentialsHandler
     public Optional<AlterUserScramCredentialsResponse> failure(
             RequestContext context, AlterUserScramCredentialsRequest request, ErrorCode error) {
         return Optional.of(response(allFail(changes(request), new ApiError(error, null))));
-    }
-
-    @Override
-    public void countErrors(AlterUserScramCredentialsResponse response, ErrorSink errors) {
-        response.results().forEach(result -> errors.error(result.errorCode()));
     }
 }

@@ -93,11 +93,6 @@ public final class CreateAclsHandler implements ApiHandler<CreateAclsRequest, Cr
         return Optional.of(allFailed(request, error, null));
     }
 
-    @Override
-    public void countErrors(CreateAclsResponse response, ErrorSink errors) {
-        response.results().forEach(result -> errors.error(result.errorCode()));
-    }
-
     private static CreateAclsResponse allFailed(CreateAclsRequest request, ErrorCode error, String message) {
         return new CreateAclsResponse()
                 .results(request.creations().stream()

@@ -13,7 +13,6 @@ import io.ottla.controller.decide.token.CreateDelegationToken;
 import io.ottla.controller.decide.token.CreateDelegationToken.NewToken;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.CreateDelegationTokenRequest;
 import io.ottla.wire.message.CreateDelegationTokenResponse;
 import java.nio.ByteBuffer;
@@ -49,11 +48,6 @@ public final class CreateDelegationTokenHandler
                         || refusal(context, request) != ErrorCode.NONE
                         || context.access().may(Operation.CREATE_TOKENS, ResourceKind.USER, owner.toString()),
                 ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED);
-    }
-
-    @Override
-    public CreateDelegationTokenRequest read(WireReader body, int version) {
-        return CreateDelegationTokenRequest.read(body, version);
     }
 
     @Override
@@ -103,11 +97,6 @@ public final class CreateDelegationTokenHandler
     public Optional<CreateDelegationTokenResponse> failure(
             RequestContext context, CreateDelegationTokenRequest request, ErrorCode error) {
         return Optional.of(failed(context, request, error));
-    }
-
-    @Override
-    public void countErrors(CreateDelegationTokenResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     private static CreateDelegationTokenResponse failed(

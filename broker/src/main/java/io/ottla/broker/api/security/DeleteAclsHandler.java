@@ -12,6 +12,7 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.DeleteAcls;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.ErrorSink;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DeleteAclsRequest;
 import io.ottla.wire.message.DeleteAclsRequest.DeleteAclsFilter;
@@ -107,6 +108,7 @@ public final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, De
         return Optional.of(allFailed(request, error, null));
     }
 
+    /** Counts the errors of the filters, and not those of the rules that they match. */
     @Override
     public void countErrors(DeleteAclsResponse response, ErrorSink errors) {
         response.filterResults().forEach(result -> errors.error(result.errorCode()));

@@ -99,11 +99,6 @@ public final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequest
         return Optional.of(failed(error, null));
     }
 
-    @Override
-    public void countErrors(DescribeAclsResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-    }
-
     private static DescribeAclsResponse failed(ErrorCode error, String message) {
         return new DescribeAclsResponse().errorCode(error.code()).errorMessage(message);
     }

@@ -12,7 +12,6 @@ import io.ottla.controller.image.SecurityImage.DelegationToken;
 import io.ottla.controller.image.TokenKey;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DescribeDelegationTokenRequest;
 import io.ottla.wire.message.DescribeDelegationTokenResponse;
 import io.ottla.wire.message.DescribeDelegationTokenResponse.DescribedDelegationToken;
@@ -50,11 +49,6 @@ public final class DescribeDelegationTokenHandler
     public Permit<DescribeDelegationTokenRequest, DescribeDelegationTokenResponse> permit(
             RequestContext context, DescribeDelegationTokenRequest request) {
         return Permit.whole();
-    }
-
-    @Override
-    public DescribeDelegationTokenRequest read(WireReader body, int version) {
-        return DescribeDelegationTokenRequest.read(body, version);
     }
 
     @Override
@@ -122,10 +116,5 @@ public final class DescribeDelegationTokenHandler
     public Optional<DescribeDelegationTokenResponse> failure(
             RequestContext context, DescribeDelegationTokenRequest request, ErrorCode error) {
         return Optional.of(new DescribeDelegationTokenResponse().errorCode(error.code()));
-    }
-
-    @Override
-    public void countErrors(DescribeDelegationTokenResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

@@ -10,7 +10,6 @@ import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DescribeUserScramCredentialsRequest;
 import io.ottla.wire.message.DescribeUserScramCredentialsResponse;
 import io.ottla.wire.message.DescribeUserScramCredentialsResponse.CredentialInfo;
@@ -43,11 +42,6 @@ public final class DescribeUserScramCredentialsHandler
     public Permit<DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponse> permit(
             RequestContext context, DescribeUserScramCredentialsRequest request) {
         return Permit.cluster(context, Operation.DESCRIBE);
-    }
-
-    @Override
-    public DescribeUserScramCredentialsRequest read(WireReader body, int version) {
-        return DescribeUserScramCredentialsRequest.read(body, version);
     }
 
     @Override
@@ -105,11 +99,5 @@ public final class DescribeUserScramCredentialsHandler
         return Optional.of(new DescribeUserScramCredentialsResponse()
                 .errorCode(error.code())
                 .errorMessage(null));
-    }
-
-    @Override
-    public void countErrors(DescribeUserScramCredentialsResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.results().forEach(result -> errors.error(result.errorCode()));
     }
 }

@@ -6,7 +6,6 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.SaslAuthenticateRequest;
 import io.ottla.wire.message.SaslAuthenticateResponse;
 import java.util.Optional;
@@ -29,11 +28,6 @@ public final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticat
     }
 
     @Override
-    public SaslAuthenticateRequest read(WireReader body, int version) {
-        return SaslAuthenticateRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context, SaslAuthenticateRequest request, Responder<SaslAuthenticateResponse> responder) {
         responder.send(failed(ErrorCode.ILLEGAL_SASL_STATE, "No login was begun on this connection"));
@@ -43,11 +37,6 @@ public final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticat
     public Optional<SaslAuthenticateResponse> failure(
             RequestContext context, SaslAuthenticateRequest request, ErrorCode error) {
         return Optional.of(failed(error, null));
-    }
-
-    @Override
-    public void countErrors(SaslAuthenticateResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     private static SaslAuthenticateResponse failed(ErrorCode error, String message) {

@@ -6,7 +6,6 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.SaslHandshakeRequest;
 import io.ottla.wire.message.SaslHandshakeResponse;
 import java.util.Optional;
@@ -29,11 +28,6 @@ public final class SaslHandshakeHandler implements ApiHandler<SaslHandshakeReque
     }
 
     @Override
-    public SaslHandshakeRequest read(WireReader body, int version) {
-        return SaslHandshakeRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context, SaslHandshakeRequest request, Responder<SaslHandshakeResponse> responder) {
         responder.send(failed(ErrorCode.ILLEGAL_SASL_STATE));
@@ -43,11 +37,6 @@ public final class SaslHandshakeHandler implements ApiHandler<SaslHandshakeReque
     public Optional<SaslHandshakeResponse> failure(
             RequestContext context, SaslHandshakeRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(SaslHandshakeResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     private static SaslHandshakeResponse failed(ErrorCode error) {

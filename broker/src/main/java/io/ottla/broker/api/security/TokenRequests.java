@@ -4,9 +4,9 @@ import io.ottla.broker.net.session.Principal;
 import io.ottla.wire.api.ErrorCode;
 
 /** Decides which clients can use the APIs for delegation tokens (KIP-48). */
-public final class TokenRequests {
+final class TokenRequests {
     /** The value of all timestamps in a response with an error. */
-    public static final long NO_TIME = -1;
+    static final long NO_TIME = -1;
 
     private TokenRequests() {}
 
@@ -14,7 +14,7 @@ public final class TokenRequests {
      * Refuses anonymous clients, since a token stands for a user. Also refuses clients that have logged in with a
      * token. They could otherwise get new tokens for ever.
      */
-    public static ErrorCode refusal(Principal client) {
+    static ErrorCode refusal(Principal client) {
         return client.byToken() || client.equals(Principal.ANONYMOUS)
                 ? ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED
                 : ErrorCode.NONE;

@@ -1,7 +1,6 @@
 package io.ottla.broker.api.topic;
 
 import io.ottla.broker.api.ControllerAnswer;
-import io.ottla.broker.api.Deadline;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -13,7 +12,6 @@ import io.ottla.controller.decide.partition.AlterPartitionReassignments;
 import io.ottla.controller.decide.partition.AlterPartitionReassignments.Target;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.AlterPartitionReassignmentsRequest;
 import io.ottla.wire.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.ottla.wire.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
@@ -47,11 +45,6 @@ public final class AlterPartitionReassignmentsHandler
     public Permit<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> permit(
             RequestContext context, AlterPartitionReassignmentsRequest request) {
         return Permit.cluster(context, Operation.ALTER);
-    }
-
-    @Override
-    public AlterPartitionReassignmentsRequest read(WireReader body, int version) {
-        return AlterPartitionReassignmentsRequest.read(body, version);
     }
 
     @Override
@@ -116,12 +109,5 @@ public final class AlterPartitionReassignmentsHandler
     public Optional<AlterPartitionReassignmentsResponse> failure(
             RequestContext context, AlterPartitionReassignmentsRequest request, ErrorCode error) {
         return Optional.of(refused(request, new ApiError(error, null)));
-    }
-
-    @Override
-    public void countErrors(AlterPartitionReassignmentsResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.responses()
-                .forEach(topic -> topic.partitions().forEach(partition -> errors.error(partition.errorCode())));
     }
 }

@@ -1,7 +1,6 @@
 package io.ottla.broker.api.topic;
 
 import io.ottla.broker.api.ControllerAnswer;
-import io.ottla.broker.api.Deadline;
 import io.ottla.broker.api.DuplicateNames;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Parted;
@@ -15,7 +14,6 @@ import io.ottla.controller.decide.CreatePartitions;
 import io.ottla.controller.decide.CreatePartitions.Growth;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.CreatePartitionsRequest;
 import io.ottla.wire.message.CreatePartitionsRequest.CreatePartitionsAssignment;
 import io.ottla.wire.message.CreatePartitionsRequest.CreatePartitionsTopic;
@@ -52,11 +50,6 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
     }
 
     @Override
-    public CreatePartitionsRequest read(WireReader body, int version) {
-        return CreatePartitionsRequest.read(body, version);
-    }
-
-    @Override
     public ErrorCode refusal(CreatePartitionsRequest request) {
         return Deadline.refusal(request.timeoutMs());
     }
@@ -87,11 +80,6 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
         List<CreatePartitionsTopicResult> results = new ArrayList<>();
         request.topics().forEach(topic -> results.add(result(topic.name(), Optional.of(new ApiError(error, null)))));
         return Optional.of(new CreatePartitionsResponse().results(results));
-    }
-
-    @Override
-    public void countErrors(CreatePartitionsResponse response, ErrorSink errors) {
-        response.results().forEach(topic -> errors.error(topic.errorCode()));
     }
 
     private static Growth growth(CreatePartitionsTopic topic) {

@@ -1,7 +1,6 @@
 package io.ottla.broker.api.topic;
 
 import io.ottla.broker.api.ControllerAnswer;
-import io.ottla.broker.api.Deadline;
 import io.ottla.broker.api.DuplicateNames;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Parted;
@@ -19,7 +18,6 @@ import io.ottla.controller.decide.CreateTopics.Assignment;
 import io.ottla.controller.decide.CreateTopics.NewTopic;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.CreateTopicsRequest;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableTopic;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableTopicConfig;
@@ -95,11 +93,6 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
     }
 
     @Override
-    public CreateTopicsRequest read(WireReader body, int version) {
-        return CreateTopicsRequest.read(body, version);
-    }
-
-    @Override
     public ErrorCode refusal(CreateTopicsRequest request) {
         return Deadline.refusal(request.timeoutMs());
     }
@@ -133,11 +126,6 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         List<CreatableTopicResult> results = new ArrayList<>();
         request.topics().forEach(topic -> results.add(failed(topic.name(), new ApiError(error, null))));
         return Optional.of(new CreateTopicsResponse().topics(results));
-    }
-
-    @Override
-    public void countErrors(CreateTopicsResponse response, ErrorSink errors) {
-        response.topics().forEach(topic -> errors.error(topic.errorCode()));
     }
 
     private static NewTopic newTopic(CreatableTopic topic) {

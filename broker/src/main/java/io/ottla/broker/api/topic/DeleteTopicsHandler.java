@@ -1,7 +1,6 @@
 package io.ottla.broker.api.topic;
 
 import io.ottla.broker.api.ControllerAnswer;
-import io.ottla.broker.api.Deadline;
 import io.ottla.broker.api.DuplicateNames;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
@@ -18,7 +17,6 @@ import io.ottla.controller.decide.DeleteTopics.Target;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DeleteTopicsRequest;
 import io.ottla.wire.message.DeleteTopicsRequest.DeleteTopicState;
 import io.ottla.wire.message.DeleteTopicsResponse;
@@ -58,11 +56,6 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     }
 
     @Override
-    public DeleteTopicsRequest read(WireReader body, int version) {
-        return DeleteTopicsRequest.read(body, version);
-    }
-
-    @Override
     public ErrorCode refusal(DeleteTopicsRequest request) {
         return Deadline.refusal(request.timeoutMs());
     }
@@ -89,11 +82,6 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     public Optional<DeleteTopicsResponse> failure(
             RequestContext context, DeleteTopicsRequest request, ErrorCode error) {
         return Optional.of(allFailed(request, new ApiError(error, null)));
-    }
-
-    @Override
-    public void countErrors(DeleteTopicsResponse response, ErrorSink errors) {
-        response.responses().forEach(topic -> errors.error(topic.errorCode()));
     }
 
     private static DeleteTopicsResponse response(List<Outcome> refused, List<Outcome> outcomes) {

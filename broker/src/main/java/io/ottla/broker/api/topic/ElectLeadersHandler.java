@@ -1,7 +1,6 @@
 package io.ottla.broker.api.topic;
 
 import io.ottla.broker.api.ControllerAnswer;
-import io.ottla.broker.api.Deadline;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -14,7 +13,6 @@ import io.ottla.controller.decide.partition.ElectLeaders.Kind;
 import io.ottla.controller.decide.partition.ElectLeaders.Wanted;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ElectLeadersRequest;
 import io.ottla.wire.message.ElectLeadersRequest.TopicPartitions;
 import io.ottla.wire.message.ElectLeadersResponse;
@@ -49,11 +47,6 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
     public Permit<ElectLeadersRequest, ElectLeadersResponse> permit(
             RequestContext context, ElectLeadersRequest request) {
         return Permit.cluster(context, Operation.ALTER);
-    }
-
-    @Override
-    public ElectLeadersRequest read(WireReader body, int version) {
-        return ElectLeadersRequest.read(body, version);
     }
 
     @Override
@@ -130,12 +123,5 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
     public Optional<ElectLeadersResponse> failure(
             RequestContext context, ElectLeadersRequest request, ErrorCode error) {
         return Optional.of(refused(context, request, new ApiError(error, null)));
-    }
-
-    @Override
-    public void countErrors(ElectLeadersResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.replicaElectionResults()
-                .forEach(topic -> topic.partitionResult().forEach(result -> errors.error(result.errorCode())));
     }
 }

@@ -10,7 +10,6 @@ import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ListPartitionReassignmentsRequest;
 import io.ottla.wire.message.ListPartitionReassignmentsRequest.ListPartitionReassignmentsTopics;
 import io.ottla.wire.message.ListPartitionReassignmentsResponse;
@@ -43,11 +42,6 @@ public final class ListPartitionReassignmentsHandler
     public Permit<ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse> permit(
             RequestContext context, ListPartitionReassignmentsRequest request) {
         return Permit.cluster(context, Operation.DESCRIBE);
-    }
-
-    @Override
-    public ListPartitionReassignmentsRequest read(WireReader body, int version) {
-        return ListPartitionReassignmentsRequest.read(body, version);
     }
 
     @Override
@@ -95,10 +89,5 @@ public final class ListPartitionReassignmentsHandler
             RequestContext context, ListPartitionReassignmentsRequest request, ErrorCode error) {
         return Optional.of(
                 new ListPartitionReassignmentsResponse().errorCode(error.code()).errorMessage(null));
-    }
-
-    @Override
-    public void countErrors(ListPartitionReassignmentsResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 }

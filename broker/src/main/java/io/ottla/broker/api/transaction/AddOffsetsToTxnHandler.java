@@ -1,6 +1,5 @@
 package io.ottla.broker.api.transaction;
 
-import io.ottla.broker.api.TransactionErrors;
 import io.ottla.broker.coordinator.runtime.CoordinatorReply;
 import io.ottla.broker.coordinator.transaction.TransactionAnswer;
 import io.ottla.broker.coordinator.transaction.TransactionCommand.AddPartitions;
@@ -15,7 +14,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.AddOffsetsToTxnRequest;
 import io.ottla.wire.message.AddOffsetsToTxnResponse;
 import java.util.List;
@@ -55,11 +53,6 @@ public final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnR
     }
 
     @Override
-    public AddOffsetsToTxnRequest read(WireReader body, int version) {
-        return AddOffsetsToTxnRequest.read(body, version);
-    }
-
-    @Override
     public void handle(
             RequestContext context, AddOffsetsToTxnRequest request, Responder<AddOffsetsToTxnResponse> responder) {
         if (request.transactionalId().isEmpty()) {
@@ -92,11 +85,6 @@ public final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnR
     public Optional<AddOffsetsToTxnResponse> failure(
             RequestContext context, AddOffsetsToTxnRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(AddOffsetsToTxnResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     private static AddOffsetsToTxnResponse failed(ErrorCode error) {

@@ -12,7 +12,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.AddPartitionsToTxnRequest;
 import io.ottla.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTransaction;
 import io.ottla.wire.message.AddPartitionsToTxnResponse;
@@ -51,11 +50,6 @@ public final class AddPartitionsToTxnHandler
         return context.apiVersion() >= FIRST_VERSION_OF_MANY
                 ? Permit.cluster(context, Operation.CLUSTER_ACTION)
                 : Permit.transactionalId(context, request.v3AndBelowTransactionalId());
-    }
-
-    @Override
-    public AddPartitionsToTxnRequest read(WireReader body, int version) {
-        return AddPartitionsToTxnRequest.read(body, version);
     }
 
     @Override
@@ -116,18 +110,5 @@ public final class AddPartitionsToTxnHandler
         }
         AddPartitionsToTxnTransaction only = transactions(context, request).getFirst();
         return Optional.of(response(context, List.of(PartitionResults.ofAll(only, error))));
-    }
-
-    @Override
-    public void countErrors(AddPartitionsToTxnResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
-        response.resultsByTopicV3AndBelow()
-                .forEach(topic ->
-                        topic.resultsByPartition().forEach(partition -> errors.error(partition.partitionErrorCode())));
-        response.resultsByTransaction()
-                .forEach(transaction -> transaction
-                        .topicResults()
-                        .forEach(topic -> topic.resultsByPartition()
-                                .forEach(partition -> errors.error(partition.partitionErrorCode()))));
     }
 }

@@ -13,7 +13,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.DescribeTransactionsRequest;
 import io.ottla.wire.message.DescribeTransactionsResponse;
 import io.ottla.wire.message.DescribeTransactionsResponse.TransactionState;
@@ -52,11 +51,6 @@ public final class DescribeTransactionsHandler
                         (response, refused, error) -> response.transactionStates(Parted.joined(
                                 response.transactionStates(),
                                 refused.stream().map(id -> failed(id, error)).toList())));
-    }
-
-    @Override
-    public DescribeTransactionsRequest read(WireReader body, int version) {
-        return DescribeTransactionsRequest.read(body, version);
     }
 
     @Override
@@ -118,11 +112,6 @@ public final class DescribeTransactionsHandler
                 .transactionStates(request.transactionalIds().stream()
                         .map(id -> failed(id, error))
                         .toList()));
-    }
-
-    @Override
-    public void countErrors(DescribeTransactionsResponse response, ErrorSink errors) {
-        response.transactionStates().forEach(state -> errors.error(state.errorCode()));
     }
 
     private static TransactionState failed(String id, ErrorCode error) {

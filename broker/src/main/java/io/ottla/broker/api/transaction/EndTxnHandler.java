@@ -1,6 +1,5 @@
 package io.ottla.broker.api.transaction;
 
-import io.ottla.broker.api.TransactionErrors;
 import io.ottla.broker.coordinator.runtime.CoordinatorReply;
 import io.ottla.broker.coordinator.transaction.TransactionAnswer;
 import io.ottla.broker.coordinator.transaction.TransactionCommand.EndTransaction;
@@ -13,7 +12,6 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.EndTxnRequest;
 import io.ottla.wire.message.EndTxnResponse;
 import java.util.Optional;
@@ -41,11 +39,6 @@ public final class EndTxnHandler implements ApiHandler<EndTxnRequest, EndTxnResp
     @Override
     public Permit<EndTxnRequest, EndTxnResponse> permit(RequestContext context, EndTxnRequest request) {
         return Permit.transactionalId(context, request.transactionalId());
-    }
-
-    @Override
-    public EndTxnRequest read(WireReader body, int version) {
-        return EndTxnRequest.read(body, version);
     }
 
     @Override
@@ -89,11 +82,6 @@ public final class EndTxnHandler implements ApiHandler<EndTxnRequest, EndTxnResp
     @Override
     public Optional<EndTxnResponse> failure(RequestContext context, EndTxnRequest request, ErrorCode error) {
         return Optional.of(failed(withoutUnknownError(error)));
-    }
-
-    @Override
-    public void countErrors(EndTxnResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     private static EndTxnResponse failed(ErrorCode error) {

@@ -1,6 +1,5 @@
 package io.ottla.broker.api.transaction;
 
-import io.ottla.broker.api.TransactionErrors;
 import io.ottla.broker.coordinator.runtime.CoordinatorReply;
 import io.ottla.broker.coordinator.transaction.ProducerIdSource;
 import io.ottla.broker.coordinator.transaction.TransactionAnswer;
@@ -15,7 +14,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.InitProducerIdRequest;
 import io.ottla.wire.message.InitProducerIdResponse;
 import java.util.Optional;
@@ -55,11 +53,6 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
                         || context.access().mayWithAny(Operation.WRITE, ResourceKind.TOPIC)
                 ? Permit.whole()
                 : Permit.cluster(context, Operation.IDEMPOTENT_WRITE);
-    }
-
-    @Override
-    public InitProducerIdRequest read(WireReader body, int version) {
-        return InitProducerIdRequest.read(body, version);
     }
 
     @Override
@@ -111,11 +104,6 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
     public Optional<InitProducerIdResponse> failure(
             RequestContext context, InitProducerIdRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(InitProducerIdResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     private static InitProducerIdResponse failed(ErrorCode error) {

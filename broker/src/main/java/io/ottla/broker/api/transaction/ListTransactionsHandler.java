@@ -14,7 +14,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.ListTransactionsRequest;
 import io.ottla.wire.message.ListTransactionsResponse;
 import java.util.ArrayList;
@@ -50,11 +49,6 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
                         .filter(state -> context.access()
                                 .sees(Operation.DESCRIBE, ResourceKind.TRANSACTIONAL_ID, state.transactionalId()))
                         .toList()));
-    }
-
-    @Override
-    public ListTransactionsRequest read(WireReader body, int version) {
-        return ListTransactionsRequest.read(body, version);
     }
 
     @Override
@@ -119,11 +113,6 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
     public Optional<ListTransactionsResponse> failure(
             RequestContext context, ListTransactionsRequest request, ErrorCode error) {
         return Optional.of(failed(error));
-    }
-
-    @Override
-    public void countErrors(ListTransactionsResponse response, ErrorSink errors) {
-        errors.error(response.errorCode());
     }
 
     private static ListTransactionsResponse failed(ErrorCode error) {

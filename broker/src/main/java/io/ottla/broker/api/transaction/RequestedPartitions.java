@@ -1,6 +1,5 @@
 package io.ottla.broker.api.transaction;
 
-import io.ottla.broker.api.TransactionErrors;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.transaction.TransactionAnswer;
 import io.ottla.broker.coordinator.transaction.TransactionCommand;

@@ -10,7 +10,6 @@ import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.WriteTxnMarkersRequest;
 import io.ottla.wire.message.WriteTxnMarkersRequest.WritableTxnMarker;
 import io.ottla.wire.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
@@ -58,11 +57,6 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
     @Override
     public boolean isThrottled(RequestContext context, WriteTxnMarkersRequest request) {
         return !context.access().sees(Operation.ALTER) && !context.access().sees(Operation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public WriteTxnMarkersRequest read(WireReader body, int version) {
-        return WriteTxnMarkersRequest.read(body, version);
     }
 
     @Override
@@ -142,14 +136,5 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
                 request.markers().stream().map(WriteTxnMarkersHandler::asked).toList();
         asked.forEach(one -> one.partitions().forEach(partition -> one.errors().put(partition, error)));
         return Optional.of(response(asked));
-    }
-
-    @Override
-    public void countErrors(WriteTxnMarkersResponse response, ErrorSink errors) {
-        for (WritableTxnMarkerResult marker : response.markers()) {
-            for (WritableTxnMarkerTopicResult topic : marker.topics()) {
-                topic.partitions().forEach(partition -> errors.error(partition.errorCode()));
-            }
-        }
     }
 }

@@ -10,6 +10,7 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.ErrorSink;
 import io.ottla.wire.io.WireReader;
 import java.util.Optional;
 

@@ -3,12 +3,13 @@ package io.ottla.broker.control.link;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.ErrorSink;
 
 /**
  * Recognises a response from a node that is not the active controller. In most APIs, its error is NOT_CONTROLLER. In
  * the APIs of the quorum, it is NOT_LEADER_OR_FOLLOWER. Used for one response.
  */
-public final class NotController implements ApiHandler.ErrorSink {
+public final class NotController implements ErrorSink {
     private boolean isFound;
 
     private NotController() {}

@@ -63,7 +63,7 @@ public final class InboundRequests {
     public <Q extends RaftMessage.Request, R extends ApiMessage> void pass(
             RequestContext context,
             CheckedRequest<Q, R> checked,
-            Responder<R> responder,
+            Responder<? super R> responder,
             BiFunction<Q, RaftMessage.Answer, R> response) {
         switch (checked) {
             case CheckedRequest.Refused<Q, R> refused -> responder.send(refused.response());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.api.DecidingController;
 import io.ottla.broker.api.quorum.DescribeQuorumHandler;
-import io.ottla.broker.api.quorum.VoteHandler;
+import io.ottla.broker.api.quorum.RaftHandler;
 import io.ottla.broker.api.topic.CreateTopicsHandler;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Calls;
@@ -22,6 +22,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.header.HeaderVersions;
 import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.io.Encoder;
+import io.ottla.wire.io.ErrorSink;
 import io.ottla.wire.io.TooManyElements;
 import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.CreateTopicsRequest;
@@ -53,7 +54,7 @@ class EnvelopeHandlerTest {
     private final List<RequestContext> contexts = new ArrayList<>();
     private final EnvelopeHandler handler = new EnvelopeHandler(List.of(
             new NotingHandler(),
-            new VoteHandler(null),
+            new RaftHandler(RaftHandler.Api.VOTE, null),
             new DescribeQuorumHandler(EnvelopeHandlerTest::followedQuorum)));
 
     @BeforeEach

@@ -7,13 +7,9 @@ import io.netty.channel.nio.NioIoHandler;
 import io.ottla.broker.api.discovery.ApiVersionsHandler;
 import io.ottla.broker.api.discovery.Features;
 import io.ottla.broker.api.quorum.AddRaftVoterHandler;
-import io.ottla.broker.api.quorum.BeginQuorumEpochHandler;
-import io.ottla.broker.api.quorum.EndQuorumEpochHandler;
-import io.ottla.broker.api.quorum.FetchSnapshotHandler;
-import io.ottla.broker.api.quorum.MetadataFetchHandler;
+import io.ottla.broker.api.quorum.RaftHandler;
 import io.ottla.broker.api.quorum.RemoveRaftVoterHandler;
 import io.ottla.broker.api.quorum.UpdateRaftVoterHandler;
-import io.ottla.broker.api.quorum.VoteHandler;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.DispatchServer;
 import io.ottla.broker.peer.PeerSettings;
@@ -97,11 +93,11 @@ final class QuorumNode implements AutoCloseable, QuorumMember {
     /** The handlers of the APIs that each member of a quorum offers, for example Vote. */
     static List<ApiHandler<?, ?>> forMembers(InboundRequests inbound) {
         return List.of(
-                new VoteHandler(inbound),
-                new BeginQuorumEpochHandler(inbound),
-                new EndQuorumEpochHandler(inbound),
-                new MetadataFetchHandler(inbound),
-                new FetchSnapshotHandler(inbound),
+                new RaftHandler(RaftHandler.Api.VOTE, inbound),
+                new RaftHandler(RaftHandler.Api.BEGIN_QUORUM_EPOCH, inbound),
+                new RaftHandler(RaftHandler.Api.END_QUORUM_EPOCH, inbound),
+                new RaftHandler(RaftHandler.Api.FETCH, inbound),
+                new RaftHandler(RaftHandler.Api.FETCH_SNAPSHOT, inbound),
                 new AddRaftVoterHandler(inbound, LISTENER),
                 new RemoveRaftVoterHandler(inbound, LISTENER),
                 new UpdateRaftVoterHandler(inbound));

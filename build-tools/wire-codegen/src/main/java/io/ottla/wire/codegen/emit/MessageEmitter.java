@@ -18,6 +18,7 @@ public final class MessageEmitter {
             "io.ottla.wire.io.ApiMessage",
             "io.ottla.wire.io.BufferRecords",
             "io.ottla.wire.io.Bytes",
+            "io.ottla.wire.io.ErrorSink",
             "io.ottla.wire.io.ErrorText",
             "io.ottla.wire.io.Message",
             "io.ottla.wire.io.RawTaggedField",
@@ -160,6 +161,7 @@ public final class MessageEmitter {
         new SizeEmitter(scope, out).emit();
         new WriteEmitter(scope, out).emit();
         new ExternalSizeEmitter(scope, out).emit();
+        new ErrorsEmitter(scope, out).emit();
         new FieldsEmitter(scope, out).emitAccessors();
         new ObjectMethodsEmitter(scope, out).emit();
     }
@@ -176,6 +178,9 @@ public final class MessageEmitter {
         out.line("writeTo(out, version);").close();
         if (ExternalSizeEmitter.carriesRecords(top)) {
             override("public int externalSize(int version)", "return externalIn(version);");
+        }
+        if (ErrorsEmitter.hasErrors(top)) {
+            override("public void reportErrors(ErrorSink errors)", "errorsTo(errors);");
         }
         override("public int lowestVersion()", "return LOWEST_VERSION;");
         override("public int highestVersion()", "return HIGHEST_VERSION;");

@@ -1,9 +1,9 @@
-package io.ottla.broker.api;
+package io.ottla.broker.api.transaction;
 
 import io.ottla.wire.api.ErrorCode;
 
 /** Translates errors of transaction coordinators for older clients. */
-public final class TransactionErrors {
+final class TransactionErrors {
     private TransactionErrors() {}
 
     /**
@@ -12,7 +12,7 @@ public final class TransactionErrors {
      * @param apiVersion the version of the client's request
      * @param firstWithFenced the first version of the API whose clients know {@code PRODUCER_FENCED}
      */
-    public static ErrorCode forClient(ErrorCode error, short apiVersion, int firstWithFenced) {
+    static ErrorCode forClient(ErrorCode error, short apiVersion, int firstWithFenced) {
         return error == ErrorCode.PRODUCER_FENCED && apiVersion < firstWithFenced
                 ? ErrorCode.INVALID_PRODUCER_EPOCH
                 : error;
