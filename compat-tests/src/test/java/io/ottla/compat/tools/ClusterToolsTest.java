@@ -29,6 +29,9 @@ class ClusterToolsTest extends ToolTest {
         }
     }
 
+    @TempDir
+    private Path folder;
+
     @Test
     void theIdAndTheEndpointsOfTheClusterAreShown() {
         assertThat(succeed(CLUSTER, "cluster-id").lines()).containsExactly("Cluster ID: " + clusterId());
@@ -92,7 +95,7 @@ class ClusterToolsTest extends ToolTest {
 
     /** The broker must offer the required APIs, and may offer more. Each API has the same versions as in Kafka. */
     @Test
-    void theVersionsOfEveryApiAreShown(@TempDir Path folder) {
+    void theVersionsOfEveryApiAreShown() {
         List<String> lines;
         // Ottla offers the APIs that change the voters only if other controllers can reach it.
         try (Target node = kind().create(TargetSettings.in(folder).withOpenController())) {
