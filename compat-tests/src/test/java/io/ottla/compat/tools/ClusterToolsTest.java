@@ -23,14 +23,14 @@ class ClusterToolsTest extends ToolTest {
     private static final String LOG_DIRS = "org.apache.kafka.tools.LogDirsCommand";
     private static final String API_VERSIONS = "org.apache.kafka.tools.BrokerApiVersionsCommand";
 
+    @TempDir
+    private Path folder;
+
     private String clusterId() {
         try (Admin admin = Clients.admin(target)) {
             return Clients.get(admin.describeCluster().clusterId());
         }
     }
-
-    @TempDir
-    private Path folder;
 
     @Test
     void theIdAndTheEndpointsOfTheClusterAreShown() {

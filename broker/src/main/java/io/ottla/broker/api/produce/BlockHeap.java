@@ -1,6 +1,7 @@
 package io.ottla.broker.api.produce;
 
 import io.ottla.wire.batch.BatchCursor;
+import io.ottla.wire.batch.BatchRules.Unpacking;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.SnappyBlocks;
 import io.ottla.wire.io.BufferRecords;
@@ -14,6 +15,9 @@ import java.util.function.Supplier;
  * block of 20 MB. For the threads of slow requests, which may wait.
  */
 final class BlockHeap {
+    /** A check that needs less than this share of the limit is not counted, so that usual batches never wait. */
+    private static final int UNCOUNTED_SHARE = 32;
+
     private final int bytesMax;
     private final Semaphore freeBytes;
 
@@ -22,9 +26,12 @@ final class BlockHeap {
         this.freeBytes = new Semaphore(bytesMax, true);
     }
 
-    /** Runs {@code check} as soon as there is room for the largest block of the request. */
+    /** Runs {@code check} as soon as there is room to unpack and rebuild the largest block of the request. */
     <T> T withRoomFor(ProduceRequest request, Supplier<T> check) {
-        int bytes = (int) Math.min(bytesMax, largestBlock(request));
+        int bytes = (int) Math.min(bytesMax, Unpacking.REBUILD_FACTOR * largestBlock(request));
+        if (bytes < bytesMax / UNCOUNTED_SHARE) {
+            return check.get();
+        }
         freeBytes.acquireUninterruptibly(bytes);
         try {
             return check.get();

@@ -20,15 +20,22 @@ class BlockHeapTest {
     private final BlockHeap heap = new BlockHeap(10_000);
 
     @ParameterizedTest
-    @CsvSource({"4000, TERMINATED", "6000, WAITING", "20000, WAITING"})
+    @CsvSource({"1500, TERMINATED", "2000, WAITING", "20000, WAITING"})
     void aSecondCheckWaitsUnlessBothBlocksFit(int valueBytes, Thread.State expected) throws InterruptedException {
-        BatchBuilder batch =
-                new BatchBuilder().compression(Compression.SNAPPY).append(0, new byte[1], new byte[valueBytes]);
-        ProduceRequest request = Requests.produceRequest(1, "topic", 0, Records.records(batch));
+        ProduceRequest request = request(valueBytes);
         Thread second = new Thread(() -> heap.withRoomFor(request, () -> true));
 
         assertThat(heap.withRoomFor(request, () -> runUntilItRests(second))).isEqualTo(expected);
         second.join();
+    }
+
+    @Test
+    void aUsualBlockNeverWaits() {
+        ProduceRequest small = request(10);
+        Thread usual = new Thread(() -> heap.withRoomFor(small, () -> true));
+
+        assertThat(heap.withRoomFor(request(20_000), () -> runUntilItRests(usual)))
+                .isEqualTo(Thread.State.TERMINATED);
     }
 
     @Test
@@ -40,6 +47,12 @@ class BlockHeapTest {
                     Requests.produceRequest(1, "topic", 0, new BufferRecords(sound.putInt(Long.BYTES, length)));
             assertThat(heap.withRoomFor(request, () -> "checked")).isEqualTo("checked");
         }
+    }
+
+    private static ProduceRequest request(int valueBytes) {
+        BatchBuilder batch =
+                new BatchBuilder().compression(Compression.SNAPPY).append(0, new byte[1], new byte[valueBytes]);
+        return Requests.produceRequest(1, "topic", 0, Records.records(batch));
     }
 
     private static Thread.State runUntilItRests(Thread thread) {
