@@ -28,6 +28,13 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>ottla-storage</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>ottla-testkit</artifactId>
       <scope>test</scope>
     </dependency>
