@@ -22,6 +22,6 @@ record ControllerAccess(Controller controller, Optional<ControllerLink> link, To
 
     /** Calls {@code changed} with the node's configuration each time it changes. */
     void whenConfigured(Node node, Consumer<BrokerConfigs> changed) {
-        controller.addListener(new OwnConfigsFollower(node.settings().configs(), node.id(), changed));
+        controller.addListener(new OwnConfigsListener(node.settings().configs(), node.id(), changed));
     }
 }

@@ -129,7 +129,7 @@ public final class NodeStart {
         beforeStop = TopicsImage.EMPTY;
         Controller controller = openController(dirs, quorum);
         if (tls.isPresent()) {
-            controller.addListener(new OwnConfigsFollower(
+            controller.addListener(new OwnConfigsListener(
                     settings.configs(),
                     node.id(),
                     configs -> tls.get().follow(listener -> settings.tls(listener, configs))));

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
  * Applies configuration changes while this broker runs. A change can be for this broker or for all brokers. After each
  * change, {@code changed} gets the whole configuration.
  */
-final class OwnConfigsFollower implements ImageListener {
-    private static final Logger LOG = LoggerFactory.getLogger(OwnConfigsFollower.class);
+final class OwnConfigsListener implements ImageListener {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnConfigsListener.class);
 
     private final BrokerConfigs byFile;
     private final int nodeId;
@@ -24,7 +24,7 @@ final class OwnConfigsFollower implements ImageListener {
      * @param changed called on the controller's thread. To refuse a change, it throws a {@link SettingsException} and
      *     keeps the old configuration
      */
-    OwnConfigsFollower(BrokerConfigs byFile, int nodeId, Consumer<BrokerConfigs> changed) {
+    OwnConfigsListener(BrokerConfigs byFile, int nodeId, Consumer<BrokerConfigs> changed) {
         this.byFile = byFile;
         this.nodeId = nodeId;
         this.changed = changed;

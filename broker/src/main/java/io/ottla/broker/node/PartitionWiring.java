@@ -98,7 +98,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     @Override
     public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
         if (beforeStop == null) {
-            partitions.service().imageFollower().changed(after, delta);
+            partitions.service().imageListener().changed(after, delta);
             return;
         }
         CompletableFuture<Void> started = partitions.start(after, beforeStop, deletedTopics);

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * which owns the data folders, then does the slow work, one change after the other. Until a partition is open, requests
  * for it can wait in the shard's table.
  */
-public final class ImageFollower {
+public final class LogsImageListener {
     private final ClusterViews views;
     private final Partitions partitions;
     private final LogFolderOwner logs;
@@ -48,7 +48,7 @@ public final class ImageFollower {
      *     configuration changes
      * @param worker the keeper's thread, which runs tasks one at a time, in order
      */
-    ImageFollower(
+    LogsImageListener(
             ClusterViews views,
             Partitions partitions,
             LogFolderOwner logs,

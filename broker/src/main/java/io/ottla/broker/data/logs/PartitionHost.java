@@ -36,7 +36,7 @@ public final class PartitionHost {
 
     /**
      * Opens the logs that {@code image} places on this broker. Completes when all logs are open. Requests may come
-     * earlier, and then wait for their log. Pass later images to the service's {@link PartitionService#imageFollower
+     * earlier, and then wait for their log. Pass later images to the service's {@link PartitionService#imageListener
      * follower}.
      *
      * @param beforeStop the topics that the broker knew when it last stopped

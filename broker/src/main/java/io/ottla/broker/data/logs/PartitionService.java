@@ -40,7 +40,7 @@ public final class PartitionService {
     private final DiskWork closers;
     private final HousekeepingIntervals intervals;
     private final LogCleaner cleaner;
-    private final ImageFollower imageFollower;
+    private final LogsImageListener imageListener;
     private final List<Housekeeping> housekeepings = new ArrayList<>();
     private final List<ShardMoves> shardMoves = new ArrayList<>();
 
@@ -52,7 +52,7 @@ public final class PartitionService {
         this.intervals = intervals;
         this.cleaner = new LogCleaner(
                 cleaner, threads.cleaners(), keeper, store.partitions().shards().size());
-        this.imageFollower = new ImageFollower(
+        this.imageListener = new LogsImageListener(
                 store.views(), store.partitions(), store.logs(), store.moves(), this::configure, keeper);
     }
 
@@ -98,8 +98,8 @@ public final class PartitionService {
     }
 
     /** Applies changes of the cluster's image. */
-    public ImageFollower imageFollower() {
-        return imageFollower;
+    public LogsImageListener imageListener() {
+        return imageListener;
     }
 
     public LogDirReports reports() {
@@ -142,7 +142,7 @@ public final class PartitionService {
                     shardMoves.get(shard.index())::isMoving,
                     housekeeping::checkpointCleaner);
         }
-        return imageFollower.start(image, beforeStop, deletedTopics);
+        return imageListener.start(image, beforeStop, deletedTopics);
     }
 
     /**

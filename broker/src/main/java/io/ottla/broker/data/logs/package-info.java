@@ -2,7 +2,7 @@
  * Opens, recovers, moves, maintains, closes and deletes the logs of partitions, as the cluster's metadata image says.
  *
  * <pre>
- *   ClusterImage ──► ImageFollower ──► LogFolderOwner, StartupRecovery, ReplicaMoves  the keeper's thread: data folders
+ *   ClusterImage ──► LogsImageListener ──► LogFolderOwner, StartupRecovery, ReplicaMoves  the keeper's thread: data folders
  *                                           │ messages
  *                                           ▼
  *                                        PartitionLifecycle, Housekeeping, ShardMoves  each shard: its logs

@@ -84,7 +84,7 @@ public final class SimulatedBroker {
     private final ImageBuilder images;
     private final int nodeId;
     private final Random random;
-    private final List<BiConsumer<ClusterImage, ImageDelta>> imageFollowers = new ArrayList<>();
+    private final List<BiConsumer<ClusterImage, ImageDelta>> imageListeners = new ArrayList<>();
     private ClusterImage published;
     private long nowMs;
     private ConnectionInfo connection = newConnection();
@@ -313,7 +313,7 @@ public final class SimulatedBroker {
 
     /** Calls {@code follower} at every later change of the cluster image. The partitions get each change first. */
     public void follow(BiConsumer<ClusterImage, ImageDelta> follower) {
-        imageFollowers.add(follower);
+        imageListeners.add(follower);
     }
 
     /** Publishes the records that were applied since the last time, but runs nothing yet. */
@@ -321,8 +321,8 @@ public final class SimulatedBroker {
         ClusterImage before = published;
         published = images.image();
         ImageDelta delta = images.takeDelta(before);
-        service.imageFollower().changed(published, delta);
-        imageFollowers.forEach(follower -> follower.accept(published, delta));
+        service.imageListener().changed(published, delta);
+        imageListeners.forEach(follower -> follower.accept(published, delta));
     }
 
     private void publish() {
