@@ -21,6 +21,7 @@ final class LogState {
     final ProducerStateTable producers;
     final ProducerSnapshotFiles snapshots;
     final LogEpochs epochs;
+    final LogHealth health = new LogHealth();
     LogConfig config;
     long logStartOffset;
     long logEndOffset;

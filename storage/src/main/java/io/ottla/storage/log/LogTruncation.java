@@ -49,6 +49,7 @@ final class LogTruncation {
         log.logStartOffset = offset;
         log.highWatermark = Math.max(log.highWatermark, offset);
         log.epochs.startAt(offset);
+        log.health.keepWithin(offset, log.logEndOffset);
         log.producers.logStartAdvanced(offset);
     }
 
@@ -74,6 +75,7 @@ final class LogTruncation {
         log.logStartOffset = Math.min(log.logStartOffset, offset);
         log.highWatermark = Math.min(log.highWatermark, offset);
         log.epochs.endAt(offset);
+        log.health.keepWithin(log.logStartOffset, offset);
         if (!log.producers.undoFrom(offset)) {
             new ProducerReplay(log.producers, log.snapshots)
                     .rebuild(log.segments.all(), log.logStartOffset, offset, nowMs);
@@ -108,6 +110,7 @@ final class LogTruncation {
         log.logEndOffset = offset;
         log.highWatermark = offset;
         log.epochs.clear();
+        log.health.keepWithin(offset, offset);
         log.snapshots.deleteWhere(snapshot -> true);
         log.producers.clear(offset);
         flusher.noteRestarted(offset);

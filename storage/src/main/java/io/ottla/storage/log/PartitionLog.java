@@ -102,6 +102,10 @@ public final class PartitionLog {
         return log.epochs;
     }
 
+    public LogHealth health() {
+        return log.health;
+    }
+
     public OffsetSearch search() {
         return new OffsetSearch(log, guard);
     }

@@ -217,6 +217,13 @@ public final class PartitionService {
                 store.logs().checkpoints().store(OffsetCheckpoint.RECOVERY_POINT, partition.name(), offset, told));
     }
 
+    /**
+     * Stores the health of the partition's log. Then calls {@code stored} on the partition's shard. Called on that shard.
+     */
+    public void storeHealth(Partition partition, Runnable stored) {
+        storeRecoveryPoint(partition, stored);
+    }
+
     /** Runs {@link PartitionStore#closeDirs} on the {@link KeeperThread}. */
     void closeDirs(long brokerEpoch, boolean clean) {
         keeper.execute(() -> store.closeDirs(brokerEpoch, clean));
