@@ -123,7 +123,7 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
                 node.id(),
                 partitions.views().current().incarnationId(),
                 network.endpointsToRegister(),
-                FeaturePolicy.CURRENT.supported(),
+                FeaturePolicy.CURRENT.ofBroker(),
                 settings.node().rack(),
                 registered.ids(),
                 registered.cleanShutdownEpoch());

@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.FeatureRange;
 import io.ottla.controller.image.FeaturesImage;
 import io.ottla.controller.image.MetadataVersion;
@@ -43,6 +44,13 @@ public record FeaturePolicy(SortedMap<String, FeatureRange> supported) {
 
     public FeatureRange supported(String feature) {
         return supported.getOrDefault(feature, FeatureRange.DISABLED);
+    }
+
+    /** The features that a broker names in its registration. */
+    public SortedMap<String, FeatureRange> ofBroker() {
+        SortedMap<String, FeatureRange> features = new TreeMap<>(supported);
+        features.put(BrokerRegistration.HEALING_FEATURE, new FeatureRange((short) 0, (short) 1));
+        return features;
     }
 
     /** The level that this broker uses when the cluster has {@code level}. Never higher than this build supports. */

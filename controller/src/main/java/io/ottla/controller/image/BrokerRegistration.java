@@ -35,6 +35,12 @@ public record BrokerRegistration(
         List<Uuid> directories,
         Optional<List<Uuid>> cordonedDirectories) {
 
+    /**
+     * The feature by which a broker says that it {@link #heals}. It exists only in registrations: it is never finalised,
+     * and clients do not see it.
+     */
+    public static final String HEALING_FEATURE = "ottla.healing";
+
     private static final byte UNFENCE = -1;
     private static final byte FENCE = 1;
 
@@ -142,6 +148,14 @@ public record BrokerRegistration(
     /** Tells if the broker may lead partitions and be in sync: it is neither fenced nor shutting down. */
     public boolean isActive() {
         return !fenced && !inControlledShutdown;
+    }
+
+    /**
+     * Tells if the broker reports its logs while their partitions have no leader, and sends frequent heartbeats. Kafka's
+     * brokers do neither.
+     */
+    public boolean heals() {
+        return features.containsKey(HEALING_FEATURE);
     }
 
     /** Tells if a replica in {@code directory} can be read and written. */
