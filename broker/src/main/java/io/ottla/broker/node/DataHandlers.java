@@ -1,12 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.api.fetch.FetchHandler;
-import io.ottla.broker.api.log.AlterReplicaLogDirsHandler;
-import io.ottla.broker.api.log.DeleteRecordsHandler;
-import io.ottla.broker.api.log.DescribeLogDirsHandler;
-import io.ottla.broker.api.log.DescribeProducersHandler;
-import io.ottla.broker.api.log.ListOffsetsHandler;
-import io.ottla.broker.api.log.OffsetForLeaderEpochHandler;
+import io.ottla.broker.api.log.LogHandlers;
 import io.ottla.broker.api.produce.ProduceHandler;
 import io.ottla.broker.config.BrokerSettings;
 import io.ottla.broker.config.Settings;
@@ -16,6 +11,7 @@ import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -37,14 +33,10 @@ final class DataHandlers {
         Partitions partitions = service.partitions();
         ClusterViews views = service.views();
         BrokerSettings broker = settings.broker();
-        return List.of(
-                new ProduceHandler(partitions, views, guards, quotas, settings.compressionCheck()),
-                new FetchHandler(partitions, views, quotas, broker.fetchMaxBytes(), broker.fetchSessionSlots(), random),
-                new ListOffsetsHandler(partitions),
-                new OffsetForLeaderEpochHandler(partitions),
-                new DeleteRecordsHandler(partitions, service.logStarts()),
-                new DescribeLogDirsHandler(service.reports()),
-                new AlterReplicaLogDirsHandler(service.moves()),
-                new DescribeProducersHandler(partitions));
+        List<ApiHandler<?, ?>> handlers = new ArrayList<>(LogHandlers.of(service));
+        handlers.add(new ProduceHandler(partitions, views, guards, quotas, settings.compressionCheck()));
+        handlers.add(new FetchHandler(
+                partitions, views, quotas, broker.fetchMaxBytes(), broker.fetchSessionSlots(), random));
+        return handlers;
     }
 }

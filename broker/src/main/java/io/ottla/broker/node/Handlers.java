@@ -1,18 +1,15 @@
 package io.ottla.broker.node;
 
-import io.ottla.broker.api.config.AlterConfigsHandler;
+import io.ottla.broker.api.config.ConfigHandlers;
 import io.ottla.broker.api.config.ConfigOfThisBroker;
-import io.ottla.broker.api.config.DescribeClientQuotasHandler;
-import io.ottla.broker.api.config.IncrementalAlterConfigsHandler;
-import io.ottla.broker.api.config.ListConfigResourcesHandler;
+import io.ottla.broker.api.control.ControlHandlers;
 import io.ottla.broker.api.discovery.ApiVersionsHandler;
 import io.ottla.broker.api.discovery.AutoCreation;
-import io.ottla.broker.api.discovery.BrokerMembers;
-import io.ottla.broker.api.discovery.DescribeClusterHandler;
-import io.ottla.broker.api.discovery.DescribeTopicPartitionsHandler;
-import io.ottla.broker.api.discovery.FindCoordinatorHandler;
-import io.ottla.broker.api.discovery.MetadataHandler;
+import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.discovery.NodeAddresses;
+import io.ottla.broker.api.quorum.QuorumHandlers;
+import io.ottla.broker.api.security.SecurityHandlers;
+import io.ottla.broker.api.topic.TopicHandlers;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.control.link.BrokerCommands;
@@ -24,7 +21,6 @@ import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsException;
 import io.ottla.broker.net.tls.TlsSettings;
-import io.ottla.broker.observe.logging.LogLevels;
 import io.ottla.controller.Controller;
 import io.ottla.controller.configdef.BrokerConfigs;
 import java.util.ArrayList;
@@ -59,9 +55,22 @@ final class Handlers {
         this.settings = settings;
         this.controller = controller;
         this.commands = commands;
-        all.addAll(cluster(addresses));
-        all.addAll(admin());
-        all.addAll(SecurityHandlers.of(settings, controller));
+        ConfigOfThisBroker ownConfig = new ConfigOfThisBroker(
+                settings.node().nodeId(), settings.configs(), controller::image, this::refusalOfTls);
+        all.addAll(discovery(addresses));
+        all.addAll(ofEveryNode(settings, controller, ownConfig));
+        all.addAll(ConfigHandlers.ofBroker(controller, ownConfig));
+    }
+
+    /** The handlers that brokers and controllers have in common. */
+    static List<ApiHandler<?, ?>> ofEveryNode(Settings settings, Controller controller, ConfigOfThisBroker ownConfig) {
+        List<ApiHandler<?, ?>> handlers = new ArrayList<>();
+        handlers.addAll(
+                TopicHandlers.of(controller, ownConfig::now, settings.broker().deleteTopics()));
+        handlers.addAll(SecurityHandlers.of(controller, settings.configs()));
+        handlers.addAll(ControlHandlers.forAdministrators(controller));
+        handlers.addAll(QuorumHandlers.forReaders(controller));
+        return handlers;
     }
 
     void add(List<ApiHandler<?, ?>> handlers) {
@@ -77,23 +86,17 @@ final class Handlers {
         return new HandlerTable(offered);
     }
 
-    private List<ApiHandler<?, ?>> cluster(NodeAddresses addresses) {
+    private List<ApiHandler<?, ?>> discovery(NodeAddresses addresses) {
         Optional<AutoCreation> autoCreation = settings.broker().autoCreateTopics()
                 ? Optional.of(new AutoCreation(commands::createTopics))
                 : Optional.empty();
-        return List.of(
-                new MetadataHandler(controller::image, addresses, autoCreation),
-                new DescribeClusterHandler(new BrokerMembers(controller::image, addresses)),
-                new DescribeTopicPartitionsHandler(
-                        controller::image, addresses, settings.broker().maxRequestPartitions()),
-                new FindCoordinatorHandler(
-                        controller::image,
-                        addresses,
-                        offsetsTopic(),
-                        InternalTopicCreation.ofTransactions(
-                                commands::createTopics, settings.transactions(), this::brokers)),
-                new ListConfigResourcesHandler(controller::image),
-                new DescribeClientQuotasHandler(controller::image));
+        return DiscoveryHandlers.ofBroker(
+                controller::image,
+                addresses,
+                autoCreation,
+                offsetsTopic(),
+                InternalTopicCreation.ofTransactions(commands::createTopics, settings.transactions(), this::brokers),
+                settings.broker().maxRequestPartitions());
     }
 
     private InternalTopicCreation offsetsTopic() {
@@ -116,15 +119,6 @@ final class Handlers {
         return settings.node().isController()
                 ? Math.max(registered, controller.quorum().voters().size())
                 : registered;
-    }
-
-    private List<ApiHandler<?, ?>> admin() {
-        ConfigOfThisBroker ownConfig = new ConfigOfThisBroker(
-                settings.node().nodeId(), settings.configs(), controller::image, this::refusalOfTls);
-        List<ApiHandler<?, ?>> handlers = new ArrayList<>(AdminHandlers.of(settings, controller, ownConfig));
-        handlers.add(new AlterConfigsHandler(controller, ownConfig));
-        handlers.add(new IncrementalAlterConfigsHandler(controller, ownConfig, LogLevels.ofThisProcess()));
-        return handlers;
     }
 
     /** The reason why the broker could not use the keys and certificates of a changed configuration. */

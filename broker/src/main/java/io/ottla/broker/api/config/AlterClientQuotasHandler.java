@@ -29,10 +29,10 @@ import java.util.Optional;
  * AlterClientQuotas, versions 0 and 1 (KIP-546): sets and removes quotas of users, client ids, pairs of both, and IP
  * addresses. The response has one result for each entity, in the order in which the request first names them.
  */
-public final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuotasRequest, AlterClientQuotasResponse> {
+final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuotasRequest, AlterClientQuotasResponse> {
     private final Controller controller;
 
-    public AlterClientQuotasHandler(Controller controller) {
+    AlterClientQuotasHandler(Controller controller) {
         this.controller = controller;
     }
 

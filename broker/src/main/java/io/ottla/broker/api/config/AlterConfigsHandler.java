@@ -30,13 +30,13 @@ import java.util.function.Function;
  * that the request does not name are removed. A resource can be a topic, this broker, the default of all brokers, a
  * group or a subscription to client metrics, but not a logger.
  */
-public final class AlterConfigsHandler implements SharedHandler<AlterConfigsRequest, AlterConfigsResponse> {
+final class AlterConfigsHandler implements SharedHandler<AlterConfigsRequest, AlterConfigsResponse> {
 
     private final ActiveController controller;
     private final Optional<ConfigOfThisBroker> config;
 
     /** Creates the handler for the clients of a broker. */
-    public AlterConfigsHandler(Controller controller, ConfigOfThisBroker config) {
+    AlterConfigsHandler(Controller controller, ConfigOfThisBroker config) {
         this.controller = controller;
         this.config = Optional.of(config);
     }
@@ -45,7 +45,7 @@ public final class AlterConfigsHandler implements SharedHandler<AlterConfigsRequ
      * Creates the handler for the controllers' listener. It does not check changes to a broker's configuration, since
      * brokers do so before they forward a request.
      */
-    public AlterConfigsHandler(ActiveController controller) {
+    AlterConfigsHandler(ActiveController controller) {
         this.controller = controller;
         this.config = Optional.empty();
     }

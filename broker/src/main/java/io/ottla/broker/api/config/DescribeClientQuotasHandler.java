@@ -25,11 +25,11 @@ import java.util.function.Supplier;
  * DescribeClientQuotas, versions 0 and 1 (KIP-546): returns the quotas of the entities that match a filter, sorted by
  * entity and key.
  */
-public final class DescribeClientQuotasHandler
+final class DescribeClientQuotasHandler
         implements ApiHandler<DescribeClientQuotasRequest, DescribeClientQuotasResponse> {
     private final Supplier<ClusterImage> images;
 
-    public DescribeClientQuotasHandler(Supplier<ClusterImage> images) {
+    DescribeClientQuotasHandler(Supplier<ClusterImage> images) {
         this.images = images;
     }
 

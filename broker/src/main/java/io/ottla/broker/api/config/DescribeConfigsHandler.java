@@ -38,7 +38,7 @@ import java.util.function.UnaryOperator;
  * <p>A small request can ask for a very large response. Unlike Kafka, Ottla limits the size of a response. Resources
  * beyond the limit get an error.
  */
-public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest, DescribeConfigsResponse> {
+final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest, DescribeConfigsResponse> {
 
     /**
      * Limits the size of a response. In memory, the response takes several times this size. A topic takes little more
@@ -56,7 +56,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     private final LogLevels logLevels;
     private final long answerBytesMax;
 
-    public DescribeConfigsHandler(ConfigOfThisBroker config, LogLevels logLevels) {
+    DescribeConfigsHandler(ConfigOfThisBroker config, LogLevels logLevels) {
         this(config, logLevels, ANSWER_BYTES_MAX);
     }
 

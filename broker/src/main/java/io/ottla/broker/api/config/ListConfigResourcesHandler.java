@@ -24,12 +24,11 @@ import java.util.function.Supplier;
  * running brokers are listed. Groups and subscriptions to client metrics are listed only if they have a configuration.
  * Version 0 lists only subscriptions to client metrics.
  */
-public final class ListConfigResourcesHandler
-        implements ApiHandler<ListConfigResourcesRequest, ListConfigResourcesResponse> {
+final class ListConfigResourcesHandler implements ApiHandler<ListConfigResourcesRequest, ListConfigResourcesResponse> {
 
     private final Supplier<ClusterImage> image;
 
-    public ListConfigResourcesHandler(Supplier<ClusterImage> image) {
+    ListConfigResourcesHandler(Supplier<ClusterImage> image) {
         this.image = image;
     }
 

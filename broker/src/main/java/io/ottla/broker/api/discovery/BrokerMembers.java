@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Describes the cluster's brokers, with their addresses on the client's listener. */
-public record BrokerMembers(Supplier<ClusterImage> images, NodeAddresses addresses) implements ClusterMembers {
+record BrokerMembers(Supplier<ClusterImage> images, NodeAddresses addresses) implements ClusterMembers {
     @Override
     public Kind kind() {
         return Kind.BROKER;

@@ -7,7 +7,7 @@ import io.ottla.wire.message.DescribeClusterResponse;
  * Lists the nodes for answers to DescribeCluster. A controller's listener returns the controllers. All other listeners
  * return the brokers.
  */
-public interface ClusterMembers {
+interface ClusterMembers {
 
     /** The kinds of nodes. */
     enum Kind {

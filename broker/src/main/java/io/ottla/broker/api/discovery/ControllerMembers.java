@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * <p>The voters stand in while this node knows no registrations: before it has read the metadata, and below {@code
  * metadata.version} 3.7.
  */
-public record ControllerMembers(Metadata metadata) implements ClusterMembers {
+record ControllerMembers(Metadata metadata) implements ClusterMembers {
     private static final int NO_CONTROLLER = -1;
 
     @Override

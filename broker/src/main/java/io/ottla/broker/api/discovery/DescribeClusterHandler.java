@@ -15,11 +15,11 @@ import java.util.Optional;
  * DescribeCluster, versions 0 to 2: returns the cluster's id, and its brokers or its controllers. A broker's listener
  * describes only brokers, and a controller's listener only controllers.
  */
-public final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest, DescribeClusterResponse> {
+final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest, DescribeClusterResponse> {
     private final ClusterMembers members;
 
     /** @param members the nodes that the listener describes */
-    public DescribeClusterHandler(ClusterMembers members) {
+    DescribeClusterHandler(ClusterMembers members) {
         this.members = members;
     }
 

@@ -24,14 +24,14 @@ import java.util.function.Supplier;
  * the order of their names. A request without names asks for all topics. If partitions are left, the response contains
  * a cursor. The client's next request begins at the cursor.
  */
-public final class DescribeTopicPartitionsHandler
+final class DescribeTopicPartitionsHandler
         implements ApiHandler<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse> {
     private final Supplier<ClusterImage> images;
     private final NodeAddresses addresses;
     private final int partitionsMax;
 
     /** @param partitionsMax the most partitions in a response, whatever limit the client sets */
-    public DescribeTopicPartitionsHandler(Supplier<ClusterImage> images, NodeAddresses addresses, int partitionsMax) {
+    DescribeTopicPartitionsHandler(Supplier<ClusterImage> images, NodeAddresses addresses, int partitionsMax) {
         this.images = images;
         this.addresses = addresses;
         this.partitionsMax = partitionsMax;

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * <p>From version 6 on, clients can ask about share partitions. Ottla has no coordinator for them. It answers
  * {@code COORDINATOR_NOT_AVAILABLE}, so clients ask again.
  */
-public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest, FindCoordinatorResponse> {
+final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest, FindCoordinatorResponse> {
     private static final int FIRST_VERSION_OF_MANY_KEYS = 4;
     private static final int FIRST_VERSION_WITH_SHARE = 6;
     private static final int NO_NODE = -1;
@@ -46,7 +46,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     private final InternalTopicCreation ofGroups;
     private final InternalTopicCreation ofTransactions;
 
-    public FindCoordinatorHandler(
+    FindCoordinatorHandler(
             Supplier<ClusterImage> images,
             NodeAddresses addresses,
             InternalTopicCreation ofGroups,

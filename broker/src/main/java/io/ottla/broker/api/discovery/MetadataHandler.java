@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * <p>Missing topics are created if the broker's settings and the client allow it. The response then waits until they
  * exist.
  */
-public final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataResponse> {
+final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataResponse> {
     private static final int QUICK_PARTITIONS_MAX = 5_000;
     private static final int FIRST_VERSION_WITH_OPERATIONS = 8;
     private static final int LAST_VERSION_WITH_CLUSTER_OPERATIONS = 10;
@@ -41,8 +41,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest, Metada
     private final Optional<AutoCreation> autoCreation;
 
     /** @param autoCreation empty when the broker's settings do not allow it */
-    public MetadataHandler(
-            Supplier<ClusterImage> images, NodeAddresses addresses, Optional<AutoCreation> autoCreation) {
+    MetadataHandler(Supplier<ClusterImage> images, NodeAddresses addresses, Optional<AutoCreation> autoCreation) {
         this.images = images;
         this.addresses = addresses;
         this.autoCreation = autoCreation;

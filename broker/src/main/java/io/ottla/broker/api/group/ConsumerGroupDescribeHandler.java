@@ -24,12 +24,12 @@ import java.util.stream.Stream;
  * ConsumerGroupDescribe, versions 0 and 1: describes groups of the consumer protocol, and their members (KIP-848). Each
  * group is described by its coordinator.
  */
-public final class ConsumerGroupDescribeHandler
+final class ConsumerGroupDescribeHandler
         implements ApiHandler<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> {
     private final GroupRequests groups;
     private final ConsumerProtocol protocol;
 
-    public ConsumerGroupDescribeHandler(GroupRequests groups, ConsumerProtocol protocol) {
+    ConsumerGroupDescribeHandler(GroupRequests groups, ConsumerProtocol protocol) {
         this.groups = groups;
         this.protocol = protocol;
     }

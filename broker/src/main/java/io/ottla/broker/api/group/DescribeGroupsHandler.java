@@ -19,12 +19,12 @@ import java.util.Optional;
  * DescribeGroups, versions 0 to 6: describes groups of the classic protocol, and their members. Each group is described
  * by its coordinator.
  */
-public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, DescribeGroupsResponse> {
+final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, DescribeGroupsResponse> {
     private static final int FIRST_VERSION_WITH_OPERATIONS = 3;
 
     private final GroupRequests groups;
 
-    public DescribeGroupsHandler(GroupRequests groups) {
+    DescribeGroupsHandler(GroupRequests groups) {
         this.groups = groups;
     }
 

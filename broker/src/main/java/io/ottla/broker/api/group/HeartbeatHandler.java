@@ -15,10 +15,10 @@ import java.util.Optional;
  * Heartbeat, versions 0 to 4: a member that uses the classic protocol shows that it is alive. The group's coordinator
  * answers.
  */
-public final class HeartbeatHandler implements ApiHandler<HeartbeatRequest, HeartbeatResponse> {
+final class HeartbeatHandler implements ApiHandler<HeartbeatRequest, HeartbeatResponse> {
     private final GroupRequests groups;
 
-    public HeartbeatHandler(GroupRequests groups) {
+    HeartbeatHandler(GroupRequests groups) {
         this.groups = groups;
     }
 

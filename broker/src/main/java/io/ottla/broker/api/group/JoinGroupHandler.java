@@ -15,13 +15,13 @@ import java.util.Optional;
  * JoinGroup, versions 0 to 9: lets a member join a classic group. The answer comes when all members have joined, or
  * when the rebalance timeout ends.
  */
-public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, JoinGroupResponse> {
+final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, JoinGroupResponse> {
     /** Since this version, the name of the protocol may be missing. */
     private static final int FIRST_VERSION_WITHOUT_PROTOCOL = 7;
 
     private final GroupRequests groups;
 
-    public JoinGroupHandler(GroupRequests groups) {
+    JoinGroupHandler(GroupRequests groups) {
         this.groups = groups;
     }
 

@@ -12,10 +12,10 @@ import io.ottla.wire.message.LeaveGroupResponse;
 import java.util.Optional;
 
 /** LeaveGroup, versions 0 to 5: removes members from a group. Before version 3, a request names only one member. */
-public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, LeaveGroupResponse> {
+final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, LeaveGroupResponse> {
     private final GroupRequests groups;
 
-    public LeaveGroupHandler(GroupRequests groups) {
+    LeaveGroupHandler(GroupRequests groups) {
         this.groups = groups;
     }
 

@@ -20,10 +20,10 @@ import java.util.Optional;
 /**
  * ListGroups, versions 0 to 5: lists all groups that this broker coordinates, or those with certain states and types.
  */
-public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, ListGroupsResponse> {
+final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, ListGroupsResponse> {
     private final GroupRequests groups;
 
-    public ListGroupsHandler(GroupRequests groups) {
+    ListGroupsHandler(GroupRequests groups) {
         this.groups = groups;
     }
 

@@ -26,11 +26,11 @@ import java.util.function.Supplier;
  * OffsetDelete, version 0: deletes committed offsets of a group. This handler refuses unknown partitions, and topics
  * that the client may not read. The group's coordinator refuses topics to which the group is subscribed.
  */
-public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest, OffsetDeleteResponse> {
+final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest, OffsetDeleteResponse> {
     private final GroupRequests groups;
     private final Supplier<ClusterImage> images;
 
-    public OffsetDeleteHandler(GroupRequests groups, Supplier<ClusterImage> images) {
+    OffsetDeleteHandler(GroupRequests groups, Supplier<ClusterImage> images) {
         this.groups = groups;
         this.images = images;
     }

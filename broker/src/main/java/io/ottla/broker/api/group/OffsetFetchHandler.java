@@ -29,13 +29,13 @@ import java.util.function.Supplier;
  * several groups. Since version 10, requests contain topic ids instead of names. A null list of topics asks for all
  * offsets of the group.
  */
-public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetFetchResponse> {
+final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetFetchResponse> {
     private static final int FIRST_VERSION_BY_ID = 10;
 
     private final GroupRequests groups;
     private final Supplier<ClusterImage> images;
 
-    public OffsetFetchHandler(GroupRequests groups, Supplier<ClusterImage> images) {
+    OffsetFetchHandler(GroupRequests groups, Supplier<ClusterImage> images) {
         this.groups = groups;
         this.images = images;
     }

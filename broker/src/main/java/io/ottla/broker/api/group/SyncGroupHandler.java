@@ -15,13 +15,13 @@ import java.util.Optional;
  * SyncGroup, versions 0 to 5: a member of the classic protocol asks for its assignment. In a classic group, the leader
  * sends the assignments in its own request. The other members wait for that request.
  */
-public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, SyncGroupResponse> {
+final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, SyncGroupResponse> {
     /** Since this version, a member must name the protocol that it believes was chosen. */
     private static final int FIRST_VERSION_WITH_PROTOCOL = 5;
 
     private final GroupRequests groups;
 
-    public SyncGroupHandler(GroupRequests groups) {
+    SyncGroupHandler(GroupRequests groups) {
         this.groups = groups;
     }
 

@@ -29,11 +29,11 @@ import java.util.Optional;
  * AlterUserScramCredentials, version 0 (KIP-554): stores and deletes the SCRAM credentials of users. As in Kafka, the
  * credentials are kept in the metadata log.
  */
-public final class AlterUserScramCredentialsHandler
+final class AlterUserScramCredentialsHandler
         implements ApiHandler<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse> {
     private final Controller controller;
 
-    public AlterUserScramCredentialsHandler(Controller controller) {
+    AlterUserScramCredentialsHandler(Controller controller) {
         this.controller = controller;
     }
 

@@ -24,10 +24,10 @@ import java.util.Optional;
  * CreateAcls, versions 1 to 3: adds access control lists. The active controller checks and stores them. A broker
  * without an authorizer answers with SECURITY_DISABLED.
  */
-public final class CreateAclsHandler implements ApiHandler<CreateAclsRequest, CreateAclsResponse> {
+final class CreateAclsHandler implements ApiHandler<CreateAclsRequest, CreateAclsResponse> {
     private final ActiveController controller;
 
-    public CreateAclsHandler(ActiveController controller) {
+    CreateAclsHandler(ActiveController controller) {
         this.controller = controller;
     }
 

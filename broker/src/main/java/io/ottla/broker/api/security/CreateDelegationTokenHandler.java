@@ -23,13 +23,13 @@ import java.util.Optional;
  * has the token's secret. To create a token for another user, a client needs the right {@code CREATE_TOKENS} for that
  * user (KIP-373).
  */
-public final class CreateDelegationTokenHandler
+final class CreateDelegationTokenHandler
         implements ApiHandler<CreateDelegationTokenRequest, CreateDelegationTokenResponse> {
     private static final int FIRST_VERSION_WITH_REQUESTER = 3;
 
     private final ActiveController controller;
 
-    public CreateDelegationTokenHandler(ActiveController controller) {
+    CreateDelegationTokenHandler(ActiveController controller) {
         this.controller = controller;
     }
 

@@ -26,10 +26,10 @@ import java.util.Optional;
  * DeleteAcls, versions 1 to 3: lets the controller remove the access control lists that match a filter. Without an
  * authorizer, the answer is that security is disabled.
  */
-public final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, DeleteAclsResponse> {
+final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, DeleteAclsResponse> {
     private final ActiveController controller;
 
-    public DeleteAclsHandler(ActiveController controller) {
+    DeleteAclsHandler(ActiveController controller) {
         this.controller = controller;
     }
 

@@ -26,10 +26,10 @@ import java.util.function.Supplier;
  * DescribeAcls, versions 1 to 3: lists the access control lists that match a filter. Without an authorizer, the answer
  * is that security is disabled.
  */
-public final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequest, DescribeAclsResponse> {
+final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequest, DescribeAclsResponse> {
     private final Supplier<ClusterImage> images;
 
-    public DescribeAclsHandler(Supplier<ClusterImage> images) {
+    DescribeAclsHandler(Supplier<ClusterImage> images) {
         this.images = images;
     }
 

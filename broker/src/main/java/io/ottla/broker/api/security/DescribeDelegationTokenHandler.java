@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * DescribeDelegationToken, versions 1 to 3: lists tokens for logging in, with their secrets (KIP-48). A client sees the
  * tokens that it owns, requested or may renew. ACLs may let it see more tokens.
  */
-public final class DescribeDelegationTokenHandler
+final class DescribeDelegationTokenHandler
         implements ApiHandler<DescribeDelegationTokenRequest, DescribeDelegationTokenResponse> {
     private static final int FIRST_VERSION_WITH_REQUESTER = 3;
 
@@ -34,7 +34,7 @@ public final class DescribeDelegationTokenHandler
     private final Optional<TokenKey> key;
 
     /** @param key computes the secrets of tokens; empty if tokens are disabled on this node */
-    public DescribeDelegationTokenHandler(Supplier<ClusterImage> images, Optional<TokenKey> key) {
+    DescribeDelegationTokenHandler(Supplier<ClusterImage> images, Optional<TokenKey> key) {
         this.images = images;
         this.key = key;
     }

@@ -13,10 +13,10 @@ import io.ottla.wire.message.ExpireDelegationTokenResponse;
  * ExpireDelegationToken, versions 1 and 2: sets when a token for logging in expires, or ends it at once (KIP-48). This
  * is allowed only to the token's owner and renewers.
  */
-public final class ExpireDelegationTokenHandler
+final class ExpireDelegationTokenHandler
         extends DelegationTokenExpiryHandler<ExpireDelegationTokenRequest, ExpireDelegationTokenResponse> {
 
-    public ExpireDelegationTokenHandler(ActiveController controller) {
+    ExpireDelegationTokenHandler(ActiveController controller) {
         super(controller);
     }
 

@@ -13,10 +13,10 @@ import io.ottla.wire.message.RenewDelegationTokenResponse;
  * RenewDelegationToken, versions 1 and 2: sets a later time of expiry for a delegation token (KIP-48). Clients log in
  * with such tokens.
  */
-public final class RenewDelegationTokenHandler
+final class RenewDelegationTokenHandler
         extends DelegationTokenExpiryHandler<RenewDelegationTokenRequest, RenewDelegationTokenResponse> {
 
-    public RenewDelegationTokenHandler(ActiveController controller) {
+    RenewDelegationTokenHandler(ActiveController controller) {
         super(controller);
     }
 

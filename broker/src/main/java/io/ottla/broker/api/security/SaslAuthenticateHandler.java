@@ -14,7 +14,7 @@ import java.util.Optional;
  * SaslAuthenticate, versions 0 to 2: a message of a login. While a client logs in, its listener answers these requests
  * itself. Requests outside of a login come here and are refused.
  */
-public final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateRequest, SaslAuthenticateResponse> {
+final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateRequest, SaslAuthenticateResponse> {
 
     @Override
     public ApiKey key() {

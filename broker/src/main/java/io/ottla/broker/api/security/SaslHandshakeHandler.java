@@ -14,7 +14,7 @@ import java.util.Optional;
  * SaslHandshake, versions 0 and 1: begins a login. {@code SaslLogin} answers the valid requests. This handler refuses
  * the rest, for example on a listener without logins.
  */
-public final class SaslHandshakeHandler implements ApiHandler<SaslHandshakeRequest, SaslHandshakeResponse> {
+final class SaslHandshakeHandler implements ApiHandler<SaslHandshakeRequest, SaslHandshakeResponse> {
 
     @Override
     public ApiKey key() {

@@ -28,11 +28,11 @@ import java.util.Optional;
  * AlterPartitionReassignments, versions 0 and 1 (KIP-455): gives partitions other replicas, or cancels such a change.
  * Since version 1, a request can forbid to change the number of replicas.
  */
-public final class AlterPartitionReassignmentsHandler
+final class AlterPartitionReassignmentsHandler
         implements ApiHandler<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> {
     private final Controller controller;
 
-    public AlterPartitionReassignmentsHandler(Controller controller) {
+    AlterPartitionReassignmentsHandler(Controller controller) {
         this.controller = controller;
     }
 

@@ -24,10 +24,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** CreatePartitions, versions 0 to 3: adds partitions to topics. */
-public final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsRequest, CreatePartitionsResponse> {
+final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsRequest, CreatePartitionsResponse> {
     private final Controller controller;
 
-    public CreatePartitionsHandler(Controller controller) {
+    CreatePartitionsHandler(Controller controller) {
         this.controller = controller;
     }
 

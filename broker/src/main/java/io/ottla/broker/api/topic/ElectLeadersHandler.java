@@ -26,7 +26,7 @@ import java.util.Optional;
  * ElectLeaders, versions 0 to 2: elects other leaders for partitions. Version 0 can only elect the preferred leader,
  * and has no field for an error of the whole request.
  */
-public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest, ElectLeadersResponse> {
+final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest, ElectLeadersResponse> {
     private static final int PREFERRED = 0;
     private static final int UNCLEAN = 1;
     /** The first version whose response has an error of the whole request. */
@@ -34,7 +34,7 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
 
     private final Controller controller;
 
-    public ElectLeadersHandler(Controller controller) {
+    ElectLeadersHandler(Controller controller) {
         this.controller = controller;
     }
 

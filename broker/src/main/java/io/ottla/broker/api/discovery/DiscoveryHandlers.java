@@ -1,0 +1,33 @@
+package io.ottla.broker.api.discovery;
+
+import io.ottla.broker.coordinator.InternalTopicCreation;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.controller.Controller;
+import io.ottla.controller.image.ClusterImage;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The handlers of the APIs by which clients find nodes, partitions and coordinators. {@link ApiVersionsHandler} is created apart, since it lists the handlers of all families. */
+public final class DiscoveryHandlers {
+    private DiscoveryHandlers() {}
+
+    /** @param partitionsMax the most partitions in one answer to DescribeTopicPartitions */
+    public static List<ApiHandler<?, ?>> ofBroker(
+            Supplier<ClusterImage> images,
+            NodeAddresses addresses,
+            Optional<AutoCreation> autoCreation,
+            InternalTopicCreation offsetsTopic,
+            InternalTopicCreation transactionsTopic,
+            int partitionsMax) {
+        return List.of(
+                new MetadataHandler(images, addresses, autoCreation),
+                new DescribeClusterHandler(new BrokerMembers(images, addresses)),
+                new DescribeTopicPartitionsHandler(images, addresses, partitionsMax),
+                new FindCoordinatorHandler(images, addresses, offsetsTopic, transactionsTopic));
+    }
+
+    public static List<ApiHandler<?, ?>> ofController(Controller controller) {
+        return List.of(new DescribeClusterHandler(new ControllerMembers(controller)));
+    }
+}

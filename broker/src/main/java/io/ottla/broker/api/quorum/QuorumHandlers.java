@@ -1,0 +1,32 @@
+package io.ottla.broker.api.quorum;
+
+import io.ottla.broker.control.quorum.InboundRequests;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.controller.Controller;
+import java.util.List;
+
+/** The handlers of the APIs of the controllers' quorum. */
+public final class QuorumHandlers {
+    private QuorumHandlers() {}
+
+    /** The messages of Raft. Only controllers offer them. */
+    public static List<ApiHandler<?, ?>> forMembers(InboundRequests quorum) {
+        return List.of(
+                new RaftHandler(RaftHandler.Api.VOTE, quorum),
+                new RaftHandler(RaftHandler.Api.BEGIN_QUORUM_EPOCH, quorum),
+                new RaftHandler(RaftHandler.Api.END_QUORUM_EPOCH, quorum),
+                new RaftHandler(RaftHandler.Api.FETCH, quorum),
+                new RaftHandler(RaftHandler.Api.FETCH_SNAPSHOT, quorum),
+                new UpdateRaftVoterHandler(quorum));
+    }
+
+    /** The requests that only read. Every node offers them, also one that no other can join. */
+    public static List<ApiHandler<?, ?>> forReaders(Controller controller) {
+        return List.of(new DescribeQuorumHandler(controller::quorum));
+    }
+
+    /** The requests that add and remove voters. Brokers and controllers of a cluster offer them. */
+    public static List<ApiHandler<?, ?>> forVoters(InboundRequests quorum, String listener) {
+        return List.of(new AddRaftVoterHandler(quorum, listener), new RemoveRaftVoterHandler(quorum, listener));
+    }
+}
