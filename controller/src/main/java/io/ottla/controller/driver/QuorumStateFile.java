@@ -5,6 +5,8 @@ import io.ottla.controller.raft.ReplicaKey;
 import io.ottla.controller.raft.VoterSet;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.json.Json;
+import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,8 +82,8 @@ final class QuorumStateFile {
         }
         String text = StandardCharsets.UTF_8.decode(content.get()).toString();
         try {
-            return Optional.of(meaning.apply(FlatJson.parseObject(text)));
-        } catch (IllegalArgumentException | ArithmeticException | ClassCastException damage) {
+            return Optional.of(meaning.apply(Json.object(text)));
+        } catch (Json.InvalidJsonException | IllegalArgumentException | ArithmeticException damage) {
             LOG.warn("{} is damaged: {}", file, damage.getMessage());
             return Optional.empty();
         }
@@ -90,8 +91,10 @@ final class QuorumStateFile {
 
     private static List<Integer> voters(Map<String, Object> fields) {
         List<Integer> ids = new ArrayList<>();
-        for (Object voter : (List<?>) fields.getOrDefault("currentVoters", List.of())) {
-            ids.add(number((Map<?, ?>) voter, "voterId"));
+        if (fields.get("currentVoters") instanceof List<?> voters) {
+            for (Object voter : voters) {
+                ids.add(number(voter, "voterId"));
+            }
         }
         return ids;
     }
@@ -104,15 +107,15 @@ final class QuorumStateFile {
         int leaderId = number(fields, "leaderId");
         int votedId = number(fields, "votedId");
         Uuid votedDirectory =
-                version == 0 ? Uuid.ZERO : Uuid.parse((String) fields.getOrDefault("votedDirectoryId", ""));
+                version == 0 ? Uuid.ZERO : Uuid.parse(fields.get("votedDirectoryId") instanceof String id ? id : "");
         return new ElectionState(
                 number(fields, "leaderEpoch"),
                 leaderId == NO_NODE ? OptionalInt.empty() : OptionalInt.of(leaderId),
                 votedId == NO_NODE ? Optional.empty() : Optional.of(new ReplicaKey(votedId, votedDirectory)));
     }
 
-    private static int number(Map<?, ?> fields, String name) {
-        if (fields.get(name) instanceof Long number) {
+    private static int number(Object object, String name) {
+        if (object instanceof Map<?, ?> fields && fields.get(name) instanceof Long number) {
             return Math.toIntExact(number);
         }
         throw new IllegalArgumentException("no number in the field " + name);
@@ -122,18 +125,16 @@ final class QuorumStateFile {
     void write(ElectionState state, VoterSet voters, short kraftVersion) throws IOException {
         int leaderId = state.leaderId().orElse(NO_NODE);
         int votedId = state.votedFor().map(ReplicaKey::id).orElse(NO_NODE);
-        String text;
+        JsonObject json = kraftVersion == 0 ? new JsonObject().put("clusterId", "") : new JsonObject();
+        json.put("leaderId", leaderId).put("leaderEpoch", state.epoch()).put("votedId", votedId);
         if (kraftVersion == 0) {
-            String ids =
-                    voters.ids().stream().map(id -> "{\"voterId\":" + id + "}").collect(Collectors.joining(","));
-            text = "{\"clusterId\":\"\",\"leaderId\":" + leaderId + ",\"leaderEpoch\":" + state.epoch()
-                    + ",\"votedId\":" + votedId + ",\"appliedOffset\":0,\"currentVoters\":[" + ids
-                    + "],\"data_version\":0}";
+            json.put("appliedOffset", 0)
+                    .put("currentVoters", voters.ids(), id -> new JsonObject().put("voterId", id))
+                    .put("data_version", 0);
         } else {
             Uuid votedDirectory = state.votedFor().map(ReplicaKey::directoryId).orElse(Uuid.ZERO);
-            text = "{\"leaderId\":" + leaderId + ",\"leaderEpoch\":" + state.epoch() + ",\"votedId\":" + votedId
-                    + ",\"votedDirectoryId\":\"" + votedDirectory + "\",\"data_version\":1}";
+            json.put("votedDirectoryId", votedDirectory.toString()).put("data_version", 1);
         }
-        AtomicFile.replace(disk, file, StandardCharsets.UTF_8.encode(text));
+        AtomicFile.replace(disk, file, ByteBuffer.wrap(json.toBytes()));
     }
 }

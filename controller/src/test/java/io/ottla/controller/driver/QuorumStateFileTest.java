@@ -104,6 +104,7 @@ final class QuorumStateFileTest {
                 "",
                 "{}",
                 "[1]",
+                "{\"leaderId\":1,\"leaderEpoch\":2,\"votedId\":-1,\"votedDirectoryId\":null,\"data_version\":1}",
                 "{\"leaderId\":1",
                 "{\"leaderId\":1,\"leaderEpoch\":2,\"votedId\":-1,\"data_version\":7}",
                 "{\"leaderId\":1,\"leaderEpoch\":2,\"votedId\":-1,\"data_version\":1}",

@@ -2,14 +2,14 @@ package io.ottla.storage.dirs;
 
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.json.Json;
+import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The file {@code .kafka_cleanshutdown}, which a broker writes to a data folder when it stops cleanly. It holds the
@@ -19,11 +19,10 @@ import java.util.regex.Pattern;
  */
 public record CleanShutdownMarker(OptionalLong brokerEpoch) {
     static final String FILE_NAME = ".kafka_cleanshutdown";
-    private static final Pattern BROKER_EPOCH = Pattern.compile("\"brokerEpoch\"\\s*:\\s*(-?\\d{1,19})");
 
     static void write(Disk disk, Path logDir, long brokerEpoch) throws IOException {
-        String json = "{\"version\":0,\"brokerEpoch\":" + brokerEpoch + "}";
-        AtomicFile.replace(disk, logDir.resolve(FILE_NAME), StandardCharsets.UTF_8.encode(json));
+        JsonObject json = new JsonObject().put("version", 0).put("brokerEpoch", brokerEpoch);
+        AtomicFile.replace(disk, logDir.resolve(FILE_NAME), ByteBuffer.wrap(json.toBytes()));
     }
 
     static Optional<CleanShutdownMarker> read(Disk disk, Path logDir) throws IOException {
@@ -43,10 +42,11 @@ public record CleanShutdownMarker(OptionalLong brokerEpoch) {
     }
 
     private static OptionalLong brokerEpochIn(String json) {
-        Matcher matcher = BROKER_EPOCH.matcher(json);
         try {
-            return matcher.find() ? OptionalLong.of(Long.parseLong(matcher.group(1))) : OptionalLong.empty();
-        } catch (NumberFormatException larger) {
+            return Json.object(json).get("brokerEpoch") instanceof Long epoch
+                    ? OptionalLong.of(epoch)
+                    : OptionalLong.empty();
+        } catch (Json.InvalidJsonException emptyOrDamaged) {
             return OptionalLong.empty();
         }
     }

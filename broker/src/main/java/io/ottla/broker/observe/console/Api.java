@@ -2,7 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.observe.console.secure.RefusedLoginException;
-import io.ottla.broker.text.JsonObject;
+import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.ottla.broker.observe.console;
 
-import io.ottla.broker.text.JsonObject;
+import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeConfigsRequest;

@@ -1,7 +1,7 @@
 package io.ottla.broker.observe.console;
 
-import io.ottla.broker.text.JsonObject;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse;

@@ -1,6 +1,6 @@
 package io.ottla.broker.observe.console;
 
-import io.ottla.broker.text.JsonObject;
+import io.ottla.storage.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;

@@ -1,6 +1,6 @@
 package io.ottla.broker.observe.console;
 
-import io.ottla.broker.text.JsonObject;
+import io.ottla.storage.json.JsonObject;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;

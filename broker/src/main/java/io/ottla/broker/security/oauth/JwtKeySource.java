@@ -1,6 +1,6 @@
 package io.ottla.broker.security.oauth;
 
-import io.ottla.broker.text.Json.InvalidJsonException;
+import io.ottla.storage.json.Json.InvalidJsonException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -34,7 +34,7 @@ public record JwtRules(Optional<String> issuer, List<String> audiences, String u
                     found(claims, "aud") + ", but " + KEY + "expected.audience has "
                             + LogText.quoted(String.join(",", audiences)));
         }
-        if (!(claims.get("exp") instanceof Double end) || !(claims.get("iat") instanceof Double begin)) {
+        if (!(claims.get("exp") instanceof Number end) || !(claims.get("iat") instanceof Number begin)) {
             return new TokenResult.Invalid(
                     "it does not say when it was issued and when it ends",
                     found(claims, "iat") + " and " + found(claims, "exp") + ", but both must be numbers");
@@ -45,11 +45,11 @@ public record JwtRules(Optional<String> issuer, List<String> audiences, String u
             return new TokenResult.Invalid("it has expired", "it ended at " + beside(expiresMs, nowMs));
         }
         Object notBefore = claims.getOrDefault("nbf", begin);
-        if (!(notBefore instanceof Double valid)) {
+        if (!(notBefore instanceof Number valid)) {
             return new TokenResult.Invalid(
                     "it does not say when it begins", found(claims, "nbf") + ", but must be a number");
         }
-        long beginsMs = millis(Math.max(valid, begin));
+        long beginsMs = Math.max(millis(valid), millis(begin));
         if (beginsMs - skewMs > nowMs) {
             return new TokenResult.Invalid("it is not valid yet", "it begins at " + beside(beginsMs, nowMs));
         }
@@ -78,7 +78,7 @@ public record JwtRules(Optional<String> issuer, List<String> audiences, String u
     }
 
     /** Converts seconds to milliseconds. The limit avoids an overflow in later sums. */
-    private static long millis(double seconds) {
-        return (long) Math.clamp(seconds * 1000, 0, Long.MAX_VALUE / 4.0);
+    static long millis(Number seconds) {
+        return (long) Math.clamp(seconds.doubleValue() * 1000, 0, Long.MAX_VALUE / 4.0);
     }
 }

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.text.Base64Text;
 import io.ottla.broker.text.InvalidBase64Exception;
-import io.ottla.broker.text.Json;
-import io.ottla.broker.text.Json.InvalidJsonException;
+import io.ottla.storage.json.Json;
+import io.ottla.storage.json.Json.InvalidJsonException;
 
 /**
  * A token with which this node logs in to other nodes. Only those nodes check the signature.
@@ -24,9 +24,8 @@ record OwnToken(String text, long expiresMs) {
                 Base64Text.decodeUrl(parts[0]);
                 Base64Text.decodeUrl(parts[2]);
                 String claims = new String(Base64Text.decodeUrl(parts[1]), UTF_8);
-                if (Json.object(claims).get("exp") instanceof Double seconds) {
-                    // The limit avoids an overflow in later sums.
-                    return new OwnToken(text, (long) Math.clamp(seconds * 1000, 0, Long.MAX_VALUE / 4.0));
+                if (Json.object(claims).get("exp") instanceof Number seconds) {
+                    return new OwnToken(text, JwtRules.millis(seconds));
                 }
             }
         } catch (InvalidBase64Exception | InvalidJsonException e) {

@@ -3,8 +3,8 @@ package io.ottla.broker.security.oauth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.security.oauth.OwnTokenSettings.Client;
-import io.ottla.broker.text.Json;
-import io.ottla.broker.text.Json.InvalidJsonException;
+import io.ottla.storage.json.Json;
+import io.ottla.storage.json.Json.InvalidJsonException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.text.Base64Text;
 import io.ottla.broker.text.InvalidBase64Exception;
-import io.ottla.broker.text.Json;
-import io.ottla.broker.text.Json.InvalidJsonException;
 import io.ottla.broker.text.LogText;
+import io.ottla.storage.json.Json;
+import io.ottla.storage.json.Json.InvalidJsonException;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.Endpoint;
-import io.ottla.broker.text.JsonObject;
+import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.message.DescribeQuorumResponse;
 import java.net.InetSocketAddress;
 import java.util.List;

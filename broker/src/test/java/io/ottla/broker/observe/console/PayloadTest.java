@@ -2,7 +2,7 @@ package io.ottla.broker.observe.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.text.JsonObject;
+import io.ottla.storage.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.ottla.broker.observe.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.text.JsonObject;
+import io.ottla.storage.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.ottla.broker.text;
+package io.ottla.storage.json;
 
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads untrusted JSON objects (RFC 8259), and refuses an object that has a name twice. Objects become maps, arrays
- * become lists, and numbers become {@code Double}.
+ * Reads untrusted JSON objects (RFC 8259), and refuses an object that has a name twice. Objects become maps, and
+ * arrays become lists. An integer becomes a {@code Long} if it fits, and any other number a {@code Double}.
  */
 public final class Json {
     private static final int DEPTH_MAX = 20;
@@ -143,13 +143,17 @@ public final class Json {
         return value;
     }
 
-    private Double number() throws InvalidJsonException {
+    private Number number() throws InvalidJsonException {
         Matcher number = NUMBER.matcher(text).region(at - 1, text.length());
         if (!number.lookingAt()) {
             throw new InvalidJsonException();
         }
         at = number.end();
-        return Double.valueOf(number.group());
+        try {
+            return Long.valueOf(number.group());
+        } catch (NumberFormatException noLong) {
+            return Double.valueOf(number.group());
+        }
     }
 
     private char next() throws InvalidJsonException {

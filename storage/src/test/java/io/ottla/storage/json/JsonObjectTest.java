@@ -1,4 +1,4 @@
-package io.ottla.broker.text;
+package io.ottla.storage.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,8 @@
-package io.ottla.broker.text;
+package io.ottla.storage.json;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -51,36 +52,26 @@ public final class JsonObject {
 
     /** Writes an array of objects. */
     public <T> JsonObject put(String name, Collection<T> values, Function<T, JsonObject> toJson) {
-        StringBuilder out = field(name).append('[');
-        String separator = "";
-        for (T value : values) {
-            out.append(separator).append(toJson.apply(value));
-            separator = ",";
-        }
-        out.append(']');
-        return this;
+        return putArray(name, values, value -> text.append(toJson.apply(value)));
     }
 
     public JsonObject putNumbers(String name, Collection<? extends Number> values) {
-        StringBuilder out = field(name).append('[');
-        String separator = "";
-        for (Number value : values) {
-            out.append(separator).append(value.longValue());
-            separator = ",";
-        }
-        out.append(']');
-        return this;
+        return putArray(name, values, value -> text.append(value.longValue()));
     }
 
     public JsonObject putTexts(String name, Collection<String> values) {
-        StringBuilder out = field(name).append('[');
+        return putArray(name, values, value -> quote(text, value));
+    }
+
+    private <T> JsonObject putArray(String name, Collection<T> values, Consumer<T> append) {
+        field(name).append('[');
         String separator = "";
-        for (String value : values) {
-            out.append(separator);
-            quote(out, value);
+        for (T value : values) {
+            text.append(separator);
+            append.accept(value);
             separator = ",";
         }
-        out.append(']');
+        text.append(']');
         return this;
     }
 

@@ -1,9 +1,9 @@
-package io.ottla.broker.text;
+package io.ottla.storage.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.broker.text.Json.InvalidJsonException;
+import io.ottla.storage.json.Json.InvalidJsonException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +15,13 @@ class JsonTest {
     @Test
     void numbersHaveTheFormOfTheRfc() throws InvalidJsonException {
         assertThat(Json.object("{\"a\":0,\"b\":-10.50,\"c\":12e+3,\"d\":0.1E-1}"))
-                .isEqualTo(Map.of("a", 0.0, "b", -10.5, "c", 12_000.0, "d", 0.01));
+                .isEqualTo(Map.of("a", 0L, "b", -10.5, "c", 12_000.0, "d", 0.01));
+    }
+
+    @Test
+    void integersAreExactAsFarAsALongGoes() throws InvalidJsonException {
+        assertThat(Json.object("{\"a\":9223372036854775807,\"b\":9223372036854775808}"))
+                .isEqualTo(Map.of("a", Long.MAX_VALUE, "b", 0x1p63));
     }
 
     @ParameterizedTest
