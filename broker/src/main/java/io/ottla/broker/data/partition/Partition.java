@@ -9,6 +9,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.AppendRequest;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.log.Shortage;
+import io.ottla.storage.log.SpaceGauge;
 import io.ottla.storage.log.StageResult;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.Verification;
@@ -59,6 +60,7 @@ public final class Partition {
     /** The log's count of truncations when {@link #passedOffset} was last computed. */
     private long truncations;
 
+    private Consumer<Partition> onNoRoom = partition -> {};
     private boolean inBurst;
     private int queuedCheckpoints;
 
@@ -291,7 +293,22 @@ public final class Partition {
         if (!isInSyncEnough()) {
             return ErrorCode.NOT_ENOUGH_REPLICAS;
         }
-        return log.space().admitsCoordinators(bytes, nowMs) ? ErrorCode.NONE : ErrorCode.KAFKA_STORAGE_ERROR;
+        return admits(bytes, true, nowMs) ? ErrorCode.NONE : ErrorCode.KAFKA_STORAGE_ERROR;
+    }
+
+    /** True if the data folder has room for records, which then count as written. Coordinators may use the reserve. */
+    public boolean admits(long bytes, boolean isOfCoordinator, long nowMs) {
+        SpaceGauge space = log.space();
+        boolean hasRoom = isOfCoordinator ? space.admitsCoordinators(bytes, nowMs) : space.admits(bytes, nowMs);
+        if (!hasRoom) {
+            onNoRoom.accept(this);
+        }
+        return hasRoom;
+    }
+
+    /** Sets the listener for records that the disk cannot take. It is called in the middle of an append. */
+    public void onNoRoom(Consumer<Partition> listener) {
+        onNoRoom = listener;
     }
 
     private boolean isInSyncEnough() {
@@ -315,7 +332,7 @@ public final class Partition {
             to.accept(refuse(ErrorCode.NOT_ENOUGH_REPLICAS));
             return;
         }
-        if (request.origin() == AppendOrigin.CLIENT && !log.space().admits(batch.remaining(), request.nowMs())) {
+        if (request.origin() == AppendOrigin.CLIENT && !admits(batch.remaining(), false, request.nowMs())) {
             to.accept(refuse(ErrorCode.KAFKA_STORAGE_ERROR));
             return;
         }
@@ -375,6 +392,7 @@ public final class Partition {
     /** Refuses the batches that could not be written. The partition stays online. */
     private void failUnwritten(Shortage shortage) {
         LOG.warn("Refused records for {}: {}", name, shortage.getMessage());
+        onNoRoom.accept(this);
         waitingForLeader.failBeyond(log.logEndOffset(), AppendReply.refused(ErrorCode.KAFKA_STORAGE_ERROR));
         waitingForReplicas.failBeyond(log.logEndOffset(), AppendReply.refused(ErrorCode.KAFKA_STORAGE_ERROR));
     }
