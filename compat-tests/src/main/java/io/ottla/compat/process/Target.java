@@ -1,5 +1,6 @@
 package io.ottla.compat.process;
 
+import java.io.IOException;
 import java.nio.file.Path;
 
 /**
@@ -25,6 +26,11 @@ public interface Target extends AutoCloseable {
 
     /** Kills the process by SIGKILL, and waits for its end. */
     void kill();
+
+    /** Sends a signal to the process: {@code STOP} freezes it, and {@code CONT} lets it go on. */
+    default void signal(String name) throws IOException, InterruptedException {
+        new ProcessBuilder("kill", "-" + name, Long.toString(pid())).start().waitFor();
+    }
 
     boolean isRunning();
 

@@ -3,6 +3,8 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.OwnTarget;
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
@@ -31,7 +33,7 @@ class ActiveControllerKilledTest {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void acknowledgedTopicsAreKept(Founding founding, TestReporter reporter) throws InterruptedException {
         TargetKind kind = OwnTarget.kinds().findFirst().orElseThrow();
-        Nodes.Quorum quorum = founding == Founding.BY_OTTLA ? Nodes.Quorum.DYNAMIC : Nodes.Quorum.STATIC;
+        Quorum quorum = founding == Founding.BY_OTTLA ? Quorum.DYNAMIC : Quorum.STATIC;
         try (Nodes nodes = Nodes.start(folder, Collections.nCopies(3, kind), founding, quorum);
                 TopicCreations creations = new TopicCreations(nodes)) {
             for (int kill = 0; kill < KILLS; kill++) {

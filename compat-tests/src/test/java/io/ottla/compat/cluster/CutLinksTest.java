@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.ottla.compat.Await;
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +77,7 @@ class CutLinksTest {
                         folder,
                         Collections.nCopies(3, kind),
                         Founding.BY_OTTLA,
-                        Nodes.Quorum.DYNAMIC,
+                        Quorum.DYNAMIC,
                         id -> networks.ofNode(id));
                 Admin admin = nodes.admin()) {
             NumberedLoad.checkDuring(CUTS, nodes, admin, (records, cut) -> {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
@@ -46,7 +48,7 @@ class CutOffControllerTest {
                         folder,
                         Collections.nCopies(3, kind),
                         Founding.BY_OTTLA,
-                        Nodes.Quorum.DYNAMIC,
+                        Quorum.DYNAMIC,
                         id -> networks.ofNode(id))) {
             for (int cut = 0; cut < CUTS; cut++) {
                 cutOff(nodes, networks, cut, reporter);

@@ -1,6 +1,7 @@
 package io.ottla.compat.cluster;
 
 import io.ottla.compat.TemporaryFolder;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;

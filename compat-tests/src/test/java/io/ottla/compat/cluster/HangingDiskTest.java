@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.Await;
 import io.ottla.compat.OwnTarget;
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.SmallDisk;
@@ -46,8 +48,8 @@ class HangingDiskTest {
         assumeTrue(mounted.isPresent(), SmallDisk.MISSING);
         TargetKind kind = OwnTarget.kinds().findFirst().orElseThrow();
         try (SmallDisk disk = mounted.get();
-                Nodes nodes = Nodes.start(
-                        withDataOn(disk), Collections.nCopies(3, kind), Founding.BY_OTTLA, Nodes.Quorum.DYNAMIC);
+                Nodes nodes =
+                        Nodes.start(withDataOn(disk), Collections.nCopies(3, kind), Founding.BY_OTTLA, Quorum.DYNAMIC);
                 Admin admin = nodes.admin()) {
             // The disk of the active controller must not hang. A restart moves the controller to another node.
             if (nodes.idOfActiveController() == FOLLOWER) {

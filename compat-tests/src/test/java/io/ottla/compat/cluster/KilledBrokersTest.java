@@ -3,6 +3,7 @@ package io.ottla.compat.cluster;
 import io.ottla.compat.Await;
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;

@@ -3,6 +3,8 @@ package io.ottla.compat.cluster;
 import io.ottla.compat.Await;
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
@@ -68,7 +70,7 @@ class LeaderPauseTest {
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void anotherBrokerTakesOver(End end, TestReporter reporter) throws Exception {
         TargetKind kind = OwnTarget.kinds().findFirst().orElseThrow();
-        try (Nodes nodes = Nodes.start(folder, Collections.nCopies(3, kind), Founding.BY_OTTLA, Nodes.Quorum.DYNAMIC);
+        try (Nodes nodes = Nodes.start(folder, Collections.nCopies(3, kind), Founding.BY_OTTLA, Quorum.DYNAMIC);
                 Admin admin = nodes.admin()) {
             createTopics(admin);
             List<Long> pausesMs = new ArrayList<>();

@@ -2,6 +2,8 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
@@ -39,7 +41,7 @@ class MixedQuorumTest {
     void eachNodeMayLead(String composition, TestReporter reporter) throws Exception {
         List<TargetKind> kinds =
                 Arrays.stream(composition.split(" ")).map(TargetKind::valueOf).toList();
-        try (Nodes nodes = Nodes.start(folder, kinds, Founding.BY_KAFKA, Nodes.Quorum.DYNAMIC);
+        try (Nodes nodes = Nodes.start(folder, kinds, Founding.BY_KAFKA, Quorum.DYNAMIC);
                 TopicCreations creations = new TopicCreations(nodes)) {
             Set<Target> led = new HashSet<>();
             for (int kill = 0; kill < KILLS_MAX && (kill < KILLS || led.size() < kinds.size()); kill++) {

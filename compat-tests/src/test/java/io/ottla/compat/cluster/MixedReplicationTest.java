@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -139,11 +138,11 @@ class MixedReplicationTest extends OnMixedClusters {
             replicas.lead(cut, leader);
             write(dying, cut, "kept", "all");
             write(dying, deleted, "deleted", "all");
-            signal("STOP", other);
+            other.signal("STOP");
             write(dying, cut, "lost", "1");
             dying.kill();
             assertThat(Replicas.bytes(dying, cut)).hasSizeGreaterThan(Replicas.bytes(other, cut).length);
-            signal("CONT", other);
+            other.signal("CONT");
             write(other, cut, "after", "1");
             write(other, deleted, "deleted", "1");
             long end = offset(deleted, OffsetSpec.latest());
@@ -171,11 +170,5 @@ class MixedReplicationTest extends OnMixedClusters {
                         .get();
             }
         }
-    }
-
-    private static void signal(String signal, Target node) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-" + signal, Long.toString(node.pid()))
-                .start()
-                .waitFor();
     }
 }

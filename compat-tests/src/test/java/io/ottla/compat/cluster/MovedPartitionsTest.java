@@ -3,6 +3,8 @@ package io.ottla.compat.cluster;
 import io.ottla.compat.Await;
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +36,7 @@ class MovedPartitionsTest {
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void acknowledgedRecordsMoveWithTheirPartition() throws Exception {
         TargetKind kind = OwnTarget.kinds().findFirst().orElseThrow();
-        try (Nodes nodes = Nodes.start(folder, Collections.nCopies(3, kind), Founding.BY_OTTLA, Nodes.Quorum.DYNAMIC);
+        try (Nodes nodes = Nodes.start(folder, Collections.nCopies(3, kind), Founding.BY_OTTLA, Quorum.DYNAMIC);
                 Admin admin = nodes.admin()) {
             Nodes.create(admin, new NewTopic(TOPIC, Map.of(0, List.of(1))));
             Map<Integer, List<Long>> acknowledged;

@@ -1,5 +1,6 @@
 package io.ottla.compat.cluster;
 
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ToolProcess;

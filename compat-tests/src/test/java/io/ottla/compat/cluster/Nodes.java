@@ -4,22 +4,19 @@ import io.ottla.compat.Await;
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.BrokerNetwork;
+import io.ottla.compat.process.Founders;
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -28,14 +25,6 @@ import org.apache.kafka.common.errors.TopicExistsException;
 
 /** The nodes of one cluster. Each is a broker and a controller, in a process of its own. Their ids begin with 1. */
 final class Nodes implements AutoCloseable {
-    /** The way in which the nodes know their voters. */
-    enum Quorum {
-        /** The voters are set by {@code controller.quorum.voters}. */
-        STATIC,
-        /** The voters are in the log. The first ones are given when the folders are formatted (KIP-853). */
-        DYNAMIC
-    }
-
     /** Settings that give each of three nodes a replica of every partition. */
     private static final Map<String, String> ALL_REPLICATED = Map.of(
             "default.replication.factor", "3",
@@ -118,18 +107,11 @@ final class Nodes implements AutoCloseable {
             Founding founding,
             Quorum quorum,
             NodeSecurity security) {
-        String clusterId = newId();
-        String initial = plain.stream()
-                .map(node -> node.properties().get("node.id") + "@" + controller(node) + ":" + newId())
-                .collect(Collectors.joining(","));
-        List<String> options = new ArrayList<>(security.formatOptions());
-        if (quorum == Quorum.DYNAMIC) {
-            options.addAll(List.of("--initial-controllers", initial));
-        }
+        Founders founders = new Founders(plain, founding, quorum, security.formatOptions());
         List<Target> targets = new ArrayList<>();
         for (TargetSettings node : plain) {
-            TargetSettings settings = security.secure(withAddresses(node, plain, quorum, security.protocol()));
-            founding.format(write(settings), clusterId, options);
+            TargetSettings settings = security.secure(founders.withAddresses(node, security.protocol()));
+            founders.format(settings);
             targets.add(kinds.get(targets.size()).create(settings));
         }
         Nodes nodes = new Nodes(targets, security);
@@ -141,56 +123,6 @@ final class Nodes implements AutoCloseable {
             nodes.close();
             throw e;
         }
-    }
-
-    private static TargetSettings withAddresses(
-            TargetSettings node, List<TargetSettings> all, Quorum quorum, String protocol) {
-        String clients = protocol + "://" + node.host() + ":" + node.port();
-        TargetSettings settings = node.with("process.roles", "broker,controller")
-                .with("listeners", clients + ",CONTROLLER://" + controller(node))
-                .with("advertised.listeners", clients)
-                .with("controller.listener.names", "CONTROLLER");
-        if (quorum == Quorum.STATIC) {
-            return settings.with(
-                    "controller.quorum.voters",
-                    all.stream()
-                            .map(other -> other.properties().get("node.id") + "@" + controller(other))
-                            .collect(Collectors.joining(",")));
-        }
-        return settings.with("controller.quorum.voters", "")
-                .with(
-                        "controller.quorum.bootstrap.servers",
-                        all.stream().map(Nodes::controller).collect(Collectors.joining(",")));
-    }
-
-    private static String controller(TargetSettings node) {
-        return node.host() + ":" + node.controllerPort();
-    }
-
-    private static Path write(TargetSettings settings) {
-        List<String> lines = new ArrayList<>();
-        settings.properties().forEach((key, value) -> lines.add(key + "=" + value));
-        lines.add("log.dirs=" + settings.dataFolder());
-        try {
-            Files.createDirectories(settings.workFolder());
-            return Files.write(settings.workFolder().resolve("format.properties"), lines);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** A random id in Kafka's form. Tools would take an id with a leading dash for an option. */
-    private static String newId() {
-        String id;
-        do {
-            UUID random = UUID.randomUUID();
-            byte[] bytes = ByteBuffer.allocate(16)
-                    .putLong(random.getMostSignificantBits())
-                    .putLong(random.getLeastSignificantBits())
-                    .array();
-            id = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-        } while (id.startsWith("-"));
-        return id;
     }
 
     List<Target> all() {

@@ -65,18 +65,12 @@ final class Outages {
             node.stop();
         } else {
             reporter.publishEntry("frozen", node.bootstrap());
-            signal("STOP", node);
+            node.signal("STOP");
             Thread.sleep(FROZEN_FOR.toMillis());
-            signal("CONT", node);
+            node.signal("CONT");
             return () -> {};
         }
         return node::start;
-    }
-
-    static void signal(String name, Target node) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-" + name, Long.toString(node.pid()))
-                .start()
-                .waitFor();
     }
 
     /** The leader of any partition of {@code topic}. */

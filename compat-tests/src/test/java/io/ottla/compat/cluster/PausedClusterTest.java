@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
@@ -47,7 +49,7 @@ class PausedClusterTest {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void theActiveControllerAndTheMembersOfAGroupStay() throws Exception {
         try (Nodes nodes = Nodes.start(
-                        folder, Collections.nCopies(3, TargetKind.OTTLA), Founding.BY_OTTLA, Nodes.Quorum.DYNAMIC);
+                        folder, Collections.nCopies(3, TargetKind.OTTLA), Founding.BY_OTTLA, Quorum.DYNAMIC);
                 Admin admin = nodes.admin();
                 KafkaConsumer<byte[], byte[]> consumer = consumer(nodes)) {
             Nodes.create(admin, new NewTopic("before", 3, (short) 3));
@@ -92,11 +94,11 @@ class PausedClusterTest {
 
     private static void pause(List<Target> nodes) throws IOException, InterruptedException {
         for (Target node : nodes) {
-            Outages.signal("STOP", node);
+            node.signal("STOP");
         }
         Thread.sleep(PAUSE);
         for (Target node : nodes) {
-            Outages.signal("CONT", node);
+            node.signal("CONT");
         }
     }
 

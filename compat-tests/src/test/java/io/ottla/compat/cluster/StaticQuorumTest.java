@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.compat.Await;
 import io.ottla.compat.TemporaryFolder;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
@@ -42,7 +44,7 @@ class StaticQuorumTest {
     @Test
     void aLostFolderIsReplacedAndTheVotersBecomeDynamic() throws Exception {
         try (Nodes nodes = Nodes.start(
-                        folder, Collections.nCopies(3, TargetKind.OTTLA), Founding.BY_OTTLA, Nodes.Quorum.STATIC);
+                        folder, Collections.nCopies(3, TargetKind.OTTLA), Founding.BY_OTTLA, Quorum.STATIC);
                 Admin admin = nodes.admin()) {
             Nodes.create(admin, new NewTopic(TOPIC, 1, (short) 3));
             Map<Integer, List<Long>> acknowledged;
@@ -64,8 +66,7 @@ class StaticQuorumTest {
     @ValueSource(strings = {"OTTLA", "REFERENCE"})
     void votersOfOttlaAndKafkaBecomeDynamic(TargetKind leading) throws Exception {
         TargetKind other = leading == TargetKind.OTTLA ? TargetKind.REFERENCE : TargetKind.OTTLA;
-        try (Nodes nodes =
-                        Nodes.start(folder, List.of(leading, leading, other), Founding.BY_OTTLA, Nodes.Quorum.STATIC);
+        try (Nodes nodes = Nodes.start(folder, List.of(leading, leading, other), Founding.BY_OTTLA, Quorum.STATIC);
                 Admin admin = nodes.admin()) {
             if (nodes.idOfActiveController() == 3) {
                 nodes.node(3).stop();

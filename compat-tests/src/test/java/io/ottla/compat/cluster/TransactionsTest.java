@@ -3,6 +3,8 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;
@@ -65,7 +67,7 @@ class TransactionsTest {
     @Test
     void transactionsEndOnAllBrokers() throws Exception {
         try (Nodes nodes =
-                Nodes.start(folder, Collections.nCopies(3, TargetKind.OTTLA), Founding.BY_OTTLA, Nodes.Quorum.STATIC)) {
+                Nodes.start(folder, Collections.nCopies(3, TargetKind.OTTLA), Founding.BY_OTTLA, Quorum.STATIC)) {
             Target node = nodes.node(1);
             Clients.createTopic(node, TOPIC, PARTITIONS, Map.of());
             for (int id = 0; id < PRODUCERS; id++) {

@@ -86,6 +86,13 @@ public final class SmallDisk implements AutoCloseable {
         Files.deleteIfExists(filler);
     }
 
+    /** Frees a part of the space that {@link #fillUp} took. */
+    public void makeRoom(long bytes) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(filler.toFile(), "rw")) {
+            file.setLength(file.length() - bytes);
+        }
+    }
+
     /** Tells if {@link #fail} is permitted on this machine. */
     public boolean canFail() throws IOException {
         return Files.isWritable(errorTrigger());

@@ -1,4 +1,4 @@
-package io.ottla.compat.cluster;
+package io.ottla.compat.process;
 
 import io.ottla.compat.Installation;
 import io.ottla.compat.tool.ReferenceJvm;
@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The tools that format the data folders of a new cluster's nodes. */
-enum Founding {
+public enum Founding {
     BY_OTTLA {
         @Override
-        List<String> command(List<String> arguments) {
+        public List<String> command(List<String> arguments) {
             List<String> command = new ArrayList<>(List.of(
                     "env",
                     "OTTLA_JAVA_HOME=" + System.getProperty("java.home"),
@@ -26,7 +26,7 @@ enum Founding {
 
     BY_KAFKA {
         @Override
-        List<String> command(List<String> arguments) {
+        public List<String> command(List<String> arguments) {
             List<String> all = new ArrayList<>(arguments);
             // Ottla has no share groups and no Streams groups, so it cannot join a cluster with these features.
             all.addAll(List.of("--feature", "share.version=0", "--feature", "streams.version=0"));
@@ -36,10 +36,10 @@ enum Founding {
 
     private static final Duration AT_MOST = Duration.ofMinutes(3);
 
-    abstract List<String> command(List<String> arguments);
+    public abstract List<String> command(List<String> arguments);
 
     /** Formats the folders that are set in the file {@code properties}. Passes {@code options} to the tool as well. */
-    void format(Path properties, String clusterId, List<String> options) {
+    public void format(Path properties, String clusterId, List<String> options) {
         List<String> arguments =
                 new ArrayList<>(List.of("format", "--cluster-id", clusterId, "--config", properties.toString()));
         arguments.addAll(options);

@@ -1,0 +1,64 @@
+package io.ottla.compat.accidents;
+
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** The accidents. After each, some disk still has every acknowledged record. */
+public enum Accident {
+    SILENT_LEADER("a leader freezes", nodes -> Stalls.frozen(nodes, nodes.activeController() % 3 + 1)),
+    SILENT_CONTROLLER(
+            "a leader freezes that is the active controller", nodes -> Stalls.frozen(nodes, nodes.activeController())),
+    NEARLY_FULL_DISK("a disk has 4 MiB left", nodes -> Stalls.fullDisk(nodes, 4 << 20, Duration.ofSeconds(5))),
+    FULL_DISK("a disk has 0 bytes left", nodes -> Stalls.fullDisk(nodes, 0, Duration.ofSeconds(30))),
+    HUNG_DISK("a disk hangs", nodes -> Stalls.hungDisk(nodes, nodes.activeController() % 3 + 1)),
+    HUNG_CONTROLLER("the active controller's disk hangs", nodes -> Stalls.hungDisk(nodes, nodes.activeController())),
+    ALL_KILLED("all nodes are killed", nodes -> Restarts.allKilled(nodes, 1, 2, 3)),
+    ONE_STAYS_AWAY("all are killed, and one stays away", nodes -> Restarts.allKilled(nodes, 1, 2)),
+    POWER_FAILURE("a power failure cuts two of three logs", Restarts::powerFailure),
+    ELECTION_BY_HAND("one log is cut, one node is gone; an unclean election", Restarts::electionByHand),
+    EMPTIED_DISK("all are killed, and one is formatted again", Restarts::emptiedDisk),
+    OLD_BACKUP("all are killed, and one gets an old backup", Restarts::oldBackup),
+    LOSS_AFTER_CLEAN_STOP("all stop, and the last leader loses logs", Restarts::lossAfterCleanStop),
+    TWO_LOST("two nodes are formatted again", Restarts::twoLostBesideSurvivor),
+    TWO_LOST_START_FIRST("two are formatted again, and start before the third", Restarts::twoLostBeforeSurvivor),
+    OLDEST_SEGMENT("the next leader lacks its oldest segment", nodes -> Damage.deletedSegment(nodes, 0)),
+    MIDDLE_SEGMENT("the next leader lacks a segment in the middle", nodes -> Damage.deletedSegment(nodes, 1)),
+    FLIPPED_RECORD("a consumer meets a flipped bit", Damage::flippedRecord),
+    FLIPPED_BEFORE_COPY(
+            "an empty follower meets a flipped bit", nodes -> Damage.flippedBeforeCopy(nodes, StoredLog.RECORDS_AT)),
+    FLIPPED_EPOCH(
+            "an empty follower meets a flipped leader epoch",
+            nodes -> Damage.flippedBeforeCopy(nodes, StoredLog.LEADER_EPOCH_AT)),
+    FLIPPED_COORDINATORS("coordinators meet a flipped bit", Damage::flippedCoordinators);
+
+    private static final Set<Accident> ON_VOLUMES = EnumSet.of(NEARLY_FULL_DISK, FULL_DISK, HUNG_DISK, HUNG_CONTROLLER);
+
+    private interface Steps {
+        /** Returns the time for which clients had to wait, or empty if they gave up. */
+        Optional<Duration> run(ThreeNodes nodes) throws Exception;
+    }
+
+    private final String title;
+    private final Steps steps;
+
+    Accident(String title, Steps steps) {
+        this.title = title;
+        this.steps = steps;
+    }
+
+    public String title() {
+        return title;
+    }
+
+    /** Founds the cluster and causes the accident. Returns empty if that needs a volume, and mounting is forbidden. */
+    public Optional<Outcome> happenTo(ThreeNodes nodes) throws Exception {
+        if (ON_VOLUMES.contains(this) && !nodes.mountDisks()) {
+            return Optional.empty();
+        }
+        nodes.found();
+        Optional<Duration> pause = steps.run(nodes);
+        return Optional.of(new Outcome(pause, nodes.numbers().read().missing()));
+    }
+}

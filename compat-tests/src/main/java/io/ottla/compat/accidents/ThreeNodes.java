@@ -1,0 +1,261 @@
+package io.ottla.compat.accidents;
+
+import io.ottla.compat.process.Founders;
+import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.Target;
+import io.ottla.compat.process.TargetKind;
+import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.SmallDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ElectionNotNeededException;
+
+/** A cluster of three processes, each a broker and a controller with a replica of every partition. Writes need two in-sync replicas. For use by one thread. */
+public final class ThreeNodes implements AutoCloseable {
+    private static final List<Integer> IDS = List.of(1, 2, 3);
+    private static final long DISK_BYTES = 256 << 20;
+    private static final Map<String, String> REPLICATED = Map.of(
+            "min.insync.replicas",
+            "2",
+            "offsets.topic.replication.factor",
+            "3",
+            "transaction.state.log.replication.factor",
+            "3",
+            "transaction.state.log.min.isr",
+            "2",
+            "transaction.state.log.num.partitions",
+            "1");
+
+    private final Path folder;
+    private final Patience patience;
+    private final Founders founders;
+    private final List<Target> nodes = new ArrayList<>();
+    private final List<SmallDisk> disks = new ArrayList<>();
+
+    /** The nodes that were started, and not stopped or killed since. */
+    private final Set<Integer> started = new TreeSet<>();
+
+    private final Admin admin;
+    private final Numbers numbers;
+
+    /** Prepares the nodes. {@link Accident#happenTo} starts them. */
+    public ThreeNodes(TargetKind kind, Path folder, Duration patience) {
+        this.folder = folder;
+        this.patience = new Patience(patience);
+        List<TargetSettings> plain =
+                IDS.stream().map(id -> settings(folder, id)).toList();
+        founders = new Founders(plain, Founding.BY_OTTLA, Founders.Quorum.DYNAMIC, List.of());
+        plain.forEach(node -> nodes.add(kind.create(founders.withAddresses(node, "PLAINTEXT"))));
+        String bootstrap = nodes.stream().map(Target::bootstrap).collect(Collectors.joining(","));
+        admin = Admin.create(Map.of(
+                "bootstrap.servers",
+                bootstrap,
+                "default.api.timeout.ms",
+                10_000,
+                "request.timeout.ms",
+                5_000,
+                "reconnect.backoff.max.ms",
+                200));
+        numbers = new Numbers(bootstrap, this.patience);
+    }
+
+    private static TargetSettings settings(Path folder, int id) {
+        TargetSettings settings =
+                TargetSettings.in(folder.resolve("node-" + id)).with("node.id", Integer.toString(id));
+        for (Map.Entry<String, String> property : REPLICATED.entrySet()) {
+            settings = settings.with(property.getKey(), property.getValue());
+        }
+        return settings;
+    }
+
+    /** Gives each node a volume of its own. Returns false if this machine forbids that. */
+    boolean mountDisks() throws IOException {
+        for (Target node : nodes) {
+            Optional<SmallDisk> disk =
+                    SmallDisk.mount(Files.createDirectories(node.settings().workFolder()), DISK_BYTES);
+            if (disk.isEmpty()) {
+                return false;
+            }
+            disks.add(disk.get());
+            Files.createSymbolicLink(
+                    node.dataFolder(), Files.createDirectory(disk.get().folder().resolve("data")));
+        }
+        return true;
+    }
+
+    /** Founds the cluster, and writes 100 records to each partition. */
+    void found() throws InterruptedException {
+        nodes.forEach(node -> founders.format(node.settings()));
+        start(1, 2, 3);
+        NewTopic topic = new NewTopic(Numbers.TOPIC, Map.of(0, IDS, 1, List.of(2, 3, 1), 2, List.of(3, 1, 2)))
+                .configs(Map.of("segment.bytes", "1048576"));
+        patience.await(
+                "the topic",
+                () -> admin.listTopics().names().get().contains(topic.name())
+                        || admin.createTopics(List.of(topic))
+                                        .topicId(topic.name())
+                                        .get()
+                                != null);
+        patience.await("the first records", () -> numbers.timeToWrite().isPresent());
+        numbers.write(100);
+        awaitInSync();
+    }
+
+    /** Starts nodes without waiting for them. */
+    void launch(int... ids) {
+        for (int id : ids) {
+            started.add(id);
+            node(id).launch();
+        }
+    }
+
+    void start(int... ids) {
+        launch(ids);
+        started.forEach(id -> node(id).awaitReady());
+    }
+
+    /** Stops nodes by SIGTERM, one after the other. */
+    void stop(int... ids) {
+        for (int id : ids) {
+            started.remove(id);
+            node(id).stop();
+        }
+    }
+
+    /** Kills nodes by SIGKILL, all at once. */
+    void kill(int... ids) {
+        IntStream.of(ids)
+                .mapToObj(id -> ProcessHandle.of(node(id).pid()).orElseThrow())
+                .toList()
+                .forEach(ProcessHandle::destroyForcibly);
+        for (int id : ids) {
+            started.remove(id);
+            node(id).kill();
+        }
+    }
+
+    /** Moves a folder out of every node's reach. */
+    void lose(Path lost) throws IOException {
+        Files.move(lost, Files.createTempDirectory(folder, "lost").resolve("folder"));
+    }
+
+    /** Empties the folders of nodes, and repeats the command that founded the cluster. */
+    void formatAgain(int... ids) throws IOException {
+        for (int id : ids) {
+            lose(node(id).dataFolder());
+            founders.format(node(id).settings());
+        }
+    }
+
+    int activeController() throws InterruptedException {
+        AtomicInteger id = new AtomicInteger();
+        patience.await("an active controller", () -> {
+            id.set(admin.describeMetadataQuorum().quorumInfo().get().leaderId());
+            return id.get() > 0;
+        });
+        return id.get();
+    }
+
+    /** Makes node 1 the leader of a partition, and node 2 the next in line. */
+    void letFirstLead(TopicPartition partition) throws InterruptedException {
+        patience.await("node 1 to lead " + partition, () -> {
+            admin.alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(IDS))))
+                    .all()
+                    .get();
+            Optional<Throwable> refusal = admin.electLeaders(ElectionType.PREFERRED, Set.of(partition))
+                    .partitions()
+                    .get()
+                    .get(partition);
+            return refusal.isEmpty() || refusal.get() instanceof ElectionNotNeededException;
+        });
+    }
+
+    /** True if the started nodes are the in-sync replicas of each partition, also of the internal topics. */
+    boolean areInSync() throws ExecutionException, InterruptedException {
+        Set<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true))
+                .names()
+                .get();
+        return !topics.isEmpty()
+                && admin.describeTopics(topics).allTopicNames().get().values().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .allMatch(partition -> partition.isr().stream()
+                                .map(Node::id)
+                                .collect(Collectors.toSet())
+                                .equals(started));
+    }
+
+    void awaitInSync() throws InterruptedException {
+        patience.await("nodes " + started + " to be in sync", this::areInSync);
+    }
+
+    /** Waits until the started nodes are in sync, and have the same bytes in their logs. */
+    void awaitRepair() throws InterruptedException {
+        awaitInSync();
+        for (TopicPartition partition : Numbers.PARTITIONS) {
+            patience.await("equal logs of " + partition, () -> {
+                Set<ByteBuffer> different = new HashSet<>();
+                for (int id : started) {
+                    different.add(log(id, partition).batches());
+                }
+                return different.size() == 1;
+            });
+        }
+    }
+
+    StoredLog log(int id, TopicPartition partition) {
+        return new StoredLog(node(id).dataFolder().resolve(partition.toString()));
+    }
+
+    StoredLog log(int id, int partition) {
+        return log(id, Numbers.PARTITIONS.get(partition));
+    }
+
+    Target node(int id) {
+        return nodes.get(id - 1);
+    }
+
+    SmallDisk disk(int id) {
+        return disks.get(id - 1);
+    }
+
+    Admin admin() {
+        return admin;
+    }
+
+    Numbers numbers() {
+        return numbers;
+    }
+
+    Patience patience() {
+        return patience;
+    }
+
+    @Override
+    public void close() {
+        numbers.close();
+        admin.close(Duration.ZERO);
+        nodes.forEach(Target::close);
+        disks.forEach(SmallDisk::close);
+    }
+}

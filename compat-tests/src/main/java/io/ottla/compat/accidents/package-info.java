@@ -1,0 +1,4 @@
+/**
+ * Accidents that happen to the disks and processes of a cluster of three nodes, and what Kafka's own clients see of them. Tests demand that Ottla survives each, and {@code bench/accidents} times them on both brokers.
+ */
+package io.ottla.compat.accidents;
