@@ -19,7 +19,7 @@ public final class HandlerTable {
     }
 
     /** The handler of {@code key}; null when the API is not offered. */
-    ApiHandler<?, ?> find(ApiKey key) {
+    public ApiHandler<?, ?> find(ApiKey key) {
         return byKey.get(key);
     }
 

@@ -3,7 +3,7 @@ package io.ottla.broker.node;
 import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.control.membership.RegisteredDirs;
 import io.ottla.broker.data.logs.PartitionService;
-import io.ottla.broker.dispatch.Dispatcher;
+import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.controller.Controller;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.dirs.LogDirs;
@@ -50,7 +50,7 @@ final class BrokerRole {
             throws TimeoutException, InterruptedException {
         ControllerAccess cluster = new ControllerAccess(controller, quorum.map(QuorumEndpoint::link), beforeStop);
         parts.forEach(part -> part.follow(cluster));
-        network.serve(dispatcher(cluster, quorum));
+        network.serve(handlers(cluster, quorum), traffic.quotas());
         parts.forEach(part -> part.beforeJoin(cluster));
         FirstFolderReports folders = membership.join(cluster, partitions);
 
@@ -69,16 +69,12 @@ final class BrokerRole {
         parts.forEach(BrokerPart::begin);
     }
 
-    private Dispatcher dispatcher(ControllerAccess cluster, Optional<QuorumEndpoint> quorum) {
+    private HandlerTable handlers(ControllerAccess cluster, Optional<QuorumEndpoint> quorum) {
         Handlers handlers = new Handlers(
                 node.settings(), cluster.controller(), cluster.commands(), network.nodeAddresses(), network.tls());
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers).orElse(List.of()));
-        return new Dispatcher(
-                handlers.table(cluster.link()),
-                Authorizers.of(node.settings(), cluster.controller()),
-                traffic.quotas(),
-                node.metrics());
+        return handlers.table(cluster.link());
     }
 
     NetworkWiring network() {

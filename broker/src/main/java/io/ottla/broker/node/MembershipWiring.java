@@ -9,7 +9,7 @@ import io.ottla.broker.control.membership.RegisteredDirs;
 import io.ottla.broker.control.membership.RunningVoters;
 import io.ottla.broker.data.logs.OfflineDirs;
 import io.ottla.broker.data.logs.PartitionService;
-import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.Shard;
 import io.ottla.controller.Controller;
 import io.ottla.controller.decide.FeaturePolicy;
@@ -20,7 +20,6 @@ import io.ottla.storage.log.StorageFailure;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -177,14 +176,13 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
 
     private RunningVoters runningVoters(Controller controller) {
         String listener = settings.controller().quorum().listenerName();
-        Peers peers = network.connections(network.toControllers());
+        PeerCalls peers = network.connections(network.toControllers());
         return new RunningVoters(controller::quorum, controller.image().clusterId(), node.id(), listener, peers);
     }
 
-    private static boolean isDone(CompletableFuture<Void> gone, int waitMs)
-            throws InterruptedException, ExecutionException {
+    private boolean isDone(CompletableFuture<Void> gone, int waitMs) throws InterruptedException, ExecutionException {
         try {
-            gone.get(waitMs, TimeUnit.MILLISECONDS);
+            node.threads().await(gone, waitMs);
             return true;
         } catch (TimeoutException notYet) {
             return false;

@@ -4,12 +4,12 @@ import io.ottla.broker.api.discovery.NodeAddresses;
 import io.ottla.broker.config.ConnectionLimits;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
-import io.ottla.broker.dispatch.Dispatcher;
-import io.ottla.broker.net.NetworkServer;
+import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.net.tls.TlsEndpoints;
+import io.ottla.broker.node.machine.Server;
+import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerSettings;
-import io.ottla.broker.peer.Peers;
-import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.Controller;
 import io.ottla.controller.image.ListenerEndpoint;
@@ -25,19 +25,12 @@ final class NetworkWiring implements BrokerPart {
     /** The time that clients have to read their last answers. Waiting requests are answered at once. */
     private static final Duration DRAIN_PATIENCE = Duration.ofSeconds(10);
 
-    /** The highest number of messages that wait for a shard. Enough for all partitions of all requests in flight. */
-    private static final int SHARD_INBOX_CAPACITY = 1 << 20;
-
-    /** While a shard has more queued messages than this, no requests are read. */
-    private static final int SHARD_BACKLOG_MAX = SHARD_INBOX_CAPACITY / 2;
-
     private final Node node;
     private final Settings settings;
     private final Optional<TlsEndpoints> tls;
     private final ClientAddresses addresses;
     private final Shards shards;
-    private final RequestBursts requests;
-    private final NetworkServer server;
+    private final Server server;
 
     /** Has the credentials for logins. Set before clients are let in. */
     private volatile Controller controller;
@@ -50,49 +43,36 @@ final class NetworkWiring implements BrokerPart {
         this.addresses = new ClientAddresses(
                 settings.network(), settings.controller().quorum().isOpen());
         this.shards = startShards(node);
-        this.requests = new RequestBursts(shards);
         this.server = openListeners();
     }
 
     private static Shards startShards(Node node) {
-        Shards shards = Shards.start(
-                node.settings().broker().shards(),
-                SHARD_INBOX_CAPACITY,
-                node.clockMs(),
-                (thread, cause) -> node.onFatal().accept(cause));
+        Shards shards =
+                node.threads().startShards("shard", node.settings().broker().shards());
         node.parts().add("The shards", shards::close);
         shards.register(node.metrics());
         return shards;
     }
 
-    private NetworkServer openListeners() throws IOException {
-        NetworkServer opened = NetworkServer.bind(
-                settings.network().toBind(tls, () -> controller.image().security(), node.metrics()),
-                OpenFiles.limitConnections(settings.network().server()),
-                requests,
-                this::isBehind,
-                node.metrics());
+    private Server openListeners() throws IOException {
+        Server opened = node.machine()
+                .bind(
+                        settings.network().toBind(tls, () -> controller.image().security(), node.metrics()),
+                        settings.network().server(),
+                        Optional.of(shards),
+                        node.metrics());
         node.parts().add("The listeners", opened::close);
         return opened;
-    }
-
-    private boolean isBehind() {
-        for (Shard shard : shards.all()) {
-            if (shard.queuedMessages() > SHARD_BACKLOG_MAX) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override
     public void follow(ControllerAccess cluster) {
         controller = cluster.controller();
-        cluster.whenConfigured(node, configs -> server.limit(OpenFiles.limitConnections(ConnectionLimits.of(configs))));
+        cluster.whenConfigured(node, configs -> server.limit(ConnectionLimits.of(configs)));
     }
 
-    void serve(Dispatcher dispatcher) {
-        requests.serve(dispatcher);
+    void serve(HandlerTable handlers, RequestQuota quota) {
+        server.serve(handlers, Authorizers.of(settings, controller), quota);
         node.parts().add("The connections", server::close);
     }
 
@@ -138,8 +118,8 @@ final class NetworkWiring implements BrokerPart {
                 : bound;
     }
 
-    Peers connections(PeerSettings peers) {
-        return new Peers(server.loop(), peers, node.random());
+    PeerCalls connections(PeerSettings peers) {
+        return server.loop().connections(peers, node.random());
     }
 
     PeerSettings toBrokers() {

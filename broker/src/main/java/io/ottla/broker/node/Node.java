@@ -3,6 +3,8 @@ package io.ottla.broker.node;
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.node.machine.Machine;
+import io.ottla.broker.node.machine.Threads;
 import io.ottla.storage.disk.Disk;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -11,21 +13,34 @@ import java.util.random.RandomGenerator;
 /**
  * The objects that a node's roles, broker and controller, share from the start of the node to its end.
  *
- * @param clockMs the time, in milliseconds since the epoch
- * @param random the source of ids and secrets; safe for use by several threads
  * @param onFatal called on any thread when a running node cannot go on
  * @param parts the started parts. Owned by the thread that starts the node, and then by the one that stops it
  * @param progress the progress of the start; safe for use by several threads
  */
 record Node(
         Settings settings,
-        Disk disk,
-        LongSupplier clockMs,
-        RandomGenerator random,
+        Machine machine,
         Consumer<Throwable> onFatal,
         MetricsRegistry metrics,
         StartedParts parts,
         StartProgress progress) {
+
+    Disk disk() {
+        return machine.disk();
+    }
+
+    /** The time, in milliseconds since the epoch. */
+    LongSupplier clockMs() {
+        return machine::nowMs;
+    }
+
+    RandomGenerator random() {
+        return machine.random();
+    }
+
+    Threads threads() {
+        return machine.threads();
+    }
 
     int id() {
         return settings.node().nodeId();

@@ -11,6 +11,8 @@ import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.node.machine.Machine;
+import io.ottla.broker.node.machine.RealMachine;
 import io.ottla.broker.observe.console.ConsoleEndpoint;
 import io.ottla.broker.observe.health.ClusterEvents;
 import io.ottla.broker.observe.health.ClusterHealth;
@@ -27,18 +29,15 @@ import io.ottla.controller.raft.ReplicaKey;
 import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
-import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.log.StorageFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -63,35 +62,44 @@ public final class NodeStart {
     /** Empty if the metrics endpoint is off. */
     private Optional<ScrapedValues> scraped = Optional.empty();
 
-    private NodeStart(Node node) {
-        this.node = node;
-        this.settings = node.settings();
+    /** Empty until the data folders are open, and if the node is no broker. */
+    private Optional<BrokerRole> broker = Optional.empty();
+
+    NodeStart(Settings settings, Machine machine, Consumer<Throwable> onFatal) {
+        this.node = new Node(
+                settings,
+                machine,
+                onFatal,
+                new MetricsRegistry(),
+                new StartedParts(machine.threads()),
+                new StartProgress(machine.threads()));
+        this.settings = settings;
     }
 
     public static RunningBroker start(Settings settings, Consumer<Throwable> onFatal) {
-        NodeStart start = new NodeStart(new Node(
-                settings,
-                new FileDisk(),
-                System::currentTimeMillis,
-                new SecureRandom(),
-                onFatal,
-                new MetricsRegistry(),
-                new StartedParts(),
-                new StartProgress()));
+        return new NodeStart(settings, new RealMachine(onFatal), onFatal).start();
+    }
+
+    /** Returns when the node serves clients. A failed start stops all that it has started. */
+    RunningBroker start() {
         try {
-            return start.run();
+            return run();
         } catch (DataFolderException | StorageFailure | IOException | TimeoutException e) {
-            start.giveUp();
+            giveUp();
             throw new BrokerStartException(e.getMessage(), e);
         } catch (InterruptedException e) {
-            start.giveUp();
+            giveUp();
             Thread.currentThread().interrupt();
             throw new BrokerStartException("interrupted", e);
         } catch (RuntimeException | Error e) {
             // The usual cause: a program that embeds the broker lacks a library, or has another version of it.
-            start.giveUp();
+            giveUp();
             throw e;
         }
+    }
+
+    Optional<BrokerRole> broker() {
+        return broker;
     }
 
     private void giveUp() {
@@ -120,7 +128,7 @@ public final class NodeStart {
                             "The temporary folder",
                             () -> TemporaryFolders.delete(settings.storage().logDirs()));
         }
-        Optional<BrokerRole> broker = network.map(bound -> new BrokerRole(node, bound, dirs));
+        broker = network.map(bound -> new BrokerRole(node, bound, dirs));
         if (broker.isEmpty()) {
             node.parts().add("The data folders", dirs::close);
         }
@@ -141,10 +149,10 @@ public final class NodeStart {
             node.progress().complete();
         }
         if (readiness.isPresent()) {
-            tellOfReadiness(readiness.get(), controller, broker);
+            tellOfReadiness(readiness.get(), controller);
         }
         if (scraped.isPresent()) {
-            serve(scraped.get(), dirs.metadataDir(), broker);
+            serve(scraped.get(), dirs.metadataDir());
         }
         Optional<Endpoint> consoleEndpoint = Optional.empty();
         // A lambda here would load the console's classes at each start.
@@ -181,7 +189,7 @@ public final class NodeStart {
         return Optional.of(reachable);
     }
 
-    private void serve(ScrapedValues values, LogDir metadataDir, Optional<BrokerRole> broker) {
+    private void serve(ScrapedValues values, LogDir metadataDir) {
         if (broker.isEmpty() || !settings.storage().logDirs().contains(metadataDir.path())) {
             values.add(metadataDir);
         }
@@ -201,7 +209,7 @@ public final class NodeStart {
     }
 
     /** The metrics endpoint tells if the node is ready, from now until the node begins to stop. */
-    private void tellOfReadiness(Readiness asked, Controller controller, Optional<BrokerRole> broker) {
+    private void tellOfReadiness(Readiness asked, Controller controller) {
         if (broker.isPresent()) {
             Membership member = broker.get().membership();
             asked.serves(
@@ -269,14 +277,13 @@ public final class NodeStart {
             return Optional.empty();
         }
         node.parts().add("The logins at other nodes", settings.network().ownLogins()::stop);
-        QuorumEndpoint opened = QuorumEndpoint.bind(settings, tls, node.random(), node.metrics());
+        QuorumEndpoint opened = new QuorumEndpoint(node, tls);
         node.parts().add("The controller listener", opened::close);
         return Optional.of(opened);
     }
 
     private Controller openController(LogDirs dirs, Optional<QuorumEndpoint> quorum) throws IOException {
-        ExecutorService snapshots =
-                Executors.newSingleThreadExecutor(task -> new Thread(task, "ottla-metadata-snapshots"));
+        ExecutorService snapshots = node.threads().startWorker("metadata-snapshots");
         node.parts().add("The writer of metadata snapshots", snapshots::shutdown);
         ControllerSettings controller = ControllerSetup.settings(
                 settings, dirs, quorum.map(QuorumEndpoint::listeners).orElse(List.of()));
@@ -291,8 +298,8 @@ public final class NodeStart {
         // answers.
         node.parts().add("The connections of the quorum", quorum.get()::disconnect);
         ReplicaKey self = new ReplicaKey(node.id(), controller.directoryId());
-        Controller opened = asPartOfNode(ControllerStart.open(
-                controller, environment, quorum.get().network(controller.clusterId(), self), copy -> {
+        Controller opened = asPartOfNode(node.threads()
+                .startController(controller, environment, quorum.get().network(controller.clusterId(), self), copy -> {
                     beforeStop = copy.topics();
                     quorum.get().begin(copy);
                 }));

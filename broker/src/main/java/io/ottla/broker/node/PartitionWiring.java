@@ -7,7 +7,7 @@ import io.ottla.broker.data.logs.OfflineDirs;
 import io.ottla.broker.data.logs.PartitionHost;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.logs.PartitionStore;
-import io.ottla.broker.data.logs.PartitionThreads;
+import io.ottla.broker.data.logs.RunningDiskThreads;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.ImageListener;
@@ -40,13 +40,13 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     /** @param offlineDirs is told of data folders that fail */
     PartitionWiring(Node node, Shards shards, LogDirs dirs, OfflineDirs offlineDirs, LongSupplier brokerEpoch) {
         StorageSettings storage = node.settings().storage();
-        PartitionThreads threads = new PartitionThreads(
-                storage.recoveryThreadsPerLogDir() * storage.logDirs().size(),
-                storage.cleaner().threads(),
-                storage.moveThreads(),
-                node.clockMs());
+        RunningDiskThreads threads = node.threads().startDiskThreads(storage);
         LogEnvironments environments = new LogEnvironments(
-                dirs, node.random(), shards.all().size(), OpenFiles.forSegments(), SystemMemory.forPageCache());
+                dirs,
+                node.random(),
+                shards.all().size(),
+                node.machine().segmentFilesMax(),
+                node.machine().pageCacheBytes());
         PartitionStore store = new PartitionStore(
                 emptyView(node.settings(), Ids.random(node.random()), dirs.clusterId()),
                 shards,
@@ -55,7 +55,9 @@ final class PartitionWiring implements BrokerPart, ImageListener {
                 threads,
                 offlineDirs);
         partitions = new PartitionHost(
-                threads, new PartitionService(store, threads, storage.housekeeping(), storage.cleaner()));
+                threads,
+                new PartitionService(store, threads, storage.housekeeping(), storage.cleaner()),
+                node.threads());
         node.parts().add("The host of the partitions", () -> close(brokerEpoch.getAsLong()));
     }
 

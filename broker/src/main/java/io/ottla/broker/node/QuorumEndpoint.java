@@ -8,19 +8,17 @@ import io.ottla.broker.control.link.ControllerRegistrar;
 import io.ottla.broker.control.quorum.BrokerWatch;
 import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.control.quorum.QuorumConnections;
+import io.ottla.broker.control.quorum.QuorumRoute;
 import io.ottla.broker.dispatch.ApiHandler;
-import io.ottla.broker.dispatch.Dispatcher;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.BoundListener;
-import io.ottla.broker.net.Exchange;
-import io.ottla.broker.net.NetworkServer;
-import io.ottla.broker.net.RequestHandler;
-import io.ottla.broker.net.ResponseBody;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.net.tls.TlsEndpoints;
+import io.ottla.broker.node.machine.Server;
+import io.ottla.broker.peer.PeerCalls;
+import io.ottla.broker.peer.PeerLoop;
 import io.ottla.broker.peer.PeerSettings;
-import io.ottla.broker.peer.Peers;
 import io.ottla.broker.peer.PortWatches;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.controller.Controller;
@@ -35,7 +33,6 @@ import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.raft.ReplicaKey;
-import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,8 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
-import java.util.random.RandomGenerator;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,16 +66,15 @@ final class QuorumEndpoint implements AutoCloseable {
             new QuorumInfo(OptionalInt.empty(), 0, OptionalLong.empty(), List.of(), List.of());
 
     private final Settings settings;
-    private final Metrics metrics;
-    private final NetworkServer server;
-    private final Peers peers;
+    private final Server server;
+    private final PeerLoop loop;
+    private final PeerCalls peers;
     /** Connections for {@link #link} alone, so that its requests do not wait behind a fetch of the metadata log. */
-    private final Peers linkPeers;
+    private final PeerCalls linkPeers;
 
     /** Empty if the settings turn the watches off. */
     private final Optional<PortWatches> ports;
 
-    private final LateHandler requests;
     private InboundRequests inbound;
     private QuorumConnections connections;
     private ControllerLink link;
@@ -97,37 +91,25 @@ final class QuorumEndpoint implements AutoCloseable {
      */
     private volatile SecurityImage users = SecurityImage.EMPTY;
 
-    private QuorumEndpoint(Settings settings, Optional<TlsEndpoints> tls, RandomGenerator random, Metrics metrics)
-            throws IOException {
-        this.settings = settings;
-        this.metrics = new ControllerMetrics(metrics);
-        this.requests = new LateHandler();
-        this.server = NetworkServer.bind(
-                settings.network().controllersToBind(tls, () -> users, this.metrics),
-                withOwnLimits(settings.network().server()),
-                requests,
-                () -> false,
-                this.metrics);
+    /** Binds the controller listener, without accepting connections yet. */
+    QuorumEndpoint(Node node, Optional<TlsEndpoints> tls) throws IOException {
+        this.settings = node.settings();
+        Metrics metrics = new ControllerMetrics(node.metrics());
+        this.server = node.machine()
+                .bind(
+                        settings.network().controllersToBind(tls, () -> users, metrics),
+                        withOwnLimits(settings.network().server()),
+                        Optional.empty(),
+                        metrics);
+        this.loop = server.loop();
         String listener = settings.controller().quorum().listenerName();
         PeerSettings peerSettings = PeerSettings.defaults(
                         "node-" + settings.node().nodeId())
                 .over(tls.flatMap(endpoints -> endpoints.of(listener)))
                 .withLogin(settings.network().ownLogins().atControllers());
-        this.peers = new Peers(server.loop(), peerSettings, random);
-        this.linkPeers = new Peers(server.loop(), peerSettings, random);
-        this.ports = PortWatchSettings.of(settings).isEnabled()
-                ? Optional.of(new PortWatches(server.loop()))
-                : Optional.empty();
-    }
-
-    /**
-     * Binds the controller listener, without accepting connections yet.
-     *
-     * @param random must be safe for use by several threads
-     */
-    static QuorumEndpoint bind(Settings settings, Optional<TlsEndpoints> tls, RandomGenerator random, Metrics metrics)
-            throws IOException {
-        return new QuorumEndpoint(settings, tls, random, metrics);
+        this.peers = loop.connections(peerSettings, node.random());
+        this.linkPeers = loop.connections(peerSettings, node.random());
+        this.ports = PortWatchSettings.of(settings).isEnabled() ? Optional.of(new PortWatches(loop)) : Optional.empty();
     }
 
     /**
@@ -158,15 +140,14 @@ final class QuorumEndpoint implements AutoCloseable {
      * @param self this node, with the id of its metadata folder
      */
     QuorumNetwork network(String clusterId, ReplicaKey self) {
-        inbound =
-                new InboundRequests(server.loop(), listener -> KnownQuorum.of(clusterId, self, listener, quorumNow()));
+        inbound = new InboundRequests(loop, listener -> KnownQuorum.of(clusterId, self, listener, quorumNow()));
         QuorumSettings quorum = settings.controller().quorum();
         connections = new QuorumConnections(
                 peers,
                 inbound,
-                quorum.listenerName(),
-                quorum.joining().timeouts().requestMs(),
-                addressesIn(quorum),
+                new QuorumRoute(
+                        quorum.listenerName(), quorum.joining().timeouts().requestMs(), addressesIn(quorum)),
+                loop::steadyMs,
                 ports);
         return connections;
     }
@@ -209,15 +190,14 @@ final class QuorumEndpoint implements AutoCloseable {
      */
     void serve(Controller opened) {
         controller = opened;
-        requests.handler = new Dispatcher(
+        server.serve(
                 ControllerHandlers.table(settings, opened, inbound),
                 Authorizers.of(settings, opened),
-                RequestQuota.NONE,
-                metrics);
+                RequestQuota.NONE);
         server.accept();
         int heartbeatMs = settings.controller().brokerSessionTimeoutMs() / 2;
         link = new ControllerLink(
-                server.loop(), linkPeers, opened, settings.node().nodeId(), connections::addressOf, heartbeatMs);
+                loop, linkPeers, opened, settings.node().nodeId(), connections::addressOf, heartbeatMs);
     }
 
     /**
@@ -239,7 +219,7 @@ final class QuorumEndpoint implements AutoCloseable {
                     controller,
                     PortWatchSettings.of(settings).brokerListener(),
                     own.brokerSessionTimeoutMs(),
-                    () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                    loop::steadyMs);
             controller.addListener(brokers);
         }
         controller.addListener((before, after, delta) -> users = after.security());
@@ -279,20 +259,5 @@ final class QuorumEndpoint implements AutoCloseable {
     @Override
     public void close() {
         server.close();
-    }
-
-    /** Passes requests to a handler that is set when the controller is open, before connections are accepted. */
-    private static final class LateHandler implements RequestHandler {
-        private volatile RequestHandler handler;
-
-        @Override
-        public void handle(Exchange exchange) {
-            handler.handle(exchange);
-        }
-
-        @Override
-        public Optional<ResponseBody> refusal(Exchange exchange, ErrorCode error) {
-            return handler.refusal(exchange, error);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.shard.Waiting;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,12 @@ final class StartProgress {
     /** Completes when clients are let in, or with the failure that ends the start. */
     private final CompletableFuture<Void> started = new CompletableFuture<>();
 
+    private final Waiting waiting;
     private volatile String step = "opening the data folders";
+
+    StartProgress(Waiting waiting) {
+        this.waiting = waiting;
+    }
 
     /** The step that the start waits for, in words. Any thread may ask. */
     String step() {
@@ -47,7 +53,7 @@ final class StartProgress {
         step = what;
         while (!done.isDone() && !started.isDone()) {
             try {
-                CompletableFuture.anyOf(done, started).get(PATIENCE_S, TimeUnit.SECONDS);
+                waiting.await(CompletableFuture.anyOf(done, started), TimeUnit.SECONDS.toMillis(PATIENCE_S));
             } catch (TimeoutException notYet) {
                 LOG.info("Still {}", what);
             } catch (ExecutionException failed) {
@@ -61,7 +67,7 @@ final class StartProgress {
     void awaitAtMost(CompletableFuture<Void> done, long patienceMs, String what) throws InterruptedException {
         step = what;
         try {
-            CompletableFuture.anyOf(started, done).get(patienceMs, TimeUnit.MILLISECONDS);
+            waiting.await(CompletableFuture.anyOf(started, done), patienceMs);
         } catch (TimeoutException notYet) {
             LOG.info("Still {}; the start goes on meanwhile", what);
         } catch (ExecutionException failed) {
@@ -73,7 +79,7 @@ final class StartProgress {
     void await(CompletableFuture<Void> done, String what) throws TimeoutException, InterruptedException {
         step = what;
         try {
-            CompletableFuture.anyOf(started, done).get(PATIENCE_S, TimeUnit.SECONDS);
+            waiting.await(CompletableFuture.anyOf(started, done), TimeUnit.SECONDS.toMillis(PATIENCE_S));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof BrokerStartException cause) {
                 throw cause;

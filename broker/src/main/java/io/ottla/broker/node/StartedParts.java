@@ -1,9 +1,9 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.node.machine.Threads;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,9 +15,10 @@ import org.slf4j.LoggerFactory;
  */
 final class StartedParts {
     private static final Logger LOG = LoggerFactory.getLogger(StartedParts.class);
-    private static final long STOP_PATIENCE_S = 30;
+    private static final long STOP_PATIENCE_MS = 30_000;
 
     private final Deque<Part> parts = new ArrayDeque<>();
+    private final Threads threads;
 
     /** Stops a part. May block. */
     @FunctionalInterface
@@ -27,6 +28,10 @@ final class StartedParts {
 
     private record Part(String name, Stop stop) {}
 
+    StartedParts(Threads threads) {
+        this.threads = threads;
+    }
+
     /** Adds a part that has just been started. */
     void add(String name, Stop stop) {
         parts.push(new Part(name, stop));
@@ -34,27 +39,12 @@ final class StartedParts {
 
     /** Adds a part that stops in the background. The next part waits for it, for a limited time. */
     void addAwaited(String name, Supplier<CompletableFuture<Void>> stop) {
-        add(name, () -> stop.get().get(STOP_PATIENCE_S, TimeUnit.SECONDS));
+        add(name, () -> threads.await(stop.get(), STOP_PATIENCE_MS));
     }
 
-    /**
-     * Stops all parts, the last one first, and waits for them. A separate thread stops the parts, so that an interrupt
-     * of the caller does not disturb them.
-     */
+    /** Stops all parts, the last one first, and waits for them, even if the caller is interrupted. */
     void stopAll() {
-        Thread stopping = new Thread(this::stopEach, "ottla-stop");
-        stopping.start();
-        boolean interrupted = false;
-        while (stopping.isAlive()) {
-            try {
-                stopping.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        threads.runUndisturbed("stop", this::stopEach);
     }
 
     private void stopEach() {

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * <p>A silent connection cannot tell who has accepted it. So the watch looks up the name regularly, and starts anew when
  * the name has moved. Used on the event loop only.
  */
-public final class PortWatch implements AutoCloseable {
+final class PortWatch implements WatchedPort {
     private static final int CONNECT_MS = 5_000;
     private static final int RETRY_MS = 500;
     private static final int LOOK_UP_MS = 5_000;
@@ -42,14 +42,6 @@ public final class PortWatch implements AutoCloseable {
     private boolean wasShort;
     private boolean isClosed;
 
-    /** What the watch knows of the port. */
-    public enum State {
-        UNREACHED,
-        OPEN,
-        /** The port was open, and now refuses connections. */
-        CLOSED
-    }
-
     PortWatch(EventLoop loop, PeerAddress node, PeerSocket.HostNames names, Consumer<State> onChange) {
         this.loop = loop;
         this.node = node;
@@ -59,6 +51,7 @@ public final class PortWatch implements AutoCloseable {
         connect();
     }
 
+    @Override
     public State state() {
         return state;
     }

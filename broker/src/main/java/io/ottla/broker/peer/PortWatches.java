@@ -1,10 +1,6 @@
 package io.ottla.broker.peer;
 
-import io.netty.channel.EventLoop;
-import java.net.InetAddress;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -12,9 +8,9 @@ import java.util.function.Consumer;
  * loop. Call {@link #open} on this loop only.
  */
 public final class PortWatches {
-    private final EventLoop loop;
+    private final PeerLoop loop;
 
-    public PortWatches(EventLoop loop) {
+    public PortWatches(PeerLoop loop) {
         this.loop = loop;
     }
 
@@ -29,13 +25,11 @@ public final class PortWatches {
 
     /** Like {@link #onLoop}, after a delay. */
     public void after(long delayMs, Runnable task) {
-        onLoop(() -> {
-            Future<?> unused = loop.schedule(task, delayMs, TimeUnit.MILLISECONDS);
-        });
+        onLoop(() -> loop.after(delayMs, task));
     }
 
     /** @param onChange called on the event loop, with each new state of the port */
-    public PortWatch open(PeerAddress node, Consumer<PortWatch.State> onChange) {
-        return new PortWatch(loop, node, InetAddress::getAllByName, onChange);
+    public WatchedPort open(PeerAddress node, Consumer<WatchedPort.State> onChange) {
+        return loop.watch(node, onChange);
     }
 }

@@ -53,12 +53,16 @@ final class ShardThread {
      * @param clockMs the time of day; timers use another clock, since this one can be set
      */
     ShardThread(
-            Shard shard, LongSupplier clockMs, ThreadLocal<SendBurst> bursts, Thread.UncaughtExceptionHandler onFatal) {
+            String name,
+            Shard shard,
+            LongSupplier clockMs,
+            ThreadLocal<SendBurst> bursts,
+            Thread.UncaughtExceptionHandler onFatal) {
         this.shard = shard;
         this.clockMs = clockMs;
         this.bursts = bursts;
         this.onFatal = onFatal;
-        this.thread = new Thread(this::run, "ottla-shard-" + shard.index());
+        this.thread = new Thread(this::run, "ottla-" + name + "-" + shard.index());
         shard.onMessage(this::sent);
     }
 

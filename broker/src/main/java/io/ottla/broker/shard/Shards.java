@@ -32,10 +32,16 @@ public final class Shards implements AutoCloseable {
     /** Starts {@code count} shards, each with its own thread. */
     public static Shards start(
             int count, int inboxCapacity, LongSupplier clockMs, Thread.UncaughtExceptionHandler onFatal) {
+        return start("shard", count, inboxCapacity, clockMs, onFatal);
+    }
+
+    /** Starts shards whose threads have {@code name} in their names. */
+    public static Shards start(
+            String name, int count, int inboxCapacity, LongSupplier clockMs, Thread.UncaughtExceptionHandler onFatal) {
         List<Shard> shards = newShards(count, inboxCapacity);
         ThreadLocal<SendBurst> bursts = ThreadLocal.withInitial(SendBurst::new);
         List<ShardThread> threads = shards.stream()
-                .map(shard -> new ShardThread(shard, clockMs, bursts, onFatal))
+                .map(shard -> new ShardThread(name, shard, clockMs, bursts, onFatal))
                 .toList();
         threads.forEach(ShardThread::start);
         return new Shards(shards, threads, bursts);

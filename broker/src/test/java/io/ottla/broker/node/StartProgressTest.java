@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 class StartProgressTest {
     private static final long LONGER_THAN_THE_TEST_MS = TimeUnit.HOURS.toMillis(1);
 
-    private final StartProgress progress = new StartProgress();
+    private final StartProgress progress = new StartProgress((done, ms) -> done.get(ms, TimeUnit.MILLISECONDS));
     private final CompletableFuture<Void> endlessStep = new CompletableFuture<>();
 
     @Test

@@ -67,8 +67,8 @@ class PortWatchTest {
                 .get();
     }
 
-    private void changed(PortWatch.State state) {
-        if (state == PortWatch.State.CLOSED) {
+    private void changed(WatchedPort.State state) {
+        if (state == WatchedPort.State.CLOSED) {
             ends.incrementAndGet();
         }
     }
@@ -133,7 +133,7 @@ class PortWatchTest {
         InetAddress next = InetAddress.getByName("127.0.0.2");
         try (Socket stranger = port.accept();
                 ServerSocket moved = new ServerSocket(port.getLocalPort(), 10, next)) {
-            while (loop.submit(watch::state).get() != PortWatch.State.OPEN) {
+            while (loop.submit(watch::state).get() != WatchedPort.State.OPEN) {
                 Thread.onSpinWait();
             }
             address = next;

@@ -22,7 +22,7 @@ class ShardVisitTest {
     private Shard shard(int index) {
         Shard shard = new Shard(index, 64);
         // The constructor makes the shard report its messages to the burst.
-        ShardThread unused = new ShardThread(shard, () -> 0, bursts, (thread, cause) -> {
+        ShardThread unused = new ShardThread("shard", shard, () -> 0, bursts, (thread, cause) -> {
             throw new AssertionError(cause);
         });
         return shard;

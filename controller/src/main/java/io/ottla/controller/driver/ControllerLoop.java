@@ -121,6 +121,10 @@ final class ControllerLoop implements Controller, QuorumMember {
         commit(nowMs);
     }
 
+    Inbox inbox() {
+        return inbox;
+    }
+
     void start() {
         thread.start();
     }
@@ -245,7 +249,7 @@ final class ControllerLoop implements Controller, QuorumMember {
     }
 
     /** Tells if the thread may end. A leader resigns first, so that the other voters soon elect a new one. */
-    private boolean isOver(long nowMs) throws IOException {
+    boolean isOver(long nowMs) throws IOException {
         if (!inbox.isStopping() || inbox.hasCommands()) {
             return false;
         }
@@ -473,7 +477,7 @@ final class ControllerLoop implements Controller, QuorumMember {
         environment.onFatal().accept(cause);
     }
 
-    private void refuseRest() {
+    void refuseRest() {
         inbox.close();
         for (PendingCommand<?> pending = inbox.poll(); pending != null; pending = inbox.poll()) {
             pending.refuse(STOPPED);

@@ -83,8 +83,7 @@ public final class ControllerStart {
             QuorumNetwork network,
             Consumer<ClusterImage> ownCopy)
             throws IOException {
-        ControllerStart start = new ControllerStart(settings, environment, network);
-        ControllerLoop loop = start.run(ownCopy);
+        ControllerLoop loop = prepare(settings, environment, network, ownCopy);
         loop.start();
         return loop;
     }
@@ -96,7 +95,16 @@ public final class ControllerStart {
 
     static ControllerLoop prepare(ControllerSettings settings, ControllerEnvironment environment, QuorumNetwork network)
             throws IOException {
-        return new ControllerStart(settings, environment, network).run(copy -> {});
+        return prepare(settings, environment, network, copy -> {});
+    }
+
+    static ControllerLoop prepare(
+            ControllerSettings settings,
+            ControllerEnvironment environment,
+            QuorumNetwork network,
+            Consumer<ClusterImage> ownCopy)
+            throws IOException {
+        return new ControllerStart(settings, environment, network).run(ownCopy);
     }
 
     private ControllerLoop run(Consumer<ClusterImage> ownCopy) throws IOException {

@@ -133,10 +133,15 @@ final class Inbox {
         return !commands.isEmpty();
     }
 
+    /** True if work has come that ends a sleep. */
+    boolean isWanted() {
+        return hasCommands() || woken.get();
+    }
+
     /** Sleeps for {@code sleepMs}, or until a call wakes the thread. */
     void sleep(long sleepMs) {
         sleeping.set(true);
-        if (commands.isEmpty() && !woken.get()) {
+        if (!isWanted()) {
             LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(sleepMs));
         }
         sleeping.set(false);

@@ -2,7 +2,7 @@ package io.ottla.broker.control.link;
 
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerCall;
-import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.Refusal;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
@@ -17,7 +17,7 @@ import java.util.function.IntFunction;
  * @param <R> the result of the command
  */
 final class CommandRequest<R> implements ControllerRequest {
-    private final Peers peers;
+    private final PeerCalls peers;
     private final Consumer<CommandReply<R>> submission;
     private final IntFunction<PeerCall<Consumer<CommandReply<R>>>> message;
     private final CommandReply<R> reply;
@@ -28,7 +28,7 @@ final class CommandRequest<R> implements ControllerRequest {
      *     the response into a {@code Consumer}. This consumer passes the result or the error to a given reply
      */
     CommandRequest(
-            Peers peers,
+            PeerCalls peers,
             Consumer<CommandReply<R>> submission,
             IntFunction<PeerCall<Consumer<CommandReply<R>>>> message,
             CommandReply<R> reply) {

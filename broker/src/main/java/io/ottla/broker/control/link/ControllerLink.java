@@ -3,7 +3,8 @@ package io.ottla.broker.control.link;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
-import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PeerCalls;
+import io.ottla.broker.peer.PeerLoop;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.Controller;
 import io.ottla.controller.decide.AllocateProducerIds;
@@ -21,7 +22,6 @@ import io.ottla.wire.io.ApiMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
@@ -34,7 +34,7 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
     private static final int AWAITED_MS = 15_000;
 
     private final Controller own;
-    private final Peers peers;
+    private final PeerCalls peers;
     private final int heartbeatMs;
     private final KnownController active;
     private final ControllerRequests requests;
@@ -49,8 +49,8 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
      *     second try
      */
     public ControllerLink(
-            ScheduledExecutorService loop,
-            Peers peers,
+            PeerLoop loop,
+            PeerCalls peers,
             Controller own,
             int nodeId,
             IntFunction<Optional<PeerAddress>> addresses,

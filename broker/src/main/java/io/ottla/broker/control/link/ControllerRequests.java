@@ -1,14 +1,12 @@
 package io.ottla.broker.control.link;
 
 import io.ottla.broker.control.link.RequestState.Step;
+import io.ottla.broker.peer.PeerLoop;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +21,7 @@ final class ControllerRequests {
     /** The interval at which open requests are checked for a timeout, a retry or a new leader. */
     private static final int CHECK_MS = 50;
 
-    private final ScheduledExecutorService loop;
+    private final PeerLoop loop;
     private final Supplier<Optional<ActiveNode>> leader;
 
     private final Set<Entry> open = new LinkedHashSet<>();
@@ -32,7 +30,7 @@ final class ControllerRequests {
 
     private record Entry(ControllerRequest request, RequestState state) {}
 
-    ControllerRequests(ScheduledExecutorService loop, Supplier<Optional<ActiveNode>> leader) {
+    ControllerRequests(PeerLoop loop, Supplier<Optional<ActiveNode>> leader) {
         this.loop = loop;
         this.leader = leader;
     }
@@ -43,7 +41,7 @@ final class ControllerRequests {
                 request.giveUp();
                 return;
             }
-            Entry entry = new Entry(request, new RequestState(timeoutMs, nowMs()));
+            Entry entry = new Entry(request, new RequestState(timeoutMs, loop.steadyMs()));
             open.add(entry);
             step(entry, leader.get());
             checkLater();
@@ -63,7 +61,7 @@ final class ControllerRequests {
     private void checkLater() {
         if (!isCheckDue && !open.isEmpty()) {
             isCheckDue = true;
-            Future<?> unused = loop.schedule(this::check, CHECK_MS, TimeUnit.MILLISECONDS);
+            loop.after(CHECK_MS, this::check);
         }
     }
 
@@ -75,7 +73,7 @@ final class ControllerRequests {
     }
 
     private void step(Entry entry, Optional<ActiveNode> now) {
-        switch (entry.state().next(now, nowMs())) {
+        switch (entry.state().next(now, loop.steadyMs())) {
             case Step.Send send -> send(entry, send);
             case Step.Stay stay -> {}
             case Step.GiveUp giveUp -> {
@@ -94,10 +92,6 @@ final class ControllerRequests {
             open.remove(entry);
             entry.request().giveUp();
         }
-    }
-
-    private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     /** Takes the result of an attempt to the event loop. */
@@ -121,7 +115,7 @@ final class ControllerRequests {
 
         @Override
         public void failed() {
-            loop.execute(() -> entry.state().failed(attempt, nowMs()));
+            loop.execute(() -> entry.state().failed(attempt, loop.steadyMs()));
         }
     }
 }

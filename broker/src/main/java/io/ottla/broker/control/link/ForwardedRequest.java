@@ -7,7 +7,7 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
-import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.Refusal;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -28,13 +28,14 @@ import java.nio.ByteBuffer;
  * it sends the request to the leader in an Envelope (KIP-590). Used on the event loop of {@link ControllerRequests}.
  */
 final class ForwardedRequest<Q extends ApiMessage, R extends ApiMessage> implements ControllerRequest {
-    private final Peers peers;
+    private final PeerCalls peers;
     private final ApiHandler<Q, R> handler;
     private final RequestContext context;
     private final Q request;
     private final Responder<R> responder;
 
-    ForwardedRequest(Peers peers, ApiHandler<Q, R> handler, RequestContext context, Q request, Responder<R> responder) {
+    ForwardedRequest(
+            PeerCalls peers, ApiHandler<Q, R> handler, RequestContext context, Q request, Responder<R> responder) {
         this.peers = peers;
         this.handler = handler;
         this.context = context;

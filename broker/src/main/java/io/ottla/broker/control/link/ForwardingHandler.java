@@ -5,7 +5,7 @@ import io.ottla.broker.dispatch.CompletedAnswer;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
-import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PeerCalls;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
@@ -17,11 +17,11 @@ import java.util.Optional;
 /** Forwards the requests of an API to the active controller, after the API's own handler has read and checked them. */
 final class ForwardingHandler<Q extends ApiMessage, R extends ApiMessage> implements ApiHandler<Q, R> {
     private final ApiHandler<Q, R> handler;
-    private final Peers peers;
+    private final PeerCalls peers;
     private final ControllerRequests requests;
 
     /** @param handler the API's own handler. It also handles the requests while this node is the active controller */
-    ForwardingHandler(ApiHandler<Q, R> handler, Peers peers, ControllerRequests requests) {
+    ForwardingHandler(ApiHandler<Q, R> handler, PeerCalls peers, ControllerRequests requests) {
         this.handler = handler;
         this.peers = peers;
         this.requests = requests;

@@ -2,7 +2,7 @@ package io.ottla.broker.control.link;
 
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerCall;
-import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PeerCalls;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.VersionRange;
 import io.ottla.wire.message.ApiVersionsRequest;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 final class KnownController {
     private static final int TIMEOUT_MS = 5_000;
 
-    private final Peers peers;
+    private final PeerCalls peers;
     private final Supplier<Optional<ActiveNode>> leader;
 
     /**
@@ -34,7 +34,7 @@ final class KnownController {
      */
     private volatile Optional<Map<ApiKey, VersionRange>> versions = Optional.empty();
 
-    KnownController(Peers peers, Supplier<Optional<ActiveNode>> leader) {
+    KnownController(PeerCalls peers, Supplier<Optional<ActiveNode>> leader) {
         this.peers = peers;
         this.leader = leader;
     }

@@ -3,7 +3,7 @@ package io.ottla.broker.control.membership;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
-import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.Refusal;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.wire.api.ApiKey;
@@ -26,7 +26,7 @@ public final class RunningVoters implements AutoCloseable {
     private final String clusterId;
     private final int nodeId;
     private final String listener;
-    private final Peers peers;
+    private final PeerCalls peers;
 
     /** The ids of the voters that count as stopped. Written on the event loop of {@code peers}. */
     private final Set<Integer> stopped = ConcurrentHashMap.newKeySet();
@@ -36,7 +36,7 @@ public final class RunningVoters implements AutoCloseable {
      * @param listener the controllers' listener by which this node reaches the others
      * @param peers connections for this object alone. Failed calls of other objects could make a voter seem stopped
      */
-    public RunningVoters(Supplier<QuorumInfo> quorum, String clusterId, int nodeId, String listener, Peers peers) {
+    public RunningVoters(Supplier<QuorumInfo> quorum, String clusterId, int nodeId, String listener, PeerCalls peers) {
         this.quorum = quorum;
         this.clusterId = clusterId;
         this.nodeId = nodeId;

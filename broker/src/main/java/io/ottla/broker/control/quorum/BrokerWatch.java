@@ -1,8 +1,8 @@
 package io.ottla.broker.control.quorum;
 
 import io.ottla.broker.peer.PeerAddress;
-import io.ottla.broker.peer.PortWatch;
 import io.ottla.broker.peer.PortWatches;
+import io.ottla.broker.peer.WatchedPort;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.ImageListener;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Asks the controller to fence a broker as soon as its process has ended, so that others lead its partitions. Otherwise
  * the controller would wait until the broker's session ends ({@code broker.session.timeout.ms}).
  *
- * <p>A {@link PortWatch} watches the listener between brokers. Other listeners may lie behind proxies, whose ports say
+ * <p>The watched port is that of the listener between brokers. Other listeners may lie behind proxies, whose ports say
  * nothing about the broker. If that listener is unknown, all are watched, and each that was reached has to close.
  *
  * <p>Each controller watches all brokers, also while it is not active. If the active controller and a broker end
@@ -125,7 +125,7 @@ public final class BrokerWatch implements ImageListener, AutoCloseable {
     private final class Watched implements CommandReply<Boolean> {
         private final int id;
         private final long epoch;
-        private final List<PortWatch> watches = new ArrayList<>();
+        private final List<WatchedPort> watches = new ArrayList<>();
         private long closedMs;
         private boolean isReporting;
 
@@ -141,8 +141,8 @@ public final class BrokerWatch implements ImageListener, AutoCloseable {
             }
         }
 
-        private void changed(PeerAddress address, PortWatch.State state) {
-            if (state == PortWatch.State.CLOSED && hasEnded()) {
+        private void changed(PeerAddress address, WatchedPort.State state) {
+            if (state == WatchedPort.State.CLOSED && hasEnded()) {
                 LOG.info("Broker {} has ended: nothing listens at {} any more", id, address);
                 closedMs = steadyMs.getAsLong();
                 if (!isReporting) {
@@ -153,11 +153,11 @@ public final class BrokerWatch implements ImageListener, AutoCloseable {
 
         private boolean hasEnded() {
             boolean hasClosed = false;
-            for (PortWatch watch : watches) {
-                if (watch.state() == PortWatch.State.OPEN) {
+            for (WatchedPort watch : watches) {
+                if (watch.state() == WatchedPort.State.OPEN) {
                     return false;
                 }
-                hasClosed |= watch.state() == PortWatch.State.CLOSED;
+                hasClosed |= watch.state() == WatchedPort.State.CLOSED;
             }
             return hasClosed;
         }
@@ -182,7 +182,7 @@ public final class BrokerWatch implements ImageListener, AutoCloseable {
         }
 
         void close() {
-            watches.forEach(PortWatch::close);
+            watches.forEach(WatchedPort::close);
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.ottla.broker.control.quorum;
 
 import io.ottla.broker.peer.PeerAddress;
-import io.ottla.broker.peer.PortWatch;
 import io.ottla.broker.peer.PortWatches;
+import io.ottla.broker.peer.WatchedPort;
 import io.ottla.controller.QuorumMember;
 import io.ottla.controller.raft.RaftInput;
 import java.util.Optional;
@@ -16,7 +16,7 @@ final class LeaderWatch {
     private final PortWatches ports;
 
     // Used on the event loop of the watches only.
-    private Optional<PortWatch> watch = Optional.empty();
+    private Optional<WatchedPort> watch = Optional.empty();
     private PeerAddress watched;
 
     LeaderWatch(PortWatches ports) {
@@ -27,10 +27,10 @@ final class LeaderWatch {
     void follow(PeerAddress leader, QuorumMember member) {
         ports.onLoop(() -> {
             if (!leader.equals(watched)) {
-                watch.ifPresent(PortWatch::close);
+                watch.ifPresent(WatchedPort::close);
                 watched = leader;
                 watch = Optional.of(ports.open(leader, state -> {
-                    if (state == PortWatch.State.CLOSED) {
+                    if (state == WatchedPort.State.CLOSED) {
                         LOG.info("Controller {} has ended: nothing listens at {} any more", leader.nodeId(), leader);
                         member.take(new RaftInput.Ended(leader.nodeId()));
                     }
@@ -40,6 +40,6 @@ final class LeaderWatch {
     }
 
     void close() {
-        ports.onLoop(() -> watch.ifPresent(PortWatch::close));
+        ports.onLoop(() -> watch.ifPresent(WatchedPort::close));
     }
 }

@@ -3,12 +3,11 @@ package io.ottla.broker.control.quorum;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
-import io.ottla.broker.peer.Peers;
+import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PortWatches;
 import io.ottla.controller.QuorumMember;
 import io.ottla.controller.QuorumNetwork;
 import io.ottla.controller.VoterChange;
-import io.ottla.controller.configdef.HostAndPort;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.quorum.Reply;
@@ -23,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,10 +30,11 @@ import org.slf4j.LoggerFactory;
 public final class QuorumConnections implements QuorumNetwork {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumConnections.class);
 
-    private final Peers peers;
+    private final PeerCalls peers;
     private final InboundRequests inbound;
     private final String listener;
     private final int requestMs;
+    private final LongSupplier steadyMs;
     private final MovedVoters moved;
     private final Optional<LeaderWatch> leaderWatch;
 
@@ -53,22 +53,21 @@ public final class QuorumConnections implements QuorumNetwork {
      * Creates the connections of one node, and opens none yet.
      *
      * @param inbound keeps the requests of other nodes until this node answers
-     * @param listener the controllers' listener by which this node reaches the others
-     * @param requestMs how long a request waits for its answer ({@code controller.quorum.request.timeout.ms})
+     * @param steadyMs a clock that never jumps
      * @param ports watches the port of the leader; empty if only a timeout tells of its end
      */
     public QuorumConnections(
-            Peers peers,
+            PeerCalls peers,
             InboundRequests inbound,
-            String listener,
-            int requestMs,
-            List<HostAndPort> bootstrapServers,
+            QuorumRoute route,
+            LongSupplier steadyMs,
             Optional<PortWatches> ports) {
         this.peers = peers;
         this.inbound = inbound;
-        this.listener = listener;
-        this.requestMs = requestMs;
-        this.moved = new MovedVoters(peers, bootstrapServers);
+        this.listener = route.listener();
+        this.requestMs = route.requestMs();
+        this.steadyMs = steadyMs;
+        this.moved = new MovedVoters(peers, route.bootstrapServers());
         this.leaderWatch = ports.map(LeaderWatch::new);
     }
 
@@ -199,7 +198,7 @@ public final class QuorumConnections implements QuorumNetwork {
             } else {
                 failed(message, node, outcome);
                 if (request instanceof RaftMessage.Vote vote && vote.isPreVote() && isInLog(message.peer())) {
-                    moved.search(node, call, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                    moved.search(node, call, steadyMs.getAsLong());
                 }
             }
         });

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.logs;
 
+import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.wire.io.Uuid;
@@ -21,13 +22,15 @@ public final class PartitionHost {
     private static final int CLOSE_PATIENCE_MINUTES = 30;
     private static final Logger LOG = LoggerFactory.getLogger(PartitionHost.class);
 
-    private final PartitionThreads threads;
+    private final RunningDiskThreads threads;
     private final PartitionService service;
+    private final Waiting waiting;
 
     /** @param threads the threads of {@code service} */
-    public PartitionHost(PartitionThreads threads, PartitionService service) {
+    public PartitionHost(RunningDiskThreads threads, PartitionService service, Waiting waiting) {
         this.threads = threads;
         this.service = service;
+        this.waiting = waiting;
     }
 
     public PartitionService service() {
@@ -72,10 +75,10 @@ public final class PartitionHost {
     }
 
     /** Waits up to half an hour, since closing very many logs takes long. */
-    private static boolean awaitLogs(CompletableFuture<Void> closed) throws InterruptedException {
+    private boolean awaitLogs(CompletableFuture<Void> closed) throws InterruptedException {
         for (int minute = 1; minute < CLOSE_PATIENCE_MINUTES; minute++) {
             try {
-                closed.get(1, TimeUnit.MINUTES);
+                waiting.await(closed, TimeUnit.MINUTES.toMillis(1));
                 return true;
             } catch (TimeoutException notYet) {
                 LOG.info("Still closing the logs after {} min", minute);
@@ -86,9 +89,9 @@ public final class PartitionHost {
         return await(closed, "Closing the logs");
     }
 
-    private static boolean await(CompletableFuture<Void> done, String what) throws InterruptedException {
+    private boolean await(CompletableFuture<Void> done, String what) throws InterruptedException {
         try {
-            done.get(CLOSE_PATIENCE_S, TimeUnit.SECONDS);
+            waiting.await(done, TimeUnit.SECONDS.toMillis(CLOSE_PATIENCE_S));
             return true;
         } catch (ExecutionException | TimeoutException failed) {
             LOG.error("{} did not finish", what, failed);

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * reads, compactions, copies, recoveries and the final close. Any thread may submit work. {@link PartitionHost} ends
  * the threads.
  */
-public final class PartitionThreads implements DiskThreads {
+public final class PartitionThreads implements RunningDiskThreads {
     private static final int FLUSH_THREADS = 4;
     private static final int READ_THREADS = 4;
     /** Used only when the broker stops. With many threads, the file system can write many fsyncs together. */
@@ -170,21 +170,21 @@ public final class PartitionThreads implements DiskThreads {
         }
     }
 
-    /** Waits for running recoveries. No new ones may be submitted. */
-    void endRecoveries() throws InterruptedException {
+    @Override
+    public void endRecoveries() throws InterruptedException {
         end(recoverers);
     }
 
-    /** Waits for all submitted flushes, reads, compactions and copies. No new ones may be submitted. */
-    void endFlushes() throws InterruptedException {
+    @Override
+    public void endFlushes() throws InterruptedException {
         end(flushers, FLUSH_PATIENCE_S);
         end(readers);
         end(cleaners);
         end(copiers);
     }
 
-    /** Ends all threads that still run. Waits for their running tasks, but drops delayed tasks of the keeper. */
-    void endRest() throws InterruptedException {
+    @Override
+    public void endRest() throws InterruptedException {
         end(closers);
         end(recoverers);
         end(keeper);

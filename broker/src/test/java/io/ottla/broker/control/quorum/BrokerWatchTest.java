@@ -6,6 +6,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.ottla.broker.peer.PortWatches;
+import io.ottla.broker.peer.SocketLoop;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
@@ -97,7 +98,8 @@ class BrokerWatchTest {
     }
 
     private void watch(String listener) {
-        watch = new BrokerWatch(new PortWatches(loops.next()), 1, controller, listener, SESSION_MS, () -> nowMs);
+        watch = new BrokerWatch(
+                new PortWatches(new SocketLoop(loops.next())), 1, controller, listener, SESSION_MS, () -> nowMs);
         publish();
     }
 

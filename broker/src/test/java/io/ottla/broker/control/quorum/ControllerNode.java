@@ -22,6 +22,7 @@ import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.peer.Peers;
 import io.ottla.broker.peer.PortWatches;
+import io.ottla.broker.peer.SocketLoop;
 import io.ottla.controller.Controller;
 import io.ottla.controller.ControllerEnvironment;
 import io.ottla.controller.ControllerSettings;
@@ -100,8 +101,13 @@ public final class ControllerNode implements AutoCloseable {
         InboundRequests inbound =
                 new InboundRequests(loop, listener -> KnownQuorum.of(CLUSTER, self, listener, controller.quorum()));
         this.connections = new QuorumConnections(
-                peers, inbound, QuorumNode.LISTENER, REQUEST_MS, List.of(), Optional.of(new PortWatches(loop)));
-        this.link = new ControllerLink(loop, linkPeers, controller, id, connections::addressOf, PATIENCE_MS);
+                peers,
+                inbound,
+                new QuorumRoute(QuorumNode.LISTENER, REQUEST_MS, List.of()),
+                () -> 0,
+                Optional.of(new PortWatches(new SocketLoop(loop))));
+        this.link = new ControllerLink(
+                new SocketLoop(loop), linkPeers, controller, id, connections::addressOf, PATIENCE_MS);
         this.server = new DispatchServer(QuorumNode.withVersions(forNodes(inbound), CLUSTER, id));
         this.clients =
                 new DispatchServer(QuorumNode.withVersions(link.forwarding(List.of(createTopics())), CLUSTER, id));

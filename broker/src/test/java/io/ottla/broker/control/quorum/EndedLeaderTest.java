@@ -9,6 +9,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.peer.Peers;
 import io.ottla.broker.peer.PortWatches;
+import io.ottla.broker.peer.SocketLoop;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.QuorumMember;
 import io.ottla.controller.VoterChange;
@@ -68,10 +69,9 @@ class EndedLeaderTest {
             QuorumConnections connections = new QuorumConnections(
                     peers,
                     new InboundRequests(loop, listener -> KnownQuorum.of("cluster", SELF, listener, NOTHING)),
-                    QuorumNode.LISTENER,
-                    60_000,
-                    List.of(),
-                    Optional.of(new PortWatches(loop)));
+                    new QuorumRoute(QuorumNode.LISTENER, 60_000, List.of()),
+                    () -> 0,
+                    Optional.of(new PortWatches(new SocketLoop(loop))));
             connections.connect(core);
             List<Voter.Endpoint> endpoints =
                     List.of(new Voter.Endpoint(QuorumNode.LISTENER, "127.0.0.1", server.getLocalPort()));

@@ -55,7 +55,8 @@ class FirstRequestsTest {
         peers = new Peers(loops.next(), PeerSettings.defaults("node-1"), new Random(1));
         InboundRequests inbound =
                 new InboundRequests(loops.next(), listener -> KnownQuorum.of("cluster", SELF, listener, NOTHING));
-        connections = new QuorumConnections(peers, inbound, QuorumNode.LISTENER, 60_000, List.of(), Optional.empty());
+        connections = new QuorumConnections(
+                peers, inbound, new QuorumRoute(QuorumNode.LISTENER, 60_000, List.of()), () -> 0, Optional.empty());
         connections.connect(core);
     }
 

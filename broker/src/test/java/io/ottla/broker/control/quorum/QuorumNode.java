@@ -71,7 +71,8 @@ final class QuorumNode implements AutoCloseable, QuorumMember {
         this.inbound = new InboundRequests(
                 loop, listener -> KnownQuorum.of("cluster", new ReplicaKey(id, new Uuid(id, id)), LISTENER, quorum()));
         this.peers = new Peers(loop, PeerSettings.defaults("node-" + id), new Random(id));
-        this.connections = new QuorumConnections(peers, inbound, LISTENER, REQUEST_MS, List.of(), Optional.empty());
+        this.connections = new QuorumConnections(
+                peers, inbound, new QuorumRoute(LISTENER, REQUEST_MS, List.of()), () -> 0, Optional.empty());
         this.server = new DispatchServer(withVersions(forMembers(inbound), "cluster", id));
         connections.connect(this);
     }

@@ -1,4 +1,4 @@
-package io.ottla.broker.node;
+package io.ottla.broker.node.machine;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.ottla.broker.node;
+package io.ottla.broker.node.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.ottla.broker.node;
+package io.ottla.broker.node.machine;
 
 import io.ottla.broker.net.ServerSettings;
 import java.io.IOException;

@@ -1,0 +1,35 @@
+package io.ottla.broker.node.machine;
+
+import io.ottla.broker.dispatch.Authorizer;
+import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.RequestQuota;
+import io.ottla.broker.net.BoundListener;
+import io.ottla.broker.net.ServerSettings;
+import io.ottla.broker.peer.PeerLoop;
+import java.time.Duration;
+import java.util.List;
+
+/** Open listeners with their I/O loops. Used by the threads that start and stop a node. */
+public interface Server extends AutoCloseable {
+    /** The listeners, in the order of the settings. */
+    List<BoundListener> listeners();
+
+    /** One of the I/O loops, for connections to other nodes. It ends with this server. */
+    PeerLoop loop();
+
+    /** Sets the handlers of all requests. Called before {@link #accept}. */
+    void serve(HandlerTable handlers, Authorizer authorizer, RequestQuota quota);
+
+    /** Begins to accept connections. */
+    void accept();
+
+    /** Changes the limits on connections. Called from any thread. */
+    void limit(ServerSettings.Connections connections);
+
+    /** Closes the listeners, and waits until the requests in flight are answered. */
+    void drain(Duration patience) throws InterruptedException;
+
+    /** Closes all connections and ends the I/O loops. A second call does nothing. */
+    @Override
+    void close();
+}
