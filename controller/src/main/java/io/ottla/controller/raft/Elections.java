@@ -18,11 +18,14 @@ final class Elections {
 
     private final Member member;
 
-    /** The last epoch whose leader's process has ended. */
+    /** The last epoch whose leader's process has ended. A member without a vote also counts a silent leader. */
     private int endedEpoch = -1;
 
     /** Until this time, other nodes may not have noticed the end of that leader. */
     private long noticedByMs;
+
+    /** The last leader that this member has given up on. */
+    private OptionalInt lostLeader = OptionalInt.empty();
 
     Elections(Member member) {
         this.member = member;
@@ -149,8 +152,14 @@ final class Elections {
             return follower;
         }
         if (member.mayLead()) {
-            stand(OptionalInt.of(follower.leaderId()), nowMs);
+            lostLeader = OptionalInt.of(follower.leaderId());
+            stand(lostLeader, nowMs);
         } else {
+            if (follower.hasFetched()) {
+                // The voters time out at about the same moment, and name the silent leader until they have a new one.
+                endedEpoch = follower.epoch();
+                noticedByMs = nowMs + member.timeouts.electionMs();
+            }
             member.become(new Role.Unattached(follower.epoch(), OptionalInt.empty(), Role.FOREVER));
         }
         return member.role;
@@ -308,13 +317,21 @@ final class Elections {
             case CANDIDATE -> {
                 Role.Candidate now = (Role.Candidate) member.role;
                 Votes votes = now.votes().with(voter, isGranted);
-                boolean isLostNow =
-                        votes.isLost(member.voters()) && !now.votes().isLost(member.voters());
+                boolean isLostNow = seemsLost(votes) && !seemsLost(now.votes());
                 long untilMs = isLostNow ? Math.min(now.untilMs(), afterLossMs(nowMs)) : now.untilMs();
                 yield new Role.Candidate(now.epoch(), votes, untilMs);
             }
             case UNATTACHED, LEADER, FOLLOWER, RESIGNED -> member.role;
         };
+    }
+
+    /**
+     * Tells if an election is lost, or depends on the leader that has gone silent. Its followers time out together, so
+     * they often split the vote. They would then wait a whole election timeout for its answer.
+     */
+    private boolean seemsLost(Votes votes) {
+        boolean isSilent = lostLeader.isPresent() && !votes.hasAnswered(lostLeader.getAsInt());
+        return (isSilent ? votes.with(lostLeader.getAsInt(), false) : votes).isLost(member.voters());
     }
 
     /**

@@ -105,6 +105,29 @@ final class EndedLeaderTest {
         assertThat(follower.role().kind()).isEqualTo(Role.Kind.PROSPECTIVE);
     }
 
+    /** The leader is silent, but keeps its port. Node 3 has timed out too, and has voted for itself. */
+    @Test
+    void aSplitVoteDoesNotWaitForASilentLeader() {
+        long lostMs = RaftTimeouts.DEFAULTS.fetchMs();
+        Ready preVotes = follower.step(new RaftInput.Tick(), lostMs);
+        Ready votes = follower.step(answerOfOther(preVotes, 1, true), lostMs);
+        follower.step(answerOfOther(votes, 2, false), lostMs);
+        assertThat(follower.role().kind()).isEqualTo(Role.Kind.CANDIDATE);
+
+        follower.step(new RaftInput.Tick(), lostMs + RaftTimeouts.DEFAULTS.electionMs() / 5);
+
+        assertThat(follower.role().kind()).isEqualTo(Role.Kind.PROSPECTIVE);
+    }
+
+    private static RaftInput answerOfOther(Ready asking, int epoch, boolean isGranted) {
+        Envelope request = asking.messages().stream()
+                .filter(sent -> sent.peer() == OTHER)
+                .findFirst()
+                .orElseThrow();
+        return new RaftInput.Received(new Envelope(
+                OTHER, request.correlation(), new RaftMessage.VoteAnswer(epoch, OptionalInt.empty(), isGranted)));
+    }
+
     /** Node 4 has no vote. It asks a node that has not noticed the end of the leader yet. */
     @Test
     void anObserverDoesNotReturnToAnEndedLeader() {
@@ -121,6 +144,22 @@ final class EndedLeaderTest {
         asking = observer.step(new RaftInput.Tick(), againMs);
         observer.step(refused(asking, 2, OTHER), againMs);
         assertThat(observer.leaderId()).hasValue(OTHER);
+    }
+
+    @Test
+    void anObserverDoesNotReturnToASilentLeader() {
+        RaftCore observer = member(4);
+        Ready fetching = observer.step(refused(observer.step(new RaftInput.Start(), 0), 1, LEADER), 0);
+        RaftMessage records = new RaftMessage.Records(1, OptionalInt.of(LEADER), 0, 0, 1_000, List.of());
+        observer.step(
+                new RaftInput.Received(
+                        new Envelope(LEADER, fetching.messages().get(0).correlation(), records)),
+                0);
+
+        long lostMs = RaftTimeouts.DEFAULTS.fetchMs();
+        observer.step(refused(observer.step(new RaftInput.Tick(), lostMs), 1, LEADER), lostMs);
+
+        assertThat(observer.role()).isInstanceOf(Role.Unattached.class);
     }
 
     /** The answer of a node that does not lead, and names the leader that it knows. */
