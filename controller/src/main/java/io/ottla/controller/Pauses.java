@@ -21,7 +21,14 @@ public final class Pauses {
      */
     private static final long LONG_ABSENCE_MS = 1_000;
 
+    /**
+     * Of slow turns with no sleep between them, each counts more than the one before, up to this time. Such a loop is
+     * slow, not paused, and still reads its messages in each turn. Nine seconds pass for it in 20 turns at most.
+     */
+    private static final long SLOW_TURN_MS = 500;
+
     private long lastMs;
+    private long countedMs = TURN_MS;
 
     /** @param steadyMs the time by a clock that never jumps */
     public Pauses(long steadyMs) {
@@ -36,6 +43,14 @@ public final class Pauses {
     public long pausedMs(long steadyMs, long sleepMs) {
         long absenceMs = steadyMs - lastMs;
         lastMs = steadyMs;
-        return Math.max(0, absenceMs - TURN_MS - (absenceMs < LONG_ABSENCE_MS ? sleepMs : 0));
+        if (sleepMs > 0) {
+            countedMs = TURN_MS;
+            return Math.max(0, absenceMs - TURN_MS - (absenceMs < LONG_ABSENCE_MS ? sleepMs : 0));
+        }
+        long pausedMs = Math.max(0, absenceMs - countedMs);
+        if (pausedMs > 0) {
+            countedMs = Math.min(countedMs + TURN_MS, SLOW_TURN_MS);
+        }
+        return pausedMs;
     }
 }
