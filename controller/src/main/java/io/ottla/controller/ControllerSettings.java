@@ -17,7 +17,6 @@ import java.util.List;
  * @param listeners the addresses of this controller, at least one. The quorum uses the first
  * @param voters the static voters ({@code controller.quorum.voters}); empty when the quorum is dynamic
  * @param quorum how the node finds and joins a quorum with other nodes
- * @param brokerSessionTimeoutMs a broker without a heartbeat for longer than this is fenced
  * @param noOpIntervalMs how often an idle controller appends a {@code NoOpRecord}; 0 for never
  */
 public record ControllerSettings(
@@ -28,7 +27,7 @@ public record ControllerSettings(
         List<ListenerEndpoint> listeners,
         List<Voter> voters,
         Quorum quorum,
-        long brokerSessionTimeoutMs,
+        Sessions sessions,
         long noOpIntervalMs,
         Log log,
         Snapshots snapshots,
@@ -63,6 +62,14 @@ public record ControllerSettings(
             bootstrapServers = List.copyOf(bootstrapServers);
         }
     }
+
+    /**
+     * The time that brokers have for their next heartbeat.
+     *
+     * @param timeoutMs a broker without a heartbeat for longer than this is fenced
+     * @param mayBeShort whether a broker that asks for a short session is fenced after three seconds
+     */
+    public record Sessions(long timeoutMs, boolean mayBeShort) {}
 
     /**
      * Segment size and retention of the metadata log.

@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.HeartbeatSettings;
 import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.QuorumSettings;
 import io.ottla.broker.config.SecurityProtocol;
@@ -35,7 +36,8 @@ final class ControllerSetup {
                                 voter.endpoint().port()))
                         .toList(),
                 controller.quorum().joining(),
-                controller.brokerSessionTimeoutMs(),
+                new ControllerSettings.Sessions(
+                        controller.brokerSessionTimeoutMs(), HeartbeatSettings.allowsShortSessions(settings)),
                 controller.maxIdleIntervalMs(),
                 new ControllerSettings.Log(
                         controller.log().segmentBytes(),

@@ -218,7 +218,7 @@ final class QuorumEndpoint implements AutoCloseable {
                     own.nodeId(),
                     controller,
                     PortWatchSettings.of(settings).brokerListener(),
-                    own.brokerSessionTimeoutMs(),
+                    own.sessions().timeoutMs(),
                     loop::steadyMs);
             controller.addListener(brokers);
         }

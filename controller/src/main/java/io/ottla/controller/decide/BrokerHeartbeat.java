@@ -1,6 +1,7 @@
 package io.ottla.controller.decide;
 
 import io.ottla.controller.image.BrokerRegistration;
+import io.ottla.controller.image.NodesImage;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -18,7 +19,7 @@ import java.util.OptionalLong;
  * <pre>
  *   FENCED    -> UNFENCED              has read its registration, wants no fence, and reports no new failure
  *   FENCED    -> SHUTDOWN_NOW          wants to shut down
- *   UNFENCED  -> FENCED                wants only to be fenced
+ *   UNFENCED  -> FENCED                wants only to be fenced; if it heals, another broker must be active
  *   UNFENCED  -> SHUTTING_DOWN         wants only to shut down, and leads partitions
  *   UNFENCED  -> SHUTDOWN_NOW          wants only to shut down, and leads no partition
  *   UNFENCED  -> SHUTDOWN_NOW          wants to be fenced and to shut down
@@ -110,13 +111,10 @@ public record BrokerHeartbeat(
                 yield mayLead ? State.UNFENCED : State.FENCED;
             }
             case UNFENCED -> {
-                if (wantFence) {
-                    yield wantShutDown ? State.SHUTDOWN_NOW : State.FENCED;
-                }
                 if (wantShutDown) {
-                    yield leads(input) ? State.SHUTTING_DOWN : State.SHUTDOWN_NOW;
+                    yield !wantFence && leads(input) ? State.SHUTTING_DOWN : State.SHUTDOWN_NOW;
                 }
-                yield State.UNFENCED;
+                yield wantFence && !mustStay(input.image().nodes()) ? State.FENCED : State.UNFENCED;
             }
             case SHUTTING_DOWN -> {
                 long needed = input.sessions().shutdownOffset(brokerId).orElseThrow();
@@ -125,6 +123,11 @@ public record BrokerHeartbeat(
             }
             case SHUTDOWN_NOW -> State.SHUTDOWN_NOW;
         };
+    }
+
+    /** A broker that heals wants a fence so that others take over. If all disks hang together, the last one stays. */
+    private boolean mustStay(NodesImage nodes) {
+        return nodes.broker(brokerId).heals() && !nodes.hasActiveBesides(brokerId);
     }
 
     private boolean reportsFailures(DecisionInput input) {

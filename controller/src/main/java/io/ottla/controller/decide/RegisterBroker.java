@@ -10,6 +10,7 @@ import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,8 @@ public record RegisterBroker(
         return Decision.of(
                 records,
                 registration.epoch(),
-                new SessionChange.Registered(brokerId, registration.epoch(), same, registeredAt));
+                new SessionChange.Registered(
+                        brokerId, registration.epoch(), same, registeredAt, registration.wantsShortSession()));
     }
 
     private BrokerRegistration registration(BrokerRegistration sameIncarnation, DecisionInput input) {
@@ -109,6 +111,17 @@ public record RegisterBroker(
                 && previousBrokerEpoch.getAsLong() == existing.epoch();
     }
 
+    /**
+     * Tells if the old process has probably ended before this controller began. A process locks its data folders, so the
+     * new one could not have them otherwise. A copy of the folders passes too. The old process then gives up its
+     * partitions when it reads the new registration; brokers that do not heal might keep them.
+     */
+    private boolean hasTakenOverFolders(BrokerRegistration existing, DecisionInput input) {
+        return existing.heals()
+                && input.sessions().isUnheard(brokerId)
+                && !Collections.disjoint(logDirs, existing.directories());
+    }
+
     private Optional<ApiError> checkIdentity(BrokerRegistration existing, DecisionInput input) {
         if (!clusterId.equals(input.image().clusterId())) {
             return error(
@@ -120,6 +133,7 @@ public record RegisterBroker(
         if (existing != null
                 && !existing.incarnationId().equals(incarnationId)
                 && !hasStoppedCleanly(existing)
+                && !hasTakenOverFolders(existing, input)
                 && input.sessions().isValid(brokerId, existing.epoch(), input.nowMs())) {
             return error(
                     ErrorCode.DUPLICATE_BROKER_REGISTRATION,

@@ -29,7 +29,8 @@ public sealed interface SessionChange {
      * @param sameIncarnation true if the broker registers again without a restart
      * @param registeredAt the offset of the registration in the log
      */
-    record Registered(int brokerId, long brokerEpoch, boolean sameIncarnation, long registeredAt)
+    record Registered(
+            int brokerId, long brokerEpoch, boolean sameIncarnation, long registeredAt, boolean wantsShortSession)
             implements SessionChange {
         @Override
         public void passTo(Receiver sessions, long endOffset, long nowMs) {

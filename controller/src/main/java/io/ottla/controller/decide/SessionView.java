@@ -5,12 +5,15 @@ import java.util.OptionalLong;
 
 /**
  * Read access to the broker sessions that the controller keeps in memory. When a new controller takes over, each
- * unfenced broker has a full session timeout for its next heartbeat.
+ * unfenced broker gets a new session.
  */
 public interface SessionView {
 
     /** Tells if this incarnation of the broker sent a heartbeat within the session timeout, and is not in doubt. */
     boolean isValid(int brokerId, long brokerEpoch, long nowMs);
+
+    /** True if the broker's session began under an earlier controller, and this one has not heard from it. */
+    boolean isUnheard(int brokerId);
 
     /**
      * The metadata offset that the broker must reach before it is unfenced; empty when the broker is not registered.

@@ -1,5 +1,6 @@
 package io.ottla.controller.driver;
 
+import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.decide.SessionChange;
 import io.ottla.controller.decide.SessionView;
 import io.ottla.controller.image.BrokerRegistration;
@@ -16,6 +17,8 @@ import java.util.TreeMap;
 /**
  * The last heartbeat and metadata offset of each broker, in memory only. Owned by the controller's thread.
  *
+ * <p>A session ends after {@code broker.session.timeout.ms} without a heartbeat, or sooner by {@link ShortSessions}.
+ *
  * <p>If a cluster has only one controller, the broker in the controller's process is never fenced for late heartbeats.
  * That broker is alive. Its heartbeats may be late because of a slow disk, a JVM pause or a changed clock.
  */
@@ -23,8 +26,12 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     private static final long NEVER = Long.MIN_VALUE;
     private static final long NOTHING_READ = -1;
 
+    /** The least time that the broker of the former active controller has to find the new one. */
+    private static final long SUCCESSION_MS = 600;
+
     private final int ownId;
-    private final long timeoutMs;
+    private final ControllerSettings.Sessions settings;
+    private final ShortSessions shortSessions = new ShortSessions();
     private final Map<Integer, Session> sessions = new TreeMap<>();
     /** The metadata offset that each broker must reach before it is unfenced. The keys are broker ids. */
     private final Map<Integer, Long> registeredAt = new HashMap<>();
@@ -37,6 +44,12 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         private long metadataOffset = NOTHING_READ;
         private boolean fenced = true;
         private boolean isDoubted;
+        private boolean wantsShort;
+
+        /** True for an inherited session until its first heartbeat. The broker may still look for this controller. */
+        private boolean isUnheard;
+
+        private boolean isOfFormerLeader;
         /**
          * Present if the session began under an earlier controller, until a heartbeat has reached this metadata offset.
          * An older heartbeat may be from before the failure of a folder.
@@ -49,25 +62,22 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
             this.brokerEpoch = brokerEpoch;
         }
 
+        boolean isShort() {
+            return wantsShort && (!isUnheard || isOfFormerLeader);
+        }
+
         boolean isActive() {
             return !fenced && shutdownOffset.isEmpty();
         }
     }
 
     /** A broker whose session has expired. */
-    record Stale(int brokerId, long brokerEpoch) {}
+    record Stale(int brokerId, long brokerEpoch, long silentMs) {}
 
-    /**
-     * @param ownId the id of the broker in this process; -1 if there are other controllers
-     * @param timeoutMs the time without a heartbeat after which a session expires
-     */
-    public BrokerSessions(int ownId, long timeoutMs) {
+    /** @param ownId the id of the broker in this process; -1 if there are other controllers */
+    public BrokerSessions(int ownId, ControllerSettings.Sessions settings) {
         this.ownId = ownId;
-        this.timeoutMs = timeoutMs;
-    }
-
-    long timeoutMs() {
-        return timeoutMs;
+        this.settings = settings;
     }
 
     /**
@@ -76,15 +86,27 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
      * once.
      */
     public void activate(ClusterImage image, long nowMs) {
+        shortSessions.activate(nowMs);
         for (BrokerRegistration broker : image.nodes().allBrokers()) {
             Session session = new Session(broker.epoch());
             session.fenced = broker.fenced();
+            session.wantsShort = broker.wantsShortSession();
+            session.isUnheard = true;
             session.inheritedAt = OptionalLong.of(image.applied().offset());
             if (!broker.fenced() && broker.id() != ownId) {
                 session.heardMs = nowMs;
             }
             sessions.put(broker.id(), session);
             registeredAt.put(broker.id(), image.applied().offset());
+        }
+    }
+
+    /** Counts the silence of the former active controller against its broker. Called after {@link #activate}. */
+    void inherit(FormerLeader.Silence silence, long nowMs) {
+        Session session = sessions.get(silence.nodeId());
+        if (session != null && !session.fenced && session.wantsShort && settings.mayBeShort()) {
+            session.isOfFormerLeader = true;
+            session.heardMs = nowMs - Math.min(silence.lengthMs(), ShortSessions.TIMEOUT_MS - SUCCESSION_MS);
         }
     }
 
@@ -104,6 +126,8 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         session.metadataOffset = heard.metadataOffset();
         session.fenced = heard.fenced();
         session.isDoubted = false;
+        session.isUnheard = false;
+        shortSessions.heard(heard.brokerId(), nowMs);
         if (session.inheritedAt.isPresent() && heard.metadataOffset() >= session.inheritedAt.getAsLong()) {
             session.inheritedAt = OptionalLong.empty();
         }
@@ -114,7 +138,9 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     public void take(SessionChange.Registered registered) {
         registeredAt.put(registered.brokerId(), registered.registeredAt());
         if (!registered.sameIncarnation() || !sessions.containsKey(registered.brokerId())) {
-            sessions.put(registered.brokerId(), new Session(registered.brokerEpoch()));
+            Session session = new Session(registered.brokerEpoch());
+            session.wantsShort = registered.wantsShortSession();
+            sessions.put(registered.brokerId(), session);
         }
     }
 
@@ -157,7 +183,13 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     private boolean isInTime(Session session, long nowMs) {
-        return session.heardMs != NEVER && nowMs - session.heardMs <= timeoutMs;
+        return session.heardMs != NEVER && nowMs - session.heardMs <= settings.timeoutMs();
+    }
+
+    @Override
+    public boolean isUnheard(int brokerId) {
+        Session session = sessions.get(brokerId);
+        return session != null && session.isUnheard;
     }
 
     @Override
@@ -199,11 +231,19 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
             Session session = entry.getValue();
             // The clock may be slightly behind the last heartbeat, because clockWasSet is not told of small changes.
             session.heardMs = Math.min(session.heardMs, nowMs);
-            if (canExpire(entry.getKey(), session) && !isInTime(session, nowMs)) {
-                return Optional.of(new Stale(entry.getKey(), session.brokerEpoch));
+            if (canExpire(entry.getKey(), session) && nowMs > endMs(session)) {
+                return Optional.of(new Stale(entry.getKey(), session.brokerEpoch, nowMs - session.heardMs));
             }
         }
         return Optional.empty();
+    }
+
+    /** The last moment of a session, unless a heartbeat comes. */
+    private long endMs(Session session) {
+        long fullMs = session.heardMs + settings.timeoutMs();
+        return settings.mayBeShort() && session.isShort()
+                ? Math.min(fullMs, shortSessions.endMs(session.heardMs))
+                : fullMs;
     }
 
     private boolean canExpire(int brokerId, Session session) {
@@ -211,7 +251,8 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     /** Ends the broker's session, so that {@link #stale} does not report it again. */
-    void expire(int brokerId) {
+    void expire(int brokerId, long nowMs) {
+        shortSessions.fenced(brokerId, nowMs);
         Session session = sessions.get(brokerId);
         if (session != null) {
             session.heardMs = NEVER;
@@ -220,6 +261,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     /** Moves all heartbeat times with the clock. {@code byMs} is negative if the clock was set back. */
     void clockWasSet(long byMs) {
+        shortSessions.clockWasSet(byMs);
         for (Session session : sessions.values()) {
             if (session.heardMs != NEVER) {
                 session.heardMs += byMs;
@@ -232,7 +274,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         long firstMs = Long.MAX_VALUE;
         for (Map.Entry<Integer, Session> entry : sessions.entrySet()) {
             if (canExpire(entry.getKey(), entry.getValue())) {
-                firstMs = Math.min(firstMs, entry.getValue().heardMs + timeoutMs + 1);
+                firstMs = Math.min(firstMs, endMs(entry.getValue()) + 1);
             }
         }
         return firstMs;

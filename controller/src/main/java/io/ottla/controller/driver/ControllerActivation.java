@@ -16,6 +16,7 @@ import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.record.VersionedRecord;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +52,7 @@ final class ControllerActivation {
         ClusterImage committed = builder.visible();
         // A lone controller never fences the broker in its own process for late heartbeats. That broker is alive.
         int ownBroker = quorum.isAlone() ? settings.nodeId() : NO_BROKER;
-        BrokerSessions sessions = new BrokerSessions(ownBroker, settings.brokerSessionTimeoutMs());
+        BrokerSessions sessions = new BrokerSessions(ownBroker, settings.sessions());
         MetadataMachine machine = new MetadataMachine(
                 log,
                 quorum,
@@ -75,6 +76,10 @@ final class ControllerActivation {
         active.execute(new RegisterController(registration()), nowMs);
         ClusterImage image = machine.image();
         sessions.activate(image, nowMs);
+        Optional<FormerLeader.Silence> former = quorum.takeFormerLeader(nowMs);
+        if (former.isPresent()) {
+            sessions.inherit(former.get(), nowMs);
+        }
         LOG.info(
                 "Controller {} leads epoch {} of cluster {}: {} topics, {} brokers, log end offset {}",
                 settings.nodeId(),

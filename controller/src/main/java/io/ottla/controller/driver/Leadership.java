@@ -103,10 +103,9 @@ final class Leadership {
         Optional<BrokerSessions.Stale> stale = sessions.stale(nowMs);
         while (stale.isPresent()) {
             BrokerSessions.Stale broker = stale.get();
-            LOG.info("Broker {} sent no heartbeat for {} ms and is fenced", broker.brokerId(), sessions.timeoutMs());
+            LOG.info("Broker {} sent no heartbeat for {} ms and is fenced", broker.brokerId(), broker.silentMs());
+            sessions.expire(broker.brokerId(), nowMs);
             execute(new FenceStaleBroker(broker.brokerId(), broker.brokerEpoch()), nowMs);
-            // The session ends even if the command was refused; otherwise this loop would find it again.
-            sessions.expire(broker.brokerId());
             stale = sessions.stale(nowMs);
         }
         for (PeriodicCommand command : periodic) {

@@ -47,6 +47,7 @@ final class Quorum {
     private final Outbox outbox;
     private final SteadyClock clock = new SteadyClock();
     private final VoterReports reports = new VoterReports();
+    private final FormerLeader formerLeader = new FormerLeader();
 
     /**
      * The voters and {@code kraft.version}, from the log. Static voters come from the settings. Take the endpoints of
@@ -139,6 +140,7 @@ final class Quorum {
         }
         if (input instanceof RaftInput.Received received) {
             note(received.envelope().message());
+            formerLeader.received(received.envelope(), clock.at(nowMs));
         }
     }
 
@@ -213,6 +215,11 @@ final class Quorum {
         return applied.epoch() == epoch()
                 && leaderCommitted.epoch() == epoch()
                 && applied.offset() + 1 >= leaderCommitted.offset();
+    }
+
+    /** The silence of the leader before this node. Called once in each epoch that this node leads. */
+    Optional<FormerLeader.Silence> takeFormerLeader(long nowMs) {
+        return formerLeader.take(clock.at(nowMs));
     }
 
     /** Notes what a static voter tells this leader about itself. */

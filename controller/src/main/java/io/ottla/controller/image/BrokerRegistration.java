@@ -41,6 +41,9 @@ public record BrokerRegistration(
      */
     public static final String HEALING_FEATURE = "ottla.healing";
 
+    /** The feature by which a broker says that it {@link #wantsShortSession}. It, too, exists only in registrations. */
+    public static final String SHORT_SESSION_FEATURE = "ottla.short.session";
+
     private static final byte UNFENCE = -1;
     private static final byte FENCE = 1;
 
@@ -151,11 +154,15 @@ public record BrokerRegistration(
     }
 
     /**
-     * Tells if the broker reports its logs while their partitions have no leader, and sends frequent heartbeats. Kafka's
-     * brokers do neither.
+     * Tells if the broker reports its logs while their partitions have no leader. Kafka's brokers do not.
      */
     public boolean heals() {
         return features.containsKey(HEALING_FEATURE);
+    }
+
+    /** Tells if the broker sends two heartbeats a second, and asks to be fenced soon when they stop. */
+    public boolean wantsShortSession() {
+        return features.containsKey(SHORT_SESSION_FEATURE);
     }
 
     /** Tells if a replica in {@code directory} can be read and written. */

@@ -25,6 +25,11 @@ public record NodesImage(
         return broker != null && broker.isActive();
     }
 
+    /** Tells if any other broker is active. */
+    public boolean hasActiveBesides(int brokerId) {
+        return allBrokers().stream().anyMatch(other -> other.id() != brokerId && isActive(other.id()));
+    }
+
     /** Tells if the broker is registered and its folder {@code directory} is online. */
     public boolean isOnline(int id, Uuid directory) {
         BrokerRegistration broker = brokers.get(id);

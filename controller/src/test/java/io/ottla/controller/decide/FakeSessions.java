@@ -66,6 +66,11 @@ public final class FakeSessions implements SessionView {
     }
 
     @Override
+    public boolean isUnheard(int brokerId) {
+        return false;
+    }
+
+    @Override
     public OptionalLong registeredAt(int brokerId) {
         return optional(registeredAt.get(brokerId));
     }

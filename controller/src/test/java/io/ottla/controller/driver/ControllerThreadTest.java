@@ -50,7 +50,7 @@ final class ControllerThreadTest {
                 List.of(new ListenerEndpoint("CONTROLLER", "localhost", 9093, (short) 0)),
                 List.of(),
                 ControllerSettings.Quorum.DEFAULTS,
-                Harness.SESSION_TIMEOUT_MS,
+                new ControllerSettings.Sessions(Harness.SESSION_TIMEOUT_MS, true),
                 0,
                 ControllerSettings.Log.DEFAULTS,
                 ControllerSettings.Snapshots.DEFAULTS,

@@ -73,7 +73,7 @@ final class Harness {
                 List.of(new ListenerEndpoint("CONTROLLER", "localhost", 9093, (short) 0)),
                 voters,
                 ControllerSettings.Quorum.DEFAULTS,
-                SESSION_TIMEOUT_MS,
+                new ControllerSettings.Sessions(SESSION_TIMEOUT_MS, true),
                 noOpIntervalMs,
                 log,
                 snapshots,

@@ -2,6 +2,7 @@ package io.ottla.controller.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.decide.DecidingCluster;
 import io.ottla.controller.decide.SessionChange;
 import io.ottla.controller.image.ClusterImage;
@@ -15,7 +16,7 @@ final class InheritedSessionTest {
     private final ClusterImage image =
             DecidingCluster.latest().withBrokers(BROKER).image();
     private final long takenOverAt = image.applied().offset();
-    private final BrokerSessions sessions = new BrokerSessions(-1, 9_000);
+    private final BrokerSessions sessions = new BrokerSessions(-1, new ControllerSettings.Sessions(9_000, true));
 
     InheritedSessionTest() {
         sessions.activate(image, 0);

@@ -214,7 +214,7 @@ final class ReferenceFolderTest {
                 List.of(new ListenerEndpoint("CONTROLLER", "localhost", 9093, (short) 0)),
                 List.of(),
                 ControllerSettings.Quorum.DEFAULTS,
-                Harness.SESSION_TIMEOUT_MS,
+                new ControllerSettings.Sessions(Harness.SESSION_TIMEOUT_MS, true),
                 0,
                 ControllerSettings.Log.DEFAULTS,
                 new ControllerSettings.Snapshots(1_000, 0),

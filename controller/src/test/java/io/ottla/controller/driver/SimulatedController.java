@@ -238,7 +238,7 @@ final class SimulatedController implements QuorumNetwork {
                 listeners(host()),
                 staticVoters,
                 new ControllerSettings.Quorum(BOOTSTRAP_SERVERS, joinsAsVoter, RaftTimeouts.DEFAULTS),
-                Long.MAX_VALUE / 4,
+                new ControllerSettings.Sessions(Long.MAX_VALUE / 4, true),
                 500,
                 new ControllerSettings.Log(segmentBytes, Long.MAX_VALUE, 3L * segmentBytes, -1),
                 new ControllerSettings.Snapshots(segmentBytes, 0),

@@ -1,6 +1,7 @@
 package io.ottla.broker.control.membership;
 
 import io.ottla.controller.decide.RegisterBroker;
+import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.FeatureRange;
 import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.wire.io.Uuid;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The facts that a broker tells the controller about itself when it registers.
@@ -30,6 +32,13 @@ public record Introduction(
     public Introduction {
         listeners = List.copyOf(listeners);
         logDirs = List.copyOf(logDirs);
+    }
+
+    /** The same facts, and the wish to be fenced after a short silence. */
+    public Introduction withShortSession() {
+        SortedMap<String, FeatureRange> more = new TreeMap<>(features);
+        more.put(BrokerRegistration.SHORT_SESSION_FEATURE, new FeatureRange((short) 0, (short) 1));
+        return new Introduction(brokerId, incarnationId, listeners, more, rack, logDirs, previousEpoch);
     }
 
     RegisterBroker command(String clusterId) {

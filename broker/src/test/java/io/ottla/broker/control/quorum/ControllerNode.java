@@ -169,7 +169,7 @@ public final class ControllerNode implements AutoCloseable {
                 List.of(new ListenerEndpoint(QuorumNode.LISTENER, "127.0.0.1", server.port(), (short) 0)),
                 voters,
                 quorum,
-                SESSION_MS,
+                new ControllerSettings.Sessions(SESSION_MS, true),
                 500,
                 ControllerSettings.Log.DEFAULTS,
                 ControllerSettings.Snapshots.DEFAULTS,

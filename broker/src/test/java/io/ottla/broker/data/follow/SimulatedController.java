@@ -1,5 +1,6 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.KnownConfigRules;
 import io.ottla.controller.decide.Command;
@@ -54,7 +55,7 @@ final class SimulatedController {
     private final ImageBuilder builder = new ImageBuilder(ClusterImage.empty(CLUSTER_ID));
     private final List<ApiMessage> log = new ArrayList<>();
     private final Set<Uuid> deletedTopics = new HashSet<>();
-    private BrokerSessions sessions = new BrokerSessions(NO_BROKER, SESSION_MS);
+    private BrokerSessions sessions = new BrokerSessions(NO_BROKER, new ControllerSettings.Sessions(SESSION_MS, false));
     /** The decisions since the controller was cut off; empty while it is not. */
     private Optional<Uncommitted> uncommitted = Optional.empty();
 
@@ -151,7 +152,7 @@ final class SimulatedController {
             for (List<VersionedRecord> records : decisions.subList(0, random.nextInt(decisions.size() + 1))) {
                 records.forEach(record -> apply(record.message()));
             }
-            sessions = new BrokerSessions(NO_BROKER, SESSION_MS);
+            sessions = new BrokerSessions(NO_BROKER, new ControllerSettings.Sessions(SESSION_MS, false));
             sessions.activate(image(), clockMs.getAsLong());
         }
     }
