@@ -19,6 +19,7 @@ final class ReplicationWiring implements BrokerPart {
     private final PartitionService service;
     private final LongSupplier brokerEpoch;
     private final Optional<OtherBrokers> others;
+    private Optional<CopiedPartitions> copying = Optional.empty();
 
     ReplicationWiring(Node node, NetworkWiring network, PartitionService service, LongSupplier brokerEpoch) {
         this.node = node;
@@ -41,6 +42,11 @@ final class ReplicationWiring implements BrokerPart {
     /** Empty if no other node can join this one. */
     Optional<OtherBrokers> others() {
         return others;
+    }
+
+    /** Empty before {@link #beforeJoin}, and if no other node can join this one. */
+    Optional<CopiedPartitions> copied() {
+        return copying;
     }
 
     @Override
@@ -68,6 +74,8 @@ final class ReplicationWiring implements BrokerPart {
                 brokerEpoch,
                 new CopyThrottle(service.views()::current));
         copied.start(service.partitions(), service::storeRecoveryPoint);
+        copied.register(node.metrics());
+        copying = Optional.of(copied);
         node.parts().add("The copying from other brokers", copied::close);
     }
 }

@@ -95,7 +95,7 @@ public final class ColdReads {
     }
 
     /** The number of changes to the log's files other than appends. */
-    private long rewrites() {
+    long rewrites() {
         return flusher.truncations() + log.segments.replacements();
     }
 }

@@ -11,6 +11,7 @@ import io.ottla.storage.segment.SegmentFileName.Kind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class CutRecords {
     private static final Logger LOG = LoggerFactory.getLogger(CutRecords.class);
     private static final int BLOCK_BYTES = 256 * 1024;
-    private static final String MARK = ".cut-";
+    static final String MARK = ".cut-";
 
     private final Disk disk;
     private final Path folder;
@@ -67,11 +68,12 @@ final class CutRecords {
     }
 
     /** The source of a copy. */
-    private interface Source {
+    interface Source {
         int read(long position, ByteBuffer block) throws IOException;
     }
 
-    private static void copy(Disk disk, Path kept, long bytes, Source source) throws IOException {
+    /** Writes {@code bytes} bytes of {@code source} to a new file, and syncs it. */
+    static void copy(Disk disk, Path kept, long bytes, Source source) throws IOException {
         requireRoom(disk, kept.getParent(), bytes);
         try (DiskFile copy = disk.open(kept, Disk.Mode.CREATE)) {
             ByteBuffer block = ByteBuffer.allocate((int) Math.min(BLOCK_BYTES, bytes));
@@ -94,10 +96,10 @@ final class CutRecords {
     }
 
     /** Fails if the copy would fill up the disk. */
-    private static void requireRoom(Disk disk, Path folder, long bytes) throws IOException {
+    static void requireRoom(Disk disk, Path folder, long bytes) throws IOException {
         Disk.Space space = disk.space(folder);
         if (space.usableBytes() - SpaceReserve.DEFAULT.lastBytesOf(space.totalBytes()) < bytes) {
-            throw new DiskFullException(folder + " has no room to keep " + bytes + " bytes of damaged records", null);
+            throw new DiskFullException(folder + " has no room to keep " + bytes + " bytes of records", null);
         }
     }
 
@@ -121,6 +123,8 @@ final class CutRecords {
             Path target = to.resolve(name);
             try (DiskFile source = disk.open(from.resolve(name), Disk.Mode.READ)) {
                 copyTo(target, disk, source);
+            } catch (NoSuchFileException expired) {
+                LOG.debug("{} was deleted while its log moved", name);
             } catch (IOException unreadable) {
                 throw unreadable(from, unreadable);
             }

@@ -36,6 +36,7 @@ final class LeftoverFiles {
 
     private final Disk disk;
     private final Path folder;
+    private final List<CutFile> cutFiles = new ArrayList<>();
 
     LeftoverFiles(Disk disk, Path folder) {
         this.disk = disk;
@@ -48,6 +49,8 @@ final class LeftoverFiles {
         for (String name : disk.list(folder)) {
             if (name.endsWith(".deleted") && !name.endsWith(QUORUM_SNAPSHOT_DELETED)) {
                 disk.delete(folder.resolve(name));
+            } else if (name.contains(CutRecords.MARK)) {
+                CutFile.parse(name).ifPresent(cutFiles::add);
             } else {
                 names.add(name);
             }
@@ -58,6 +61,11 @@ final class LeftoverFiles {
             found = list();
         }
         return withoutOrphans(found);
+    }
+
+    /** The cut files that {@link #clear} has seen. They stay. */
+    List<CutFile> cutFiles() {
+        return List.copyOf(cutFiles);
     }
 
     private void clearReplacements(List<SegmentFileName> found) throws IOException {

@@ -187,6 +187,8 @@ public final class LogCompactor {
     /** Called when the log is truncated. Cancels a running compaction, since it may use the removed records. */
     void noteTruncated(long endOffset) {
         cancel();
+        // The damage may be gone with the records.
+        uncleanable = false;
         if (cleanedOffset.isPresent()) {
             cleanedOffset = OptionalLong.of(Math.min(cleanedOffset.getAsLong(), endOffset));
         }

@@ -124,8 +124,7 @@ public final class LogCopy {
     }
 
     /**
-     * Copies the {@code .cut-<time>} files of the log in {@code folder}. They have the records that recovery removed
-     * from the damaged log.
+     * Copies the {@code .cut-<time>} files of the log in {@code folder}. They have the records that were cut off the log.
      */
     public void addCutRecords(Path folder) {
         CutRecords.copyAll(environment.disk(), folder, copy.folder());

@@ -74,15 +74,16 @@ public final class LogRecovery {
      */
     public static RecoveredLog recover(Disk disk, RecoveryRequest request) {
         try {
-            List<SegmentFileName> names = new LeftoverFiles(disk, request.folder()).clear();
-            return new LogRecovery(disk, request, names).run();
+            LeftoverFiles leftovers = new LeftoverFiles(disk, request.folder());
+            List<SegmentFileName> names = leftovers.clear();
+            return new LogRecovery(disk, request, names).run(leftovers.cutFiles());
         } catch (IOException refused) {
             Path logDir = request.folder().toAbsolutePath().getParent();
             throw StorageFailure.of(logDir, "opening " + request.partition(), refused);
         }
     }
 
-    private RecoveredLog run() throws IOException {
+    private RecoveredLog run(List<CutFile> cutFiles) throws IOException {
         for (long baseOffset : baseOffsets(Kind.LOG)) {
             segments.add(inspection.open(baseOffset));
         }
@@ -99,7 +100,7 @@ public final class LogRecovery {
             long logEndOffset = settleEnd();
             epochs.settle(segments, request.logStartOffset(), firstOffset(), logEndOffset);
             producers.settle(segments, firstOffset(), logEndOffset);
-            return result(logEndOffset);
+            return result(logEndOffset, cutFiles);
         } finally {
             segments.all().forEach(LogSegment::close);
         }
@@ -359,12 +360,13 @@ public final class LogRecovery {
         return Math.max(request.logStartOffset(), segments.first().baseOffset());
     }
 
-    private RecoveredLog result(long logEndOffset) {
+    private RecoveredLog result(long logEndOffset, List<CutFile> cutFiles) {
         long recoveryPoint = request.cleanShutdown() ? logEndOffset : Math.min(request.recoveryPoint(), logEndOffset);
         RecoveredFiles files = new RecoveredFiles(
                 request.folder(),
                 segments.all().stream().map(LogSegment::facts).toList(),
                 producers.snapshotOffsets(),
+                cutFiles,
                 !repaired && !epochs.haveChanged(),
                 request.nowMs());
         LogCheckpoint checkpoint =

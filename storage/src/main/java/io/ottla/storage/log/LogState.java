@@ -10,6 +10,7 @@ import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** The state that the parts of a {@link PartitionLog} share. Belongs to the log's thread. */
@@ -22,6 +23,7 @@ final class LogState {
     final ProducerSnapshotFiles snapshots;
     final LogEpochs epochs;
     final LogHealth health = new LogHealth();
+    List<CutFile> cutFiles;
     LogConfig config;
     long logStartOffset;
     long logEndOffset;
@@ -49,6 +51,7 @@ final class LogState {
         this.folder = withoutCaches(files.folder());
         this.environment = environment;
         this.config = config;
+        this.cutFiles = files.cutFiles();
         this.space = environment.gaugeOf(logDirOf(files.folder()));
         this.producers = found.producers();
         this.snapshots = new ProducerSnapshotFiles(environment.disk(), folder, files.snapshots());
@@ -106,6 +109,11 @@ final class LogState {
                 copy.checkpoint().withLogStartOffset(logStartOffset).withCleanedOffset(cleanedOffset);
         return new RecoveredLog(
                 partition, copy.files().movedTo(newFolder), checkpoint, logEndOffset, producers, epochs.cache());
+    }
+
+    /** All offsets of the segment at {@code index} are lower than the result. */
+    long endOfSegment(int index) {
+        return index + 1 < segments.count() ? segments.get(index + 1).baseOffset() : logEndOffset;
     }
 
     void noteNamesChanged() {

@@ -84,6 +84,13 @@ final class LogTruncation {
         log.producers.highWatermarkAdvanced(log.highWatermark);
     }
 
+    /** Removes the last segment if the log ends where it begins. A crash in a cut would leave a gap before it. */
+    void dropEmptyEnd(long nowMs) throws IOException {
+        if (log.segments.count() > 1 && log.segments.active().baseOffset() == log.logEndOffset) {
+            delete(log.segments.removeFrom(log.segments.count() - 1), nowMs);
+        }
+    }
+
     /** Removes what a failed write has left in the files. Rebuilds the producer state without the unwritten batches. */
     void takeBackUnwritten(long nowMs) throws IOException {
         log.changed = true;

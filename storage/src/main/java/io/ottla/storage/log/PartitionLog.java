@@ -56,6 +56,9 @@ public final class PartitionLog {
         this.guard = new LogGuard(log, appender, truncation);
         this.compactor =
                 new LogCompactor(log, flusher, reader, guard, found.checkpoint().cleanedOffset());
+        if (!log.cutFiles.isEmpty()) {
+            cuts().noteInterruptedRepair();
+        }
     }
 
     // The log and its parts.
@@ -108,6 +111,11 @@ public final class PartitionLog {
 
     public OffsetSearch search() {
         return new OffsetSearch(log, guard);
+    }
+
+    /** Truncates the log without losing the records. */
+    public LogCuts cuts() {
+        return new LogCuts(this, log, guard, truncation);
     }
 
     public LogCompactor compactor() {
@@ -316,6 +324,7 @@ public final class PartitionLog {
      * new segment if all segments have to be deleted. Returns the number of deleted segments.
      */
     public int applyRetention(long nowMs) {
+        cuts().expire(nowMs);
         if (compactor.isRunning()) {
             // Deleting segments would cancel the compaction, and a large log might never be compacted. After the
             // compaction, this method is called again.

@@ -15,13 +15,18 @@ import java.util.List;
  * @param recoveredMs when the recovery ran
  */
 public record RecoveredFiles(
-        Path folder, List<SegmentFacts> segments, List<Long> snapshots, boolean unchanged, long recoveredMs) {
+        Path folder,
+        List<SegmentFacts> segments,
+        List<Long> snapshots,
+        List<CutFile> cutFiles,
+        boolean unchanged,
+        long recoveredMs) {
 
     /**
      * Returns the same files in a folder with a new name. The log's epochs and producers may be newer in memory than in
      * the files. So {@code unchanged} is false, and the next clean stop writes the epochs and producers.
      */
     RecoveredFiles movedTo(Path newFolder) {
-        return new RecoveredFiles(newFolder, segments, snapshots, false, recoveredMs);
+        return new RecoveredFiles(newFolder, segments, snapshots, cutFiles, false, recoveredMs);
     }
 }

@@ -367,6 +367,15 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         }
     }
 
+    /** Gives the segment an empty {@code .log} file, after the former one was renamed. */
+    public void beginAnew() throws IOException {
+        close();
+        indexes.clear();
+        log.create();
+        sizeBytes = 0;
+        firstTimestamp = UNKNOWN;
+    }
+
     /** Removes what an interrupted write has left in the files after {@code endOffset}, where the log ends. */
     public void cutAfter(long endOffset) throws IOException {
         truncateTo(endOffset);

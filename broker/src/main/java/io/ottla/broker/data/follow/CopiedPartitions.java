@@ -2,6 +2,8 @@ package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.Shard;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Copies partitions from their leaders to this broker. The thread that starts the broker calls {@link #start}. Later,
@@ -18,6 +21,7 @@ import java.util.function.Supplier;
  */
 public final class CopiedPartitions implements AutoCloseable {
     private final List<PeerCalls> connections = new ArrayList<>();
+    private final List<ShardFollower> followers = new ArrayList<>();
     private final Supplier<PeerCalls> newConnections;
     private final IntFunction<Optional<PeerAddress>> addresses;
     private final FollowSettings settings;
@@ -52,8 +56,28 @@ public final class CopiedPartitions implements AutoCloseable {
             PartitionTable table = partitions.tableOf(shard);
             Leaders leaders = new LeaderConnections(
                     new AnswersToShard(shard, partitions::burst), peers, addresses, settings, brokerEpoch);
-            shard.send(turn -> table.watch(new ShardFollower(table, leaders, settings, points, throttle), turn));
+            ShardFollower follower = new ShardFollower(table, leaders, settings, points, throttle);
+            followers.add(follower);
+            shard.send(turn -> table.watch(follower, turn));
         }
+    }
+
+    /** The copying on one shard, after {@link #start}. Use it only on that shard. */
+    public ShardFollower on(Shard shard) {
+        return followers.get(shard.index());
+    }
+
+    /** Registers the metrics of cut files, after {@link #start}. */
+    public void register(Metrics metrics) {
+        metrics.gauge(MetricName.of("cut_records", "state", "committed"), () -> sum(KeptRecords.Counts::committed));
+        metrics.gauge(MetricName.of("cut_records", "state", "unconfirmed"), () -> sum(KeptRecords.Counts::unconfirmed));
+    }
+
+    private long sum(ToLongFunction<KeptRecords.Counts> count) {
+        return followers.stream()
+                .map(follower -> follower.kept().counts())
+                .mapToLong(count)
+                .sum();
     }
 
     /** Closes the connections, which ends all copying. */

@@ -11,11 +11,13 @@ import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +40,7 @@ final class LeaderFetcher {
     private final PartitionTable table;
     private final Leaders leaders;
     private final FollowSettings settings;
-    private final PendingRecoveryPoints points;
+    private final FollowerCuts cuts;
     private final LogRepair repair;
     private final LeaderSession session;
     private final CopyThrottle throttle;
@@ -46,6 +48,9 @@ final class LeaderFetcher {
     private final Map<ReplicaId, CopiedPartition> copied = new HashMap<>();
     /** The partitions without errors in the last answer, until their records are written. */
     private final List<CopiedPartition> answered = new ArrayList<>();
+
+    /** The tasks that wait for the end of the open request. */
+    private final Queue<Runnable> afterAnswer = new ArrayDeque<>();
 
     /** True if the last answer had records. */
     private boolean hasRecords;
@@ -68,14 +73,14 @@ final class LeaderFetcher {
             PartitionTable table,
             Leaders leaders,
             FollowSettings settings,
-            PendingRecoveryPoints points,
+            FollowerCuts cuts,
             CopyThrottle throttle) {
         this.leader = leader;
         this.table = table;
         this.leaders = leaders;
         this.settings = settings;
-        this.points = points;
-        this.repair = new LogRepair(leader, table, leaders, points);
+        this.cuts = cuts;
+        this.repair = new LogRepair(leader, table, leaders, cuts);
         this.session = new LeaderSession(settings);
         this.throttle = throttle;
     }
@@ -94,12 +99,12 @@ final class LeaderFetcher {
     /**
      * Names a partition in the next request. This tells the leader that this broker has all records before the fetch
      * offset. If {@code flush.messages} requires a flush of these records, the partition is named only after the flush.
-     * It also waits until the recovery point of an earlier truncation is stored.
+     * It also waits until an earlier truncation has ended.
      */
     private void begin(CopiedPartition one, ShardTurn turn) {
-        boolean awaitsCheckpoint = points.isPending(one.partition());
-        if (awaitsCheckpoint || one.partition().awaitsFlush()) {
-            int pauseMs = awaitsCheckpoint || table.isFlushPostponed(one.partition()) ? SLOW_DISK_PAUSE_MS : 1;
+        boolean awaitsCut = cuts.isBusy(one.partition());
+        if (awaitsCut || one.partition().awaitsFlush()) {
+            int pauseMs = awaitsCut || table.isFlushPostponed(one.partition()) ? SLOW_DISK_PAUSE_MS : 1;
             turn.timers().at(turn.nowMs() + pauseMs, nowMs -> {
                 if (isCurrent(one)) {
                     begin(one, turn);
@@ -115,6 +120,15 @@ final class LeaderFetcher {
         ReplicaId replica = partition.id();
         copied.remove(replica);
         session.exclude(replica);
+    }
+
+    /** Runs {@code task} when the request that is open now has ended. */
+    void afterOpenRequest(Runnable task) {
+        if (isWaiting) {
+            afterAnswer.add(task);
+        } else {
+            task.run();
+        }
     }
 
     private boolean isCurrent(CopiedPartition one) {
@@ -248,6 +262,9 @@ final class LeaderFetcher {
                     : 0;
             pause(Math.max(pauseMs, RECONNECT_PAUSE_MS), turn);
         }
+        while (!afterAnswer.isEmpty()) {
+            afterAnswer.remove().run();
+        }
         turn.atEndOfBurst(this::goOn);
     }
 
@@ -276,12 +293,12 @@ final class LeaderFetcher {
         ErrorCode error = ErrorCode.forCode(data.errorCode());
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
             session.exclude(one.partition().id());
-            repair.offsetOutOfRange(one, turn, done -> repaired(one, done, turn));
+            repair.offsetOutOfRange(one, turn, fault -> repaired(one, fault, turn));
         } else if (error != ErrorCode.NONE) {
             retryLater(one, error.toString(), turn);
         } else if (data.divergingEpoch().epoch() >= 0) {
             session.exclude(one.partition().id());
-            repair.diverged(one, data.divergingEpoch(), turn, done -> repaired(one, done, turn));
+            repair.diverged(one, data.divergingEpoch(), turn, fault -> repaired(one, fault, turn));
         } else {
             append(one, data, turn);
         }
@@ -308,15 +325,15 @@ final class LeaderFetcher {
         }
     }
 
-    private void repaired(CopiedPartition one, boolean done, ShardTurn turn) {
+    private void repaired(CopiedPartition one, Optional<String> fault, ShardTurn turn) {
         if (!isCurrent(one)) {
             return;
         }
-        if (done) {
+        if (fault.isEmpty()) {
             session.include(one);
             turn.atEndOfBurst(this::goOn);
         } else {
-            retryLater(one, "the leader did not tell where its log begins", turn);
+            retryLater(one, fault.get(), turn);
         }
     }
 

@@ -2,7 +2,6 @@ package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.log.SpaceGauge;
 import io.ottla.storage.log.StageResult;
@@ -13,12 +12,9 @@ import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.MalformedMessage;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Makes a follower's log equal to its leader's. Used on the shard that owns the partition. */
 final class LogCopier {
-    private static final Logger LOG = LoggerFactory.getLogger(LogCopier.class);
 
     private LogCopier() {}
 
@@ -87,50 +83,5 @@ final class LogCopier {
         return isOfCoordinator
                 ? space.admitsCoordinators(batch.sizeInBytes(), nowMs)
                 : space.admits(batch.sizeInBytes(), nowMs);
-    }
-
-    /**
-     * Cuts off the records that the leader does not have.
-     *
-     * @param leaders the newest epoch that both logs may have, and the offset where it ends in the leader's log
-     * @return whether records were removed
-     */
-    static boolean cutOff(Partition partition, EpochEndOffset leaders, long nowMs) {
-        PartitionLog log = partition.log();
-        EpochEndOffset own = log.endOffsetForEpoch(leaders.epoch());
-        long end = own.isDefined() ? Math.min(own.endOffset(), leaders.endOffset()) : leaders.endOffset();
-        return cutOffAt(partition, end, nowMs);
-    }
-
-    /** Removes the records from {@code end} on; returns whether there were any. */
-    static boolean cutOffAt(Partition partition, long end, long nowMs) {
-        PartitionLog log = partition.log();
-        boolean shortens = end < log.logEndOffset();
-        if (end < log.highWatermark()) {
-            LOG.warn(
-                    "{} loses committed records from offset {} to {}, since its new leader does not have them",
-                    partition,
-                    end,
-                    log.highWatermark());
-        }
-        // This call is needed even if no record is removed. It also forgets an epoch in which this broker led but
-        // appended nothing. Perhaps the new leader has never heard of that epoch.
-        log.truncateTo(Math.min(end, log.logEndOffset()), nowMs);
-        return shortens;
-    }
-
-    /**
-     * Drops all records. The log continues at {@code offset}, where the leader's log begins.
-     *
-     * @return always true, so that callers can use it like {@link #cutOff}
-     */
-    static boolean restartAt(Partition partition, long offset, long nowMs) {
-        LOG.info(
-                "{} continues at offset {}, since its leader has deleted the records from offset {} up to there",
-                partition,
-                offset,
-                partition.log().logEndOffset());
-        partition.log().truncateFullyAndStartAt(offset, nowMs);
-        return true;
     }
 }

@@ -1,26 +1,33 @@
 package io.ottla.broker.data.follow;
 
+import io.ottla.broker.data.follow.FollowerCuts.Ended;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.epoch.EpochEndOffset;
+import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.PartitionLog;
 import io.ottla.wire.message.FetchResponse;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Repairs a follower's log that no longer matches the leader's log. Owned by the shard. */
 final class LogRepair {
+    private static final Logger LOG = LoggerFactory.getLogger(LogRepair.class);
+
     private final int leader;
     private final PartitionTable table;
     private final Leaders leaders;
-    private final RecoveryPoints points;
+    private final FollowerCuts cuts;
 
-    LogRepair(int leader, PartitionTable table, Leaders leaders, RecoveryPoints points) {
+    LogRepair(int leader, PartitionTable table, Leaders leaders, FollowerCuts cuts) {
         this.leader = leader;
         this.table = table;
         this.leaders = leaders;
-        this.points = points;
+        this.cuts = cuts;
     }
 
     /**
@@ -28,54 +35,72 @@ final class LogRepair {
      *
      * @param theirEnd an epoch, and the offset at which that epoch ends in the leader's log. Beyond this point, the two
      *     logs differ
-     * @param then gets true if the follower can go on copying the partition
      */
-    void diverged(CopiedPartition one, FetchResponse.EpochEndOffset theirEnd, ShardTurn turn, Consumer<Boolean> then) {
-        EpochEndOffset end = new EpochEndOffset(theirEnd.epoch(), theirEnd.endOffset());
-        change(one, turn, () -> LogCopier.cutOff(one.partition(), end, turn.nowMs()), then);
+    void diverged(CopiedPartition one, FetchResponse.EpochEndOffset theirEnd, ShardTurn turn, Ended then) {
+        EpochEndOffset own = one.partition().log().endOffsetForEpoch(theirEnd.epoch());
+        long end = own.isDefined() ? Math.min(own.endOffset(), theirEnd.endOffset()) : theirEnd.endOffset();
+        cutAt(one, end, turn, then);
     }
 
     /**
      * Called when the end of this log is outside the leader's log. If the leader's log begins later, this log drops all
      * of its records and continues at that beginning. If the leader's log ends earlier, this log is cut off there.
      */
-    void offsetOutOfRange(CopiedPartition one, ShardTurn turn, Consumer<Boolean> then) {
+    void offsetOutOfRange(CopiedPartition one, ShardTurn turn, Ended then) {
+        Partition partition = one.partition();
         ask(one, Leaders.End.EARLIEST, then, start -> {
-            if (start > one.partition().log().logEndOffset()) {
-                change(one, turn, () -> LogCopier.restartAt(one.partition(), start, turn.nowMs()), then);
+            if (start > partition.log().logEndOffset()) {
+                cuts.change(partition, turn, () -> restartAt(partition, start, turn.nowMs()), then);
             } else {
-                ask(
-                        one,
-                        Leaders.End.LATEST,
-                        then,
-                        end -> change(one, turn, () -> LogCopier.cutOffAt(one.partition(), end, turn.nowMs()), then));
+                noteUnknownEpochs(one, turn);
+                ask(one, Leaders.End.LATEST, then, end -> cutAt(one, end, turn, then));
             }
         });
     }
 
-    private void ask(CopiedPartition one, Leaders.End end, Consumer<Boolean> then, Consumer<Long> withOffset) {
+    /** Notes batches as damaged if their epoch is newer than the leader's. The CRC does not cover the epoch. */
+    private void noteUnknownEpochs(CopiedPartition one, ShardTurn turn) {
+        PartitionLog log = one.partition().log();
+        EpochEndOffset known = log.endOffsetForEpoch(one.askedEpoch());
+        if (known.isDefined()) {
+            table.failures().damaged(one.partition(), known.endOffset(), log.logEndOffset(), turn);
+        }
+    }
+
+    private void ask(CopiedPartition one, Leaders.End end, Ended then, LongConsumer withOffset) {
         Partition partition = one.partition();
         leaders.offset(leader, partition.name(), one.askedEpoch(), end, (outcome, later) -> {
             if (outcome instanceof Outcome.Answered<Long> answer && one.isWhereItAsked()) {
                 withOffset.accept(answer.response());
             } else {
-                then.accept(false);
+                then.ended(Optional.of("the leader did not tell where its log begins"));
             }
         });
     }
 
-    /**
-     * Changes the log. If this moves the recovery point, stores it before it calls {@code then}. Records that are
-     * cut off usually lie above the recovery point.
-     */
-    private void change(CopiedPartition one, ShardTurn turn, BooleanSupplier work, Consumer<Boolean> then) {
-        Partition partition = one.partition();
-        long recoveryPoint = partition.log().recoveryPoint();
-        boolean shortened = table.failures().guarded(partition, turn, work::getAsBoolean, () -> false);
-        if (shortened && partition.log().recoveryPoint() != recoveryPoint) {
-            points.store(partition, () -> then.accept(true));
-        } else {
-            then.accept(!partition.log().hasFailed());
+    private void cutAt(CopiedPartition one, long end, ShardTurn turn, Ended then) {
+        PartitionLog log = one.partition().log();
+        if (end < log.logEndOffset()) {
+            cuts.cut(one.partition(), end, CutFile.Reason.DIVERGED, turn, then);
+            return;
         }
+        // This forgets an epoch in which this broker led but appended nothing. The leader may never have heard of it.
+        Runnable forgetEpoch = () -> log.truncateTo(log.logEndOffset(), turn.nowMs());
+        // Without a change, the next fetch would get the same answer at once.
+        cuts.change(
+                one.partition(),
+                turn,
+                forgetEpoch,
+                fault -> then.ended(
+                        one.isWhereItAsked() ? Optional.of("the leader refuses the end of its log") : fault));
+    }
+
+    private static void restartAt(Partition partition, long offset, long nowMs) {
+        LOG.info(
+                "{} continues at offset {}, since its leader has deleted the records from offset {} up to there",
+                partition,
+                offset,
+                partition.log().logEndOffset());
+        partition.log().truncateFullyAndStartAt(offset, nowMs);
     }
 }

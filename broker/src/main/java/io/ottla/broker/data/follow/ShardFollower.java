@@ -6,19 +6,25 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.CutFile;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Copies partitions from the brokers that lead them. Owned by one shard, for the shard's partitions. */
-final class ShardFollower implements PartitionWatcher {
+public final class ShardFollower implements PartitionWatcher {
     private final PartitionTable table;
     private final Leaders leaders;
     private final FollowSettings settings;
-    private final PendingRecoveryPoints points;
+    private final KeptRecords kept;
+    private final FollowerCuts cuts;
     private final CopyThrottle throttle;
 
     private final Map<Integer, LeaderFetcher> fetchers = new HashMap<>();
     private final Map<TopicPartition, Followed> followed = new HashMap<>();
+    private final Set<TopicPartition> held = new HashSet<>();
 
     /** A partition that is copied, and the leader that it is copied from. */
     private record Followed(Partition partition, int leader, int leaderEpoch) {
@@ -37,7 +43,8 @@ final class ShardFollower implements PartitionWatcher {
         this.table = table;
         this.leaders = leaders;
         this.settings = settings;
-        this.points = new PendingRecoveryPoints(points);
+        this.kept = new KeptRecords(table);
+        this.cuts = new FollowerCuts(table, points, kept);
         this.throttle = throttle;
     }
 
@@ -48,24 +55,73 @@ final class ShardFollower implements PartitionWatcher {
 
     @Override
     public void led(Partition partition, ShardTurn turn) {
+        kept.watch(partition, turn);
         Followed now = Followed.of(partition);
         if (now.equals(followed.get(partition.name()))) {
             return;
         }
-        gone(partition.name());
-        if (!partition.leadership().leads() && now.leader() >= 0) {
+        stopCopying(partition.name());
+        if (!partition.leadership().leads() && now.leader() >= 0 && !held.contains(partition.name())) {
             followed.put(partition.name(), now);
             fetchers.computeIfAbsent(
-                            now.leader(), id -> new LeaderFetcher(id, table, leaders, settings, points, throttle))
+                            now.leader(), id -> new LeaderFetcher(id, table, leaders, settings, cuts, throttle))
                     .add(partition, turn);
         }
     }
 
     @Override
     public void gone(TopicPartition name) {
+        held.remove(name);
+        stopCopying(name);
+    }
+
+    private void stopCopying(TopicPartition name) {
         Followed before = followed.remove(name);
         if (before != null) {
             fetchers.get(before.leader()).remove(before.partition());
         }
+    }
+
+    /**
+     * Stops copying a partition until {@link #release}, whichever broker leads it.
+     *
+     * @param then runs when the last fetch from its leader has ended
+     */
+    public void hold(Partition partition, Runnable then) {
+        held.add(partition.name());
+        stopCopying(partition.name());
+        LeaderFetcher fetcher = fetchers.get(partition.leadership().leaderId());
+        if (fetcher == null) {
+            then.run();
+        } else {
+            fetcher.afterOpenRequest(then);
+        }
+    }
+
+    /** Copies a partition again after {@link #hold}. */
+    public void release(Partition partition, ShardTurn turn) {
+        if (table.online(partition.name()) == partition && held.remove(partition.name())) {
+            led(partition, turn);
+        }
+    }
+
+    /**
+     * Cuts the log of a held partition before its damage, and keeps the removed records in files.
+     *
+     * @param then gets false if the log was not cut. For example, the replica is still in sync, its leader has changed meanwhile, or the disk is full
+     */
+    public void cutDamage(Partition partition, ShardTurn turn, Consumer<Boolean> then) {
+        if (!held.contains(partition.name())
+                || partition.leadership().inSync()
+                || !partition.log().health().isDamaged()) {
+            then.accept(false);
+            return;
+        }
+        long offset = partition.log().cuts().repairOffset();
+        cuts.cut(partition, offset, CutFile.Reason.REPAIR, turn, fault -> then.accept(fault.isEmpty()));
+    }
+
+    KeptRecords kept() {
+        return kept;
     }
 }

@@ -39,7 +39,7 @@ final class ReplicaMove {
 
     private boolean begun;
 
-    /** True once the log's {@code .cut-<time>} files are copied. They have records that recovery cut off the log. */
+    /** True once the log's {@code .cut-<time>} files are copied. They have records that were cut off the log. */
     private boolean hasCutRecords;
 
     private boolean flushed;
@@ -166,6 +166,7 @@ final class ReplicaMove {
         try {
             if (mustRestart) {
                 copy.restartAt(fromOffset, nowMs);
+                hasCutRecords = false;
                 mustRestart = false;
             }
             // Other moves may have filled the disk since the slice was read.

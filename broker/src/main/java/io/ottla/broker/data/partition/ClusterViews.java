@@ -56,16 +56,28 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
             if (!view.isRegistered()) {
                 return leaderless(registration);
             }
-            return new Leadership(leader, true, registration.leaderEpoch(), followed(registration));
+            return new Leadership(
+                    leader, true, registration.leaderEpoch(), standing(registration), followed(registration));
         }
         if (!leads && !registration.isr().contains(view.nodeId()) && view.isStopping()) {
             return leaderless(registration);
         }
-        return shared(new Leadership(leader, leads, registration.leaderEpoch(), null));
+        return shared(new Leadership(leader, leads, registration.leaderEpoch(), standing(registration), null));
     }
 
     private Leadership leaderless(PartitionRegistration registration) {
-        return shared(new Leadership(PartitionRegistration.NO_LEADER, false, registration.leaderEpoch(), null));
+        return shared(new Leadership(
+                PartitionRegistration.NO_LEADER, false, registration.leaderEpoch(), standing(registration), null));
+    }
+
+    private Leadership.Standing standing(PartitionRegistration registration) {
+        if (registration.replicas().size() == 1) {
+            return Leadership.Standing.ALONE;
+        }
+        ClusterView view = current;
+        return view.isRegistered() && registration.isr().contains(view.nodeId())
+                ? Leadership.Standing.IN_SYNC
+                : Leadership.Standing.OUT_OF_SYNC;
     }
 
     private Leadership shared(Leadership leadership) {

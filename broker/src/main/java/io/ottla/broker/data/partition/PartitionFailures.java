@@ -7,8 +7,11 @@ import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.api.ErrorCode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -24,6 +27,7 @@ public final class PartitionFailures {
     private final PartitionTable table;
     private final PartitionKnowledge knowledge;
     private final Set<Path> unclosedDirs = new HashSet<>();
+    private final List<BiConsumer<Partition, ShardTurn>> damageListeners = new ArrayList<>();
 
     PartitionFailures(PartitionTable table, PartitionKnowledge knowledge) {
         this.table = table;
@@ -42,6 +46,18 @@ public final class PartitionFailures {
             return reading.get();
         } catch (StorageFailure | CorruptLogException failure) {
             return otherwise.apply(readFailed(partition, failure, turn));
+        }
+    }
+
+    /** Calls {@code listener} whenever the health of a log has got new damage. */
+    public void onDamage(BiConsumer<Partition, ShardTurn> listener) {
+        damageListeners.add(listener);
+    }
+
+    /** Notes that the records up to {@code toOffset}, which is excluded, are damaged. The partition stays online. */
+    public void damaged(Partition partition, long fromOffset, long toOffset, ShardTurn turn) {
+        if (partition.log().health().noteDamage(fromOffset, toOffset)) {
+            damageListeners.forEach(listener -> listener.accept(partition, turn));
         }
     }
 

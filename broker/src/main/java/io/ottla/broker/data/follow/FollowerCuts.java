@@ -1,0 +1,136 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.broker.data.partition.Leadership;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.CutTask;
+import io.ottla.storage.log.LogCuts;
+import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.Shortage;
+import java.nio.file.NoSuchFileException;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Shortens the logs of followers. Records that may be committed are first saved by another thread. A partition must get
+ * no records until its cut has ended and its recovery point is stored, even if it has another leader by then. Owned by
+ * a shard.
+ */
+final class FollowerCuts {
+    private static final Optional<String> DONE = Optional.empty();
+    private static final Optional<String> OUTDATED = Optional.of("its log or its leader changed during a truncation");
+    private static final Optional<String> LOG_FAILED = Optional.of("its log could not be truncated");
+
+    private final PartitionTable table;
+    private final RecoveryPoints points;
+    private final KeptRecords kept;
+    private final Set<Partition> busy = new HashSet<>();
+
+    /** Learns the end of a cut, on the shard. */
+    @FunctionalInterface
+    interface Ended {
+        /** @param fault why the log was not cut; empty if it was */
+        void ended(Optional<String> fault);
+    }
+
+    FollowerCuts(PartitionTable table, RecoveryPoints points, KeptRecords kept) {
+        this.table = table;
+        this.points = points;
+        this.kept = kept;
+    }
+
+    boolean isBusy(Partition partition) {
+        return busy.contains(partition);
+    }
+
+    /** Removes the records from {@code offset} on, which is below the log's end. */
+    void cut(Partition partition, long offset, CutFile.Reason reason, ShardTurn turn, Ended then) {
+        PartitionLog log = partition.log();
+        Optional<CutTask> task = isAvailable(partition)
+                ? table.failures()
+                        .guardedRead(
+                                partition,
+                                turn,
+                                () -> Optional.of(log.cuts().begin(offset, reason, turn.nowMs())),
+                                error -> Optional.empty())
+                : Optional.empty();
+        if (task.isEmpty()) {
+            then.ended(LOG_FAILED);
+        } else if (partition.leadership().inSync() && offset >= log.highWatermark()) {
+            // The leader was elected from the same in-sync replicas, so it has all committed records. Producers wait
+            // for this follower.
+            change(partition, turn, () -> log.truncateTo(offset, turn.nowMs()), then);
+        } else {
+            save(partition, task.get(), then);
+        }
+    }
+
+    private boolean isAvailable(Partition partition) {
+        return table.online(partition.name()) == partition && !isBusy(partition);
+    }
+
+    private void save(Partition partition, CutTask task, Ended then) {
+        Leadership asked = partition.leadership();
+        Disk disk = table.environment().disk();
+        busy.add(partition);
+        table.disk()
+                .submit(
+                        () -> task.run(disk),
+                        failure -> table.shard().sendEvenIfFull(turn -> {
+                            busy.remove(partition);
+                            LogCuts cuts = partition.log().cuts();
+                            if (!isAvailable(partition)
+                                    || !partition.leadership().equals(asked)
+                                    || !cuts.isCurrent(task)) {
+                                cuts.cancel(task, turn.nowMs());
+                                then.ended(OUTDATED);
+                            } else if (failure.isPresent()) {
+                                cuts.cancel(task, turn.nowMs());
+                                then.ended(faultOf(partition, failure.get(), turn));
+                            } else {
+                                change(partition, turn, () -> finish(partition, task, turn), then);
+                            }
+                        }));
+    }
+
+    private Optional<String> faultOf(Partition partition, Throwable failure, ShardTurn turn) {
+        // The folder of a deleted topic may be gone before the shard hears of it.
+        if (!(failure instanceof Shortage) && !(failure.getCause() instanceof NoSuchFileException)) {
+            table.failures().failed(partition, failure, turn);
+        }
+        return Optional.of("the records to cut off cannot be kept: " + failure.getMessage());
+    }
+
+    private void finish(Partition partition, CutTask task, ShardTurn turn) {
+        partition.log().cuts().finish(task, turn.nowMs());
+        kept.added(partition, task, turn);
+    }
+
+    /** Changes a log at once, and keeps nothing. If this moves the recovery point, stores it before it goes on. */
+    void change(Partition partition, ShardTurn turn, Runnable work, Ended then) {
+        if (!isAvailable(partition)) {
+            then.ended(OUTDATED);
+            return;
+        }
+        long recoveryPoint = partition.log().recoveryPoint();
+        table.failures().guarded(partition, turn, work);
+        if (!isAvailable(partition)) {
+            then.ended(LOG_FAILED);
+            return;
+        }
+        table.touch(partition, turn);
+        if (partition.log().recoveryPoint() == recoveryPoint) {
+            then.ended(DONE);
+            return;
+        }
+        busy.add(partition);
+        points.store(partition, () -> {
+            busy.remove(partition);
+            then.ended(DONE);
+        });
+    }
+}

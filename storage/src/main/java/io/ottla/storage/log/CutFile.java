@@ -1,0 +1,75 @@
+package io.ottla.storage.log;
+
+import io.ottla.storage.segment.SegmentFileName;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A file in a partition's folder with batches that a follower has cut off its log. It has the format of a segment. Its
+ * name tells the rest, and means nothing to Kafka:
+ *
+ * <pre>
+ *   00000000000000000080.log.cut-1798369764000-100-95.diverged
+ *   firstOffset                  cutMs         │   │  reason
+ *                                      endOffset   highWatermark
+ * </pre>
+ *
+ * @param endOffset all offsets in the file are lower
+ * @param highWatermark the records below this offset were committed. The follower cannot know about the others
+ */
+public record CutFile(long firstOffset, long cutMs, long endOffset, long highWatermark, Reason reason) {
+    private static final long WEEK_MS = 7 * 24 * 60 * 60 * 1000L;
+    private static final Pattern NAME =
+            Pattern.compile("00(\\d{18})\\.log\\.cut-(\\d{1,18})-(\\d{1,18})-(\\d{1,18})\\.(diverged|repair)");
+
+    /** The reason for a cut. */
+    public enum Reason {
+        /** The leader does not have the records. */
+        DIVERGED,
+        /** The log is damaged, and the records are copied from the leader again. */
+        REPAIR
+    }
+
+    /** Parses a file name. Returns empty for any other file. */
+    public static Optional<CutFile> parse(String name) {
+        Matcher parts = NAME.matcher(name);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(new CutFile(
+                Long.parseLong(parts.group(1)),
+                Long.parseLong(parts.group(2)),
+                Long.parseLong(parts.group(3)),
+                Long.parseLong(parts.group(4)),
+                Reason.valueOf(parts.group(5).toUpperCase(Locale.ROOT))));
+    }
+
+    public String name() {
+        return SegmentFileName.of(firstOffset, SegmentFileName.Kind.LOG) + CutRecords.MARK + cutMs + "-" + endOffset
+                + "-" + highWatermark + "." + reason.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The number of offsets in the file. A compacted log has fewer records than offsets. */
+    public long offsets() {
+        return endOffset - firstOffset;
+    }
+
+    /** The number of offsets that are known to have been committed. */
+    public long committedOffsets() {
+        return Math.clamp(highWatermark - firstOffset, 0, Math.max(0, offsets()));
+    }
+
+    /** True after a week, or sooner if the topic promises that old or deleted records are gone by then. */
+    boolean isExpired(LogConfig config, long logStartOffset, long nowMs) {
+        long keptMs = WEEK_MS;
+        if (config.cleanup().deletes() && config.retention().retentionMs() >= 0) {
+            keptMs = Math.min(keptMs, config.retention().retentionMs());
+        }
+        if (config.cleanup().compacts()) {
+            keptMs = Math.min(keptMs, config.compaction().deleteRetentionMs());
+        }
+        return endOffset <= logStartOffset || nowMs - cutMs > keptMs;
+    }
+}

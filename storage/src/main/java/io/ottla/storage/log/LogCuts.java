@@ -1,0 +1,194 @@
+package io.ottla.storage.log;
+
+import io.ottla.storage.Invariant;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.segment.LogSegment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Truncates a follower's log, and keeps the removed records in {@link CutFile}s. Used by the log's thread.
+ *
+ * <pre>
+ *   1  begin          lists the pieces, and changes nothing
+ *   2  CutTask.run    another thread copies the end of the segment in which the log is cut
+ *   3  finish         renames the later segments, the last one first, and then the copy
+ *   4                 syncs the names, and truncates
+ * </pre>
+ *
+ * <p>After a crash at any point, the log has no gap, and each record is in the log, in a cut file, or in both.
+ */
+public final class LogCuts {
+    private static final Logger LOG = LoggerFactory.getLogger(LogCuts.class);
+
+    private final PartitionLog owner;
+    private final LogState log;
+    private final LogGuard guard;
+    private final LogTruncation truncation;
+
+    LogCuts(PartitionLog owner, LogState log, LogGuard guard, LogTruncation truncation) {
+        this.owner = owner;
+        this.log = log;
+        this.guard = guard;
+        this.truncation = truncation;
+    }
+
+    /** The files of earlier cuts. The list is immutable. */
+    public List<CutFile> files() {
+        return log.cutFiles;
+    }
+
+    /**
+     * The offset from which a damaged log must be copied again: the start of the first damaged segment. A compacted log
+     * is copied whole. Otherwise it could keep a record whose tombstone the leader has already removed.
+     */
+    public long repairOffset() {
+        int index = log.segments.floor(log.health.damage().getFirst().fromOffset());
+        return index <= 0 || isCompacted()
+                ? log.logStartOffset
+                : Math.max(log.logStartOffset, log.segments.get(index).baseOffset());
+    }
+
+    private boolean isCompacted() {
+        return log.config.cleanup().compacts()
+                || owner.compactor().cleanedOffset().isPresent();
+    }
+
+    /** Begins to remove the records from {@code offset} on, which is below the log's end. */
+    public CutTask begin(long offset, CutFile.Reason reason, long nowMs) {
+        owner.write();
+        owner.compactor().cancel();
+        // The time makes the names unique, even if the clock was set back.
+        long cutMs = files().stream().mapToLong(file -> file.cutMs() + 1).reduce(nowMs, Math::max);
+        return guard.runRepeatable("truncating", () -> plan(offset, reason, cutMs));
+    }
+
+    private CutTask plan(long offset, CutFile.Reason reason, long cutMs) throws IOException {
+        boolean isWhole = removesAll(offset, reason);
+        List<CutTask.Piece> pieces = new ArrayList<>();
+        for (int i = isWhole ? 0 : log.segments.floor(offset); i < log.segments.count(); i++) {
+            LogSegment segment = log.segments.get(i);
+            long from = isWhole ? segment.baseOffset() : Math.max(offset, segment.baseOffset());
+            int position = from == segment.baseOffset() ? 0 : segment.positionOf(from);
+            CutFile file = new CutFile(from, cutMs, log.endOfSegment(i), log.highWatermark, reason);
+            if (file.offsets() > 0) {
+                pieces.add(new CutTask.Piece(segment.baseOffset(), position, segment.sizeBytes(), file));
+            }
+        }
+        return new CutTask(log.folder, offset, reason, pieces, owner.coldReads().rewrites());
+    }
+
+    private boolean removesAll(long offset, CutFile.Reason reason) {
+        return offset < log.segments.first().baseOffset()
+                || (reason == CutFile.Reason.REPAIR && offset <= log.logStartOffset);
+    }
+
+    /** False if the log has changed since the task began. The caller then calls {@link #cancel}. */
+    public boolean isCurrent(CutTask task) {
+        List<CutTask.Piece> pieces = task.pieces();
+        long endOffset = pieces.isEmpty()
+                ? log.segments.first().baseOffset()
+                : pieces.getLast().file().endOffset();
+        return task.folder().equals(log.folder)
+                && task.rewrites() == owner.coldReads().rewrites()
+                && !owner.hasStaged()
+                && endOffset == log.logEndOffset
+                && pieces.stream()
+                        .allMatch(piece ->
+                                piece.baseOffset() >= log.segments.first().baseOffset());
+    }
+
+    /** Cuts the log after the task has run. The caller must store the recovery point before it appends again. */
+    public void finish(CutTask task, long nowMs) {
+        Invariant.check(isCurrent(task), "a cut removes only the records that it has kept");
+        guard.run("truncating", () -> {
+            truncation.dropEmptyEnd(nowMs);
+            for (CutTask.Piece piece : task.pieces().reversed()) {
+                keep(task, piece);
+            }
+            log.environment.disk().forceDirectory(log.folder);
+            return null;
+        });
+        if (removesAll(task.offset(), task.reason())) {
+            owner.truncateFullyAndStartAt(task.offset(), nowMs);
+        } else {
+            owner.truncateTo(task.offset(), nowMs);
+        }
+    }
+
+    private void keep(CutTask task, CutTask.Piece piece) throws IOException {
+        Disk disk = log.environment.disk();
+        Path source = piece.isWholeSegment() ? task.segmentOf(piece) : task.copyOf(piece);
+        if (!piece.isWholeSegment() || disk.exists(source)) {
+            disk.rename(source, log.folder.resolve(piece.file().name()));
+            log.cutFiles =
+                    Stream.concat(files().stream(), Stream.of(piece.file())).toList();
+        }
+        if (piece.isWholeSegment() && piece.baseOffset() <= task.offset()) {
+            log.segments.get(log.segments.floor(piece.baseOffset())).beginAnew();
+        }
+    }
+
+    /** Deletes the copy that a task has made, and leaves the log as it is. */
+    public void cancel(CutTask task, long nowMs) {
+        task.pieces().stream()
+                .filter(piece -> !piece.isWholeSegment())
+                .forEach(piece -> delete(task.copyOf(piece), nowMs));
+    }
+
+    /** True if files of a repair wait for {@link #deleteRepaired}. */
+    public boolean awaitsRepair() {
+        return files().stream().anyMatch(LogCuts::isOfRepair);
+    }
+
+    /** Deletes the files of repairs. Call it when the replica is in sync again. */
+    public void deleteRepaired(long nowMs) {
+        files().stream().filter(LogCuts::isOfRepair).forEach(file -> delete(file, nowMs));
+    }
+
+    private static boolean isOfRepair(CutFile file) {
+        return file.reason() == CutFile.Reason.REPAIR;
+    }
+
+    /** Notes damage if a crash has left the first segments of a log that was to be copied whole. */
+    void noteInterruptedRepair() {
+        boolean hasOldStart = files().stream()
+                .filter(LogCuts::isOfRepair)
+                .allMatch(file -> file.firstOffset() > log.segments.first().baseOffset());
+        if (isCompacted() && awaitsRepair() && hasOldStart) {
+            log.health.noteDamage(log.logStartOffset, log.logEndOffset);
+        }
+    }
+
+    /** Deletes the files whose time is over, and forgets those that an operator has removed. */
+    void expire(long nowMs) {
+        for (CutFile file : files()) {
+            Path path = log.folder.resolve(file.name());
+            if (file.isExpired(log.config, log.logStartOffset, nowMs)) {
+                LOG.info("Deleting {}: the time to keep its records is over", path);
+                delete(file, nowMs);
+            } else if (!guard.runRepeatable(
+                    "reading", () -> log.environment.disk().exists(path))) {
+                forget(file);
+            }
+        }
+    }
+
+    private void delete(CutFile file, long nowMs) {
+        delete(log.folder.resolve(file.name()), nowMs);
+        forget(file);
+    }
+
+    private void delete(Path path, long nowMs) {
+        log.environment.deletions().add(log.logDir(), List.of(path), nowMs, 0);
+    }
+
+    private void forget(CutFile file) {
+        log.cutFiles = files().stream().filter(other -> !other.equals(file)).toList();
+    }
+}
