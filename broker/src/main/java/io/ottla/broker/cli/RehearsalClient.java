@@ -1,25 +1,19 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
-import io.ottla.wire.header.HeaderVersions;
-import io.ottla.wire.header.RequestHeader;
-import io.ottla.wire.header.ResponseHeader;
 import io.ottla.wire.io.BufferRecords;
-import io.ottla.wire.io.Encoder;
-import io.ottla.wire.io.Message;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.io.WireReader;
-import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.FetchRequest;
+import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.Socket;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -38,25 +32,23 @@ final class RehearsalClient {
     /** Often enough for the JVM to find the methods that are worth compiling. */
     private static final int ROUNDS = 100;
 
-    private final Socket socket;
+    private final BrokerConnection broker;
 
-    private RehearsalClient(Socket socket) {
-        this.socket = socket;
+    private RehearsalClient(BrokerConnection broker) {
+        this.broker = broker;
     }
 
     static void use(String host, int port) throws IOException {
-        try (Socket socket = new Socket(host, port)) {
-            socket.setSoTimeout(TIMEOUT_MS);
-            new RehearsalClient(socket).use();
+        try (BrokerConnection broker = connect(host, port)) {
+            new RehearsalClient(broker).use();
         }
     }
 
     /** Finds the leader of the topic's first partition, sends the requests to it, and returns its id. */
     static int useLeader(String host, int port) throws IOException {
         MetadataResponse.MetadataResponseBroker leader;
-        try (Socket socket = new Socket(host, port)) {
-            socket.setSoTimeout(TIMEOUT_MS);
-            leader = new RehearsalClient(socket).findLeader();
+        try (BrokerConnection broker = connect(host, port)) {
+            leader = new RehearsalClient(broker).findLeader();
         }
         use(leader.host(), leader.port());
         return leader.nodeId();
@@ -70,9 +62,8 @@ final class RehearsalClient {
      * @param port the port of that leader
      */
     static ErrorCode writeUntilRefused(String host, int port, Runnable stop) throws IOException {
-        try (Socket socket = new Socket(host, port)) {
-            socket.setSoTimeout(TIMEOUT_MS);
-            RehearsalClient client = new RehearsalClient(socket);
+        try (BrokerConnection broker = connect(host, port)) {
+            RehearsalClient client = new RehearsalClient(broker);
             Uuid topicId = client.createTopic().topics().getFirst().topicId();
             CompletableFuture<Void> stopped = CompletableFuture.runAsync(stop, task -> new Thread(task).start());
             try {
@@ -88,9 +79,7 @@ final class RehearsalClient {
         try {
             for (int sequence = 0; error == ErrorCode.NONE && !stopped.isCompletedExceptionally(); sequence++) {
                 BatchBuilder batch = new BatchBuilder().producer(PRODUCER_ID, (short) 0, sequence);
-                ProduceResponse response = ProduceResponse.read(
-                        ask(ApiKey.PRODUCE, produce(topicId, batch)),
-                        ApiKey.PRODUCE.versions().highest());
+                ProduceResponse response = broker.ask(ApiKey.PRODUCE, produce(topicId, batch), ProduceResponse::read);
                 error = ErrorCode.forCode(response.responses()
                         .getFirst()
                         .partitionResponses()
@@ -114,13 +103,10 @@ final class RehearsalClient {
     }
 
     private void use() throws IOException {
-        ask(
-                ApiKey.API_VERSIONS,
-                new ApiVersionsRequest().clientSoftwareName("rehearsal").clientSoftwareVersion("1"));
         Uuid topicId = createTopic().topics().getFirst().topicId();
         for (int round = 0; round < ROUNDS; round++) {
-            ask(ApiKey.PRODUCE, produce(topicId, new BatchBuilder()));
-            ask(ApiKey.FETCH, fetch(topicId, round));
+            broker.ask(ApiKey.PRODUCE, produce(topicId, new BatchBuilder()), ProduceResponse::read);
+            broker.ask(ApiKey.FETCH, fetch(topicId, round), FetchResponse::read);
         }
     }
 
@@ -130,8 +116,7 @@ final class RehearsalClient {
                 .allowAutoTopicCreation(true);
         MetadataResponse metadata;
         do {
-            metadata = MetadataResponse.read(
-                    ask(ApiKey.METADATA, request), ApiKey.METADATA.versions().highest());
+            metadata = broker.ask(ApiKey.METADATA, request, MetadataResponse::read);
         } while (!hasLeader(metadata.topics().getFirst()));
         return metadata;
     }
@@ -162,19 +147,7 @@ final class RehearsalClient {
                                 .partitionMaxBytes(1 << 20)))));
     }
 
-    private WireReader ask(ApiKey api, Message request) throws IOException {
-        int version = api.versions().highest();
-        RequestHeader header = new RequestHeader()
-                .requestApiKey(api.id())
-                .requestApiVersion((short) version)
-                .clientId("rehearsal");
-        ByteBuffer frame = Encoder.frame(
-                        header, HeaderVersions.request(api, version), request, version, ByteBuffer::allocate)
-                .bytes();
-        socket.getOutputStream().write(frame.array(), frame.arrayOffset() + frame.position(), frame.remaining());
-        DataInputStream in = new DataInputStream(socket.getInputStream());
-        WireReader answer = new WireReader(ByteBuffer.wrap(in.readNBytes(in.readInt())));
-        ResponseHeader.read(answer, HeaderVersions.response(api, version));
-        return answer;
+    private static BrokerConnection connect(String host, int port) throws IOException {
+        return BrokerConnection.plain(new InetSocketAddress(host, port), TIMEOUT_MS);
     }
 }

@@ -4,6 +4,9 @@ import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.control.membership.RegisteredDirs;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.observe.lag.GroupLags;
+import io.ottla.broker.peer.PeerCalls;
+import io.ottla.broker.peer.client.NodeClient;
 import io.ottla.controller.Controller;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.dirs.LogDirs;
@@ -18,6 +21,8 @@ final class BrokerRole {
     private final NetworkWiring network;
     private final MembershipWiring membership;
     private final PartitionWiring partitions;
+    private final GroupWiring groups;
+    private final ReplicationWiring replication;
     private final TrafficWiring traffic;
 
     /** The parts get each image in this order. The network comes last, since it lets clients in. */
@@ -31,8 +36,8 @@ final class BrokerRole {
         membership = new MembershipWiring(node, network, RegisteredDirs.of(dirs));
         partitions = new PartitionWiring(node, network.shards(), dirs, membership, membership::epoch);
         PartitionService service = partitions.service();
-        var groups = new GroupWiring(node, service);
-        var replication = new ReplicationWiring(node, network, service, membership::epoch);
+        groups = new GroupWiring(node, service);
+        replication = new ReplicationWiring(node, network, service, membership::epoch);
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
@@ -83,6 +88,15 @@ final class BrokerRole {
 
     PartitionService partitions() {
         return partitions.service();
+    }
+
+    /** Prepares the reading of lags for the metrics. It gets connections of its own, since old batches are slow to read. */
+    GroupLags groupLags() {
+        PeerCalls peers = network.connections(network.toBrokers());
+        node.parts().add("The connections for the lags of groups", peers::close);
+        var brokers = new NodeClient(
+                peers, id -> replication.others().flatMap(others -> others.addressOf(id)), GroupLags.ANSWER_TIMEOUT_MS);
+        return new GroupLags(groups.coordinators(), partitions(), brokers);
     }
 
     /** The registration of the broker. Called after {@link #serve}. */

@@ -3,9 +3,7 @@ package io.ottla.broker.node;
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Listener;
-import io.ottla.broker.config.NetworkSettings;
 import io.ottla.broker.config.Security;
-import io.ottla.broker.config.SecurityProtocol;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.metrics.MetricsRegistry;
@@ -194,17 +192,8 @@ public final class NodeStart {
             values.add(metadataDir);
         }
         if (broker.isPresent()) {
-            serve(values, broker.get());
-        }
-    }
-
-    private void serve(ScrapedValues values, BrokerRole broker) {
-        values.add(broker.partitions());
-        NetworkSettings network = settings.network();
-        // The metrics ask this listener how far consumer groups lag. They cannot use TLS or log in.
-        if (network.listener(network.interBrokerListenerName()).orElseThrow().securityProtocol()
-                == SecurityProtocol.PLAINTEXT) {
-            values.addGroups(node.id(), broker.network().ownAddress(network.interBrokerListenerName()));
+            values.add(broker.get().partitions());
+            values.add(broker.get().groupLags());
         }
     }
 

@@ -88,6 +88,10 @@ final class ClusterNode implements AutoCloseable {
                 .controllerId();
     }
 
+    Ottla running() {
+        return running;
+    }
+
     /** The address of this node's broker. */
     String bootstrapServers() {
         return running.bootstrapServers();

@@ -2,8 +2,10 @@ package io.ottla.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.Ottla;
 import io.ottla.broker.net.tls.TestStores;
 import io.ottla.broker.node.format.FirstUser;
+import io.ottla.broker.observe.scrape.Scrapes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,8 +16,10 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +69,46 @@ class SaslClusterTest {
 
             client.put("bootstrap.servers", cluster.nodes.getFirst().bootstrapServers());
             assertThat(produce(client)).containsExactly(1L, 1L, 1L);
+        }
+    }
+
+    /** Each broker leads one partition, so the coordinator reads its own and asks both others. */
+    @Test
+    void lagsAreMeasuredWithTlsLoginsAndRights() throws Exception {
+        Map<String, String> tls = tls();
+        Map<String, String> settings = new HashMap<>(tls);
+        settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        settings.put("super.users", "User:admin");
+        settings.put("offsets.topic.num.partitions", "1");
+        settings.put("ottla.metrics.listener", "localhost:0");
+        try (ThreeNodes cluster = cluster("PLAIN", "SASL_SSL", settings)) {
+            Map<String, Object> client = client(cluster, "PLAIN", "SASL_SSL");
+            client.putAll(tls);
+            create(client);
+            produce(client);
+            Ottla coordinator = cluster.nodes.get(commitStarts(client) - 1).running();
+
+            for (int partition = 0; partition < 3; partition++) {
+                String labels = "{group=\"g" + partition + "\",topic=\"t\"} ";
+                assertThat(Scrapes.await(coordinator, "ottla_group_lag_seconds" + labels))
+                        .contains("ottla_group_lag_records" + labels + "1.0");
+            }
+        }
+    }
+
+    /** Commits offset 0 in each partition, for a group of its own. Returns the id of the groups' coordinator. */
+    private static int commitStarts(Map<String, Object> client) throws Exception {
+        try (Admin admin = Admin.create(client)) {
+            for (int partition = 0; partition < 3; partition++) {
+                var start = Map.of(new TopicPartition("t", partition), new OffsetAndMetadata(0));
+                admin.alterConsumerGroupOffsets("g" + partition, start).all().get();
+            }
+            return admin.describeConsumerGroups(List.of("g0"))
+                    .all()
+                    .get()
+                    .get("g0")
+                    .coordinator()
+                    .id();
         }
     }
 

@@ -1,7 +1,8 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.metrics.Metrics;
-import io.ottla.broker.observe.console.secure.RefusedLoginException;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -95,7 +96,7 @@ final class Api {
             case "topics" -> seen(watch.view(), address, view -> Pages.topics(view, query));
             case "topics/NAME" -> {
                 View view = watch.viewWith(name);
-                checkSight(view.snapshot().topics().containsKey(name), client -> client.learn(name));
+                checkSight(view.snapshot().topics().containsKey(name), client -> Fetches.topic(client, name));
                 yield seen(view, address, seen -> Pages.topic(seen, name));
             }
             case "topics/NAME/settings" -> asked(address, client -> Inquiries.settings(client, name));

@@ -1,6 +1,8 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -176,7 +178,7 @@ final class Census implements AutoCloseable {
         Map<TopicPartition, Long> ends = new HashMap<>();
         leaders.forEach((leader, partitions) -> {
             try {
-                ends.putAll(client.offsets(Map.of(leader, partitions), ClusterClient.LATEST));
+                ends.putAll(PartitionReads.offsets(client, Map.of(leader, partitions), PartitionReads.LATEST));
             } catch (IOException e) {
                 unreachable.put(leader, new Silence(e.getMessage(), nowMs + SILENCE_MS));
             }

@@ -1,5 +1,10 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.observe.lag.AskedLeaders;
+import io.ottla.broker.observe.lag.LagAges;
+import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -19,7 +24,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -62,7 +66,7 @@ final class GroupCensus {
      */
     GroupCensus(ClusterClient client, int agesOfRound) {
         this.client = client;
-        this.ages = new LagAges(client, agesOfRound);
+        this.ages = new LagAges(new AskedLeaders(client), agesOfRound);
     }
 
     /** Describes the groups that these brokers coordinate. The groups of a broker that does not answer are left out. */
@@ -71,7 +75,7 @@ final class GroupCensus {
         topics.values().forEach(topic -> names.put(topic.id(), topic.name()));
         Map<String, Snapshot.Group> groups = new TreeMap<>();
         String missing = "";
-        begin(nowMs);
+        ages.begin(nowMs);
         if (nowMs - refusedSinceMs >= REFUSED_MS) {
             refused.clear();
             refusedSinceMs = nowMs;
@@ -89,7 +93,7 @@ final class GroupCensus {
     }
 
     /** Lists the groups that a broker coordinates, in portions for one request each. */
-    List<List<ListGroupsResponse.ListedGroup>> list(int broker) throws IOException {
+    private List<List<ListGroupsResponse.ListedGroup>> list(int broker) throws IOException {
         ListGroupsResponse answer =
                 client.ask(broker, ApiKey.LIST_GROUPS, new ListGroupsRequest(), ListGroupsResponse::read);
         checkAvailable(answer.errorCode());
@@ -199,7 +203,7 @@ final class GroupCensus {
      * @param broker coordinates all of {@code groups}
      * @param names maps the ids of topics to their names
      */
-    Map<String, Map<TopicPartition, Long>> committed(int broker, List<String> groups, Map<Uuid, String> names)
+    private Map<String, Map<TopicPartition, Long>> committed(int broker, List<String> groups, Map<Uuid, String> names)
             throws IOException {
         OffsetFetchRequest request = new OffsetFetchRequest()
                 .groups(groups.stream()
@@ -227,34 +231,21 @@ final class GroupCensus {
         return committed;
     }
 
-    /** Begins a new round. Call this before {@link #positions}. {@link #take} begins a round by itself. */
-    void begin(long nowMs) {
-        ages.begin(nowMs);
-    }
-
     /** Returns a group's offset and lag in each partition. Topics that are not among {@code topics} are left out. */
-    List<Snapshot.Position> positions(
+    private List<Position> positions(
             String group, Map<TopicPartition, Long> committed, Map<String, Snapshot.Topic> topics) {
-        List<Snapshot.Position> positions = new ArrayList<>();
+        List<Position> positions = new ArrayList<>();
         committed.forEach((partition, offset) -> {
             Snapshot.Topic topic = topics.get(partition.topic());
             if (topic != null
                     && offset >= 0
                     && partition.partition() < topic.partitions().size()) {
                 Snapshot.Partition read = topic.partitions().get(partition.partition());
-                positions.add(position(group, new Fetches.Source(topic.id(), partition, read.leader()), offset, read));
+                positions.add(ages.position(
+                        group, new LedPartition(topic.id(), partition, read.leader()), offset, read.endOffset()));
             }
         });
         return List.copyOf(positions);
-    }
-
-    private Snapshot.Position position(String group, Fetches.Source source, long committed, Snapshot.Partition read) {
-        if (read.endOffset() < 0) {
-            return new Snapshot.Position(source.partition(), committed, OptionalLong.empty(), OptionalLong.empty());
-        }
-        long lag = Math.max(0, read.endOffset() - committed);
-        OptionalLong lagMs = lag == 0 ? OptionalLong.of(0) : ages.lagMs(group, source, committed);
-        return new Snapshot.Position(source.partition(), committed, OptionalLong.of(lag), lagMs);
     }
 
     /** Adds how fast the lag of each group changes, and the last change of its members. */

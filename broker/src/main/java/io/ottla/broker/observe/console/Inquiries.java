@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;

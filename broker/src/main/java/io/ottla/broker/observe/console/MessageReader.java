@@ -1,5 +1,8 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.batch.BatchRecord;
@@ -44,7 +47,7 @@ final class MessageReader {
     }
 
     JsonObject read(String topicName) throws IOException, Refusal {
-        MetadataResponse.MetadataResponseTopic topic = client.learn(topicName);
+        MetadataResponse.MetadataResponseTopic topic = Fetches.topic(client, topicName);
         if (window.partition().orElse(0) >= topic.partitions().size()) {
             throw Refusal.notFound(
                     topicName + " has no partition " + window.partition().getAsInt());
@@ -79,10 +82,10 @@ final class MessageReader {
     private void readLeader(Uuid topicId, int leader, List<TopicPartition> partitions) throws Refusal {
         Map<Integer, List<TopicPartition>> led = Map.of(leader, partitions);
         try {
-            Map<TopicPartition, Long> starts = client.offsets(led, ClusterClient.EARLIEST);
-            Map<TopicPartition, Long> ends = client.offsets(led, ClusterClient.LATEST);
+            Map<TopicPartition, Long> starts = PartitionReads.offsets(client, led, PartitionReads.EARLIEST);
+            Map<TopicPartition, Long> ends = PartitionReads.offsets(client, led, PartitionReads.LATEST);
             Map<TopicPartition, Long> froms = window.timeMs().isPresent()
-                    ? client.offsets(led, window.timeMs().getAsLong())
+                    ? PartitionReads.offsets(client, led, window.timeMs().getAsLong())
                     : Map.of();
             for (TopicPartition partition : partitions) {
                 Long start = starts.get(partition);
@@ -93,7 +96,7 @@ final class MessageReader {
                     // The broker returns -1 if all messages are older than the wanted time. Then none is read. Without
                     // a wanted time or offset, "from" has no effect.
                     long from = froms.getOrDefault(partition, window.offset().orElse(-1));
-                    readPartition(new Fetches.Source(topicId, partition, leader), start, from < 0 ? end : from, end);
+                    readPartition(new LedPartition(topicId, partition, leader), start, from < 0 ? end : from, end);
                 }
             }
         } catch (IOException e) {
@@ -102,7 +105,7 @@ final class MessageReader {
     }
 
     /** @throws Refusal when the user may not read the topic. Other problems of a partition are shown on the page */
-    private void readPartition(Fetches.Source source, long start, long from, long end) throws IOException, Refusal {
+    private void readPartition(LedPartition source, long start, long from, long end) throws IOException, Refusal {
         if (bytesRead > TOTAL_BYTES_MAX || partitionsRead == PARTITIONS_MAX) {
             unread++;
             return;
@@ -123,7 +126,7 @@ final class MessageReader {
         }
     }
 
-    private void readFrom(Fetches.Source source, long start, long from, long end) throws IOException, Refusal {
+    private void readFrom(LedPartition source, long start, long from, long end) throws IOException, Refusal {
         int partition = source.partition().partition();
         if (from < end) {
             MessageScan scan = scan(source, from, end);
@@ -138,7 +141,7 @@ final class MessageReader {
     }
 
     /** Reads the last messages before {@code end}. If they are too large to read at once, leaves out the oldest. */
-    private void readBefore(Fetches.Source source, long start, long end) throws IOException, Refusal {
+    private void readBefore(LedPartition source, long start, long end) throws IOException, Refusal {
         int partition = source.partition().partition();
         long span = window.span();
         while (start < end) {
@@ -155,7 +158,7 @@ final class MessageReader {
         }
     }
 
-    private MessageScan scan(Fetches.Source source, long from, long end) throws IOException, Refusal {
+    private MessageScan scan(LedPartition source, long from, long end) throws IOException, Refusal {
         MessageScan scan = MessageScan.read(client, source, from, end, window.span());
         bytesRead += scan.workBytes();
         return scan;
@@ -168,7 +171,7 @@ final class MessageReader {
     }
 
     /** Returns the message at an offset, for a user who wants to send the same message again. */
-    static BatchRecord one(ClusterClient client, Fetches.Source source, long offset) throws IOException, Refusal {
+    static BatchRecord one(ClusterClient client, LedPartition source, long offset) throws IOException, Refusal {
         MessageScan scan = MessageScan.read(client, source, offset, offset + 1, 1);
         if (!scan.gaps().isEmpty()) {
             throw new Refusal(Refusal.BAD_MESSAGE, scan.gaps().getFirst());

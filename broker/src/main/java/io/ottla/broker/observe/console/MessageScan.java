@@ -1,5 +1,7 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.RecordBatch;
@@ -25,7 +27,7 @@ final class MessageScan {
     private static final int GAPS_MAX = 16;
 
     private final ClusterClient client;
-    private final Fetches.Source source;
+    private final LedPartition source;
     private final long endOffset;
     private final int recordsMax;
     private final List<BatchRecord> records = new ArrayList<>();
@@ -33,7 +35,7 @@ final class MessageScan {
     private long nextOffset;
     private long workBytes;
 
-    private MessageScan(ClusterClient client, Fetches.Source source, long from, long end, int recordsMax) {
+    private MessageScan(ClusterClient client, LedPartition source, long from, long end, int recordsMax) {
         this.client = client;
         this.source = source;
         this.nextOffset = from;
@@ -42,7 +44,7 @@ final class MessageScan {
     }
 
     /** Reads the first messages that lie at or after the offset {@code from}, and before {@code end}. */
-    static MessageScan read(ClusterClient client, Fetches.Source source, long from, long end, int recordsMax)
+    static MessageScan read(ClusterClient client, LedPartition source, long from, long end, int recordsMax)
             throws IOException, Refusal {
         MessageScan scan = new MessageScan(client, source, from, end, recordsMax);
         scan.run();

@@ -1,5 +1,7 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.api.ApiKey;
@@ -50,7 +52,7 @@ final class MessageSender {
     }
 
     JsonObject send(String topicName, Body body, long nowMs) throws IOException, Refusal {
-        MetadataResponse.MetadataResponseTopic topic = client.learn(topicName);
+        MetadataResponse.MetadataResponseTopic topic = Fetches.topic(client, topicName);
         if (topic.isInternal()) {
             throw new Refusal(403, topicName + " belongs to the broker itself");
         }
@@ -88,7 +90,7 @@ final class MessageSender {
         String[] place = query.text("again").split(":", -1);
         try {
             int partition = Integer.parseInt(place[0]);
-            Fetches.Source source = new Fetches.Source(
+            LedPartition source = new LedPartition(
                     topic.topicId(), new TopicPartition(topic.name(), partition), leader(topic, partition));
             return MessageReader.one(client, source, Long.parseLong(place[1]));
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.observe.lag.Position;
 import io.ottla.storage.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -126,9 +127,9 @@ final class Pages {
     }
 
     /** A group that reads a topic, with its positions in that topic. */
-    private record Reader(Snapshot.Group group, List<Snapshot.Position> positions) {
+    private record Reader(Snapshot.Group group, List<Position> positions) {
         OptionalLong lag() {
-            return Snapshot.Position.lag(positions);
+            return Position.lag(positions);
         }
     }
 
@@ -136,7 +137,7 @@ final class Pages {
     private static Map<String, List<Reader>> readers(Snapshot snapshot) {
         Map<String, List<Reader>> readers = new HashMap<>();
         for (Snapshot.Group group : snapshot.groups().values()) {
-            Map<String, List<Snapshot.Position>> byTopic = group.positions().stream()
+            Map<String, List<Position>> byTopic = group.positions().stream()
                     .collect(Collectors.groupingBy(
                             position -> position.partition().topic()));
             byTopic.forEach((topic, positions) ->
@@ -164,9 +165,9 @@ final class Pages {
     }
 
     /** Adds the lag in several partitions. {@code atLeast} names the numbers that lack some of the partitions. */
-    private static JsonObject putLag(JsonObject json, List<Snapshot.Position> positions) {
-        OptionalLong lag = Snapshot.Position.lag(positions);
-        OptionalLong lagMs = Snapshot.Position.lagMs(positions);
+    private static JsonObject putLag(JsonObject json, List<Position> positions) {
+        OptionalLong lag = Position.lag(positions);
+        OptionalLong lagMs = Position.lagMs(positions);
         List<String> partial = new ArrayList<>();
         if (lag.isPresent()
                 && positions.stream().anyMatch(position -> position.lag().isEmpty())) {
@@ -272,11 +273,11 @@ final class Pages {
                 .put(
                         "positions",
                         group.positions().stream()
-                                .sorted(Comparator.comparingLong((Snapshot.Position position) ->
+                                .sorted(Comparator.comparingLong((Position position) ->
                                                 position.lag().orElse(0))
                                         .reversed())
                                 .limit(ROWS_MAX)
-                                .sorted(Comparator.comparing(Snapshot.Position::partition))
+                                .sorted(Comparator.comparing(Position::partition))
                                 .toList(),
                         position -> {
                             JsonObject json = new JsonObject()

@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.peer.client.ClusterClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CancellationException;

@@ -2,7 +2,7 @@ package io.ottla.broker.observe.scrape;
 
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Sample;
-import io.ottla.broker.observe.console.GroupLags;
+import io.ottla.broker.observe.lag.GroupLags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

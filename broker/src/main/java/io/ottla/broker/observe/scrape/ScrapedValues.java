@@ -2,9 +2,8 @@ package io.ottla.broker.observe.scrape;
 
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.metrics.Sample;
-import io.ottla.broker.observe.console.GroupLags;
+import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.storage.dirs.LogDir;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -47,11 +46,8 @@ public final class ScrapedValues implements AutoCloseable {
 
     /**
      * Adds the values of the groups that the broker coordinates. Called after the broker has begun to accept clients.
-     *
-     * @param listener the address at which brokers reach this one. The listener must have neither TLS nor logins
      */
-    public void addGroups(int brokerId, InetSocketAddress listener) {
-        GroupLags lags = new GroupLags(brokerId, listener);
+    public void add(GroupLags lags) {
         GroupValues groups = new GroupValues(seriesMax);
         add(nowMs -> groups.samples(lags.read(nowMs)));
     }

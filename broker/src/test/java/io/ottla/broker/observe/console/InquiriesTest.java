@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.message.DescribeQuorumResponse;
 import java.net.InetSocketAddress;

@@ -3,10 +3,9 @@ package io.ottla.broker.observe.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
-import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.node.Traffic;
-import java.net.InetSocketAddress;
+import io.ottla.broker.observe.scrape.Scrapes;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -35,6 +34,8 @@ class ManyGroupsTest {
                 .temporaryData()
                 .set("offsets.topic.num.partitions", "1")
                 .set("ottla.console.listener", ":0")
+                .set("ottla.metrics.listener", "localhost:0")
+                .set("ottla.metrics.series.max", "1000")
                 .build());
         viewer = ConsoleUser.of(broker);
         Traffic.produce(broker);
@@ -74,10 +75,8 @@ class ManyGroupsTest {
 
     @Test
     void aGroupBehindTheStartOfTheLogHasAnAge() throws Exception {
-        Endpoint at = broker.endpoints().getFirst();
-
-        assertThat(new GroupLags(1, new InetSocketAddress(at.host(), at.port())).read(System.currentTimeMillis()))
-                .hasSize(GROUPS)
-                .allMatch(lag -> lag.ageMs().isPresent());
+        assertThat(Scrapes.await(broker, "ottla_group_lag_seconds{group=\"g99\""))
+                .filteredOn(line -> line.startsWith("ottla_group_lag_seconds"))
+                .hasSize(GROUPS);
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.observe.lag.Position;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
@@ -26,8 +27,7 @@ class PagesTest {
     }
 
     private static Snapshot.Group group(String name, long lag, OptionalLong lagMs) {
-        Snapshot.Position position =
-                new Snapshot.Position(new TopicPartition("busy", 0), 100 - lag, OptionalLong.of(lag), lagMs);
+        Position position = new Position(new TopicPartition("busy", 0), 100 - lag, OptionalLong.of(lag), lagMs);
         return new Snapshot.Group(name, "classic", "Stable", 1, List.of(), List.of(position), 0, "");
     }
 
@@ -87,30 +87,30 @@ class PagesTest {
     @Test
     void aGroupIsNotUpToDateWhileAPartitionHasNoLeader() {
         TopicPartition partition = new TopicPartition("busy", 0);
-        Snapshot.Position unknown = new Snapshot.Position(partition, 5, OptionalLong.empty(), OptionalLong.empty());
-        Snapshot.Position read = new Snapshot.Position(partition, 5, OptionalLong.of(0), OptionalLong.of(0));
-        Snapshot.Position behind = new Snapshot.Position(partition, 5, OptionalLong.of(7), OptionalLong.of(20));
+        Position unknown = new Position(partition, 5, OptionalLong.empty(), OptionalLong.empty());
+        Position read = new Position(partition, 5, OptionalLong.of(0), OptionalLong.of(0));
+        Position behind = new Position(partition, 5, OptionalLong.of(7), OptionalLong.of(20));
 
-        assertThat(Snapshot.Position.lag(List.of(unknown, read))).isEmpty();
-        assertThat(Snapshot.Position.lag(List.of(unknown, behind))).hasValue(7);
-        assertThat(Snapshot.Position.lag(List.of(read))).hasValue(0);
+        assertThat(Position.lag(List.of(unknown, read))).isEmpty();
+        assertThat(Position.lag(List.of(unknown, behind))).hasValue(7);
+        assertThat(Position.lag(List.of(read))).hasValue(0);
     }
 
-    private static Snapshot.Position position(OptionalLong lag, OptionalLong lagMs) {
-        return new Snapshot.Position(new TopicPartition("busy", 0), 5, lag, lagMs);
+    private static Position position(OptionalLong lag, OptionalLong lagMs) {
+        return new Position(new TopicPartition("busy", 0), 5, lag, lagMs);
     }
 
-    private static String pageOfGroup(List<Snapshot.Position> positions) throws Refusal {
+    private static String pageOfGroup(List<Position> positions) throws Refusal {
         Snapshot.Group group = new Snapshot.Group("g", "classic", "Stable", 1, List.of(), positions, 0, "");
         return Pages.group(view(Map.of(), Map.of("g", group)), "g").toString();
     }
 
     @Test
     void aLagThatLacksPartitionsIsMarked() throws Refusal {
-        Snapshot.Position read = position(OptionalLong.of(0), OptionalLong.of(0));
-        Snapshot.Position behind = position(OptionalLong.of(7), OptionalLong.of(20));
-        Snapshot.Position ageless = position(OptionalLong.of(1), OptionalLong.empty());
-        Snapshot.Position unknown = position(OptionalLong.empty(), OptionalLong.empty());
+        Position read = position(OptionalLong.of(0), OptionalLong.of(0));
+        Position behind = position(OptionalLong.of(7), OptionalLong.of(20));
+        Position ageless = position(OptionalLong.of(1), OptionalLong.empty());
+        Position unknown = position(OptionalLong.empty(), OptionalLong.empty());
 
         assertThat(pageOfGroup(List.of(read, ageless))).contains("\"lag\":1,\"lagMs\":null,\"time\"");
         assertThat(pageOfGroup(List.of(behind, ageless))).contains("\"lag\":8,\"lagMs\":20,\"atLeast\":[\"lagMs\"]");

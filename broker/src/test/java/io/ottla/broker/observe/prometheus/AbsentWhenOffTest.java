@@ -28,6 +28,7 @@ class AbsentWhenOffTest {
         assertThat(loaded)
                 .noneMatch(line -> line.contains("io.ottla.broker.observe.prometheus")
                         || line.contains("io.ottla.broker.observe.console")
+                        || line.contains("io.ottla.broker.observe.lag")
                         || line.contains("io.prometheus")
                         || line.contains("httpserver")
                         || line.contains("io.ottla.broker.observe.health.Readiness"));

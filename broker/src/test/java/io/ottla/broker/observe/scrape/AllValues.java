@@ -2,7 +2,7 @@ package io.ottla.broker.observe.scrape;
 
 import io.ottla.broker.data.logs.LogDirReport;
 import io.ottla.broker.metrics.Sample;
-import io.ottla.broker.observe.console.GroupLags;
+import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.wire.api.ErrorCode;
 import java.nio.file.Path;
 import java.util.ArrayList;

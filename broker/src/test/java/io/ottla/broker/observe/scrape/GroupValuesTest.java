@@ -3,7 +3,7 @@ package io.ottla.broker.observe.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.metrics.Sample;
-import io.ottla.broker.observe.console.GroupLags.Lag;
+import io.ottla.broker.observe.lag.GroupLags.Lag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

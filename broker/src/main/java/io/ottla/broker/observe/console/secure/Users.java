@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console.secure;
 
+import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.PasswordLogin;

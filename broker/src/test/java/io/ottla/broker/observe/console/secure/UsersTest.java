@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.observe.console.secure.Users.TooManyUsersException;
+import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient;
 import io.ottla.broker.security.sasl.SaslMechanism;

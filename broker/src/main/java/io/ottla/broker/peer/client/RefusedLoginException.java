@@ -1,4 +1,4 @@
-package io.ottla.broker.observe.console.secure;
+package io.ottla.broker.peer.client;
 
 import java.io.IOException;
 

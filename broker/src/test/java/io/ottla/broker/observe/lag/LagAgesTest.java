@@ -1,21 +1,22 @@
-package io.ottla.broker.observe.console;
+package io.ottla.broker.observe.lag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.Uuid;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests {@link LagAges}, which finds the age of the first record that a group has not committed. Here, it may look up
- * only one record in each round, and there are two groups.
+ * Tests {@link LagAges}, which finds the age of the first record that a group has not committed.
  */
 class LagAgesTest {
-    private static final Fetches.Source SOURCE = new Fetches.Source(new Uuid(1, 2), new TopicPartition("t", 0), 1);
+    private static final LedPartition SOURCE = new LedPartition(new Uuid(1, 2), new TopicPartition("t", 0), 1);
     private static final long DELETED_OFFSET = 0;
     private static final long OFFSET = 5;
 
@@ -30,6 +31,25 @@ class LagAgesTest {
             found = ages.lagMs("busy", SOURCE, OFFSET);
         }
         assertThat(found).isPresent();
+    }
+
+    @Test
+    void aSilentLeaderIsWaitedForOnceInARound() {
+        List<Integer> asked = new ArrayList<>();
+        LagAges ages = new LagAges(
+                (source, offset) -> {
+                    asked.add(source.leader());
+                    throw new IOException("no answer");
+                },
+                10);
+        LedPartition elsewhere = new LedPartition(SOURCE.topicId(), new TopicPartition("t", 1), 2);
+        for (int round = 1; round <= 2; round++) {
+            ages.begin(round * 15_000L);
+            ages.lagMs("first", SOURCE, OFFSET);
+            ages.lagMs("second", SOURCE, OFFSET);
+            ages.lagMs("second", elsewhere, OFFSET);
+        }
+        assertThat(asked).containsExactly(1, 2, 1, 2);
     }
 
     @Test

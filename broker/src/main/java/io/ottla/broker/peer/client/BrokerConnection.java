@@ -1,7 +1,8 @@
-package io.ottla.broker.observe.console;
+package io.ottla.broker.peer.client;
 
 import io.ottla.broker.metrics.RequestErrors;
-import io.ottla.broker.observe.console.secure.RefusedLoginException;
+import io.ottla.broker.net.tls.TlsSockets;
+import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
@@ -30,10 +31,11 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /** A connection to a broker's listener, for one request at a time. For use by one thread. */
-final class BrokerConnection implements AutoCloseable {
+public final class BrokerConnection implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 3_000;
     private static final int ANSWER_BYTES_MAX = 64 << 20;
 
@@ -42,10 +44,10 @@ final class BrokerConnection implements AutoCloseable {
     private final LongAdder answerBytes;
     private final Map<ApiKey, VersionRange> offered = new EnumMap<>(ApiKey.class);
 
-    /** Reads the body of an answer; usually {@code XResponse::read}. */
+    /** Puts TLS around a connected socket, if the listener has it. */
     @FunctionalInterface
-    interface Body<R> {
-        R read(WireReader bytes, int version);
+    private interface Encryption {
+        Socket around(Socket socket) throws IOException;
     }
 
     private BrokerConnection(Socket socket, LongAdder answerBytes) throws IOException {
@@ -54,10 +56,20 @@ final class BrokerConnection implements AutoCloseable {
         this.in = socket.getInputStream();
     }
 
+    /** Connects to a broker without TLS and logins. */
+    public static BrokerConnection plain(InetSocketAddress address, int answerTimeoutMs) throws IOException {
+        return open(address, socket -> socket, Optional.empty(), new LongAdder(), answerTimeoutMs);
+    }
+
     /** Connects to the console's own broker. */
-    static BrokerConnection toHome(ClusterClient.Home home, int answerTimeoutMs) throws IOException {
+    public static BrokerConnection toHome(ClusterClient.Home home, int answerTimeoutMs) throws IOException {
         try {
-            return open(home, home.address(), home.answerBytes(), answerTimeoutMs);
+            return open(
+                    home.address(),
+                    encryption(home, home.address()),
+                    home.login(),
+                    home.answerBytes(),
+                    answerTimeoutMs);
         } catch (RefusedLoginException e) {
             home.isLoginRefused().set(true);
             throw e;
@@ -67,22 +79,26 @@ final class BrokerConnection implements AutoCloseable {
     /** Connects to another broker. */
     static BrokerConnection toOther(ClusterClient.Home home, InetSocketAddress address, int answerTimeoutMs)
             throws IOException {
-        return open(home, address, new LongAdder(), answerTimeoutMs);
+        return open(address, encryption(home, address), home.login(), new LongAdder(), answerTimeoutMs);
     }
 
     /** @param answerBytes counts the bytes that the broker sends */
     private static BrokerConnection open(
-            ClusterClient.Home home, InetSocketAddress address, LongAdder answerBytes, int answerTimeoutMs)
+            InetSocketAddress address,
+            Encryption encryption,
+            Optional<ClientLogin> login,
+            LongAdder answerBytes,
+            int answerTimeoutMs)
             throws IOException {
         Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(answerTimeoutMs);
             socket.connect(address, CONNECT_TIMEOUT_MS);
-            BrokerConnection connection = new BrokerConnection(encrypted(socket, home, address), answerBytes);
+            BrokerConnection connection = new BrokerConnection(encryption.around(socket), answerBytes);
             connection.learnVersions();
-            if (home.login().isPresent()) {
-                Login.run(connection, home.login().get());
+            if (login.isPresent()) {
+                Login.run(connection, login.get());
             }
             return connection;
         } catch (IOException | RuntimeException e) {
@@ -91,14 +107,12 @@ final class BrokerConnection implements AutoCloseable {
         }
     }
 
-    private static Socket encrypted(Socket socket, ClusterClient.Home home, InetSocketAddress address)
-            throws IOException {
+    private static Encryption encryption(ClusterClient.Home home, InetSocketAddress address) {
         if (home.tls().isEmpty()) {
-            return socket;
+            return socket -> socket;
         }
-        return address.equals(home.address())
-                ? home.tls().get().toSelf(socket)
-                : home.tls().get().toNode(socket, address.getHostString());
+        TlsSockets tls = home.tls().get();
+        return address.equals(home.address()) ? tls::toSelf : socket -> tls.toNode(socket, address.getHostString());
     }
 
     private void learnVersions() throws IOException {
@@ -116,7 +130,7 @@ final class BrokerConnection implements AutoCloseable {
     }
 
     /** Sends a request in the newest version that both sides know, and waits for the answer. */
-    <R> R ask(ApiKey api, Message request, Body<R> body) throws IOException {
+    public <R> R ask(ApiKey api, Message request, PeerCall.ResponseReader<R> body) throws IOException {
         VersionRange common = api.versions().intersect(offered.getOrDefault(api, VersionRange.EMPTY));
         if (common.isEmpty()) {
             throw new IOException("a broker does not offer " + api.apiName());
@@ -124,7 +138,7 @@ final class BrokerConnection implements AutoCloseable {
         return ask(api, common.highest(), request, body);
     }
 
-    private <R> R ask(ApiKey api, int version, Message request, Body<R> body) throws IOException {
+    private <R> R ask(ApiKey api, int version, Message request, PeerCall.ResponseReader<R> body) throws IOException {
         RequestHeader header = new RequestHeader()
                 .requestApiKey(api.id())
                 .requestApiVersion((short) version)

@@ -1,31 +1,31 @@
-package io.ottla.broker.observe.console;
+package io.ottla.broker.observe.lag;
 
+import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.RecordBatch;
-import io.ottla.wire.io.MalformedMessage;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.ToLongBiFunction;
+import java.util.Set;
 
 /**
  * Finds the age of the first record that a group has not committed, by reading the record's batch. Each refresh of all
  * groups is a round. A round reads only a few batches, and takes other ages from earlier rounds. Its look-ups begin
  * where those of the round before ran out, so that each group gets its turn. For use by one thread.
  */
-final class LagAges {
+public final class LagAges {
     /** The shortest time between two look-ups for the same group and partition. */
     private static final long FRESH_MS = 10_000;
 
     /** The longest pause between failed look-ups of the same record. */
     private static final long PAUSE_MAX_MS = 3_600_000;
 
-    /** Returns the timestamp of the batch with the record at an offset. */
-    private final ToLongBiFunction<Fetches.Source, Long> timestamps;
+    private final Timestamps timestamps;
+
+    /** The brokers that have not answered in this round. Each further look-up would wait for them again. */
+    private final Set<Integer> silent = new HashSet<>();
 
     private final int lookupsOfRound;
     private Map<Reader, Found> known = Map.of();
@@ -58,21 +58,29 @@ final class LagAges {
         }
     }
 
-    /** @param lookupsOfRound the number of look-ups in a round. Each may read a batch of a megabyte */
-    LagAges(ClusterClient client, int lookupsOfRound) {
-        this((source, offset) -> timestamp(client, source, offset), lookupsOfRound);
+    /** Reads the timestamps of batches. */
+    @FunctionalInterface
+    public interface Timestamps {
+        /**
+         * Returns the timestamp of the batch with the record at an offset. If retention has deleted it, the oldest batch that is left counts.
+         *
+         * @return {@link RecordBatch#NO_TIMESTAMP} if there is no such batch, or the leader refuses the read
+         * @throws IOException when the leader does not answer
+         */
+        long timestamp(LedPartition source, long offset) throws IOException;
     }
 
-    /** @param timestamps returns {@link RecordBatch#NO_TIMESTAMP} after a failure */
-    LagAges(ToLongBiFunction<Fetches.Source, Long> timestamps, int lookupsOfRound) {
+    /** @param lookupsOfRound the number of look-ups in a round. Each may read a batch of a megabyte */
+    public LagAges(Timestamps timestamps, int lookupsOfRound) {
         this.timestamps = timestamps;
         this.lookupsOfRound = lookupsOfRound;
     }
 
     /** Begins a round. Forgets the ages that the last round did not ask for. */
-    void begin(long atMs) {
+    public void begin(long atMs) {
         nowMs = atMs;
         lookupsLeft = lookupsOfRound;
+        silent.clear();
         calls = 0;
         firstTurn = nextTurn;
         nextTurn = 0;
@@ -81,19 +89,33 @@ final class LagAges {
     }
 
     /**
+     * Returns the lag of a group in a partition, with its age.
+     *
+     * @param endOffset negative if it is unknown
+     */
+    public Position position(String group, LedPartition source, long committed, long endOffset) {
+        if (endOffset < 0) {
+            return new Position(source.partition(), committed, OptionalLong.empty(), OptionalLong.empty());
+        }
+        long lag = Math.max(0, endOffset - committed);
+        OptionalLong lagMs = lag == 0 ? OptionalLong.of(0) : lagMs(group, source, committed);
+        return new Position(source.partition(), committed, OptionalLong.of(lag), lagMs);
+    }
+
+    /**
      * The age of the batch with the record at {@code committed}. The record itself may be a little younger.
      *
      * @return empty if it is not known yet
      */
-    OptionalLong lagMs(String group, Fetches.Source source, long committed) {
+    OptionalLong lagMs(String group, LedPartition source, long committed) {
         Reader reader = new Reader(group, source.partition());
         Found found = known.get(reader);
         boolean isFresh = found != null && found.isFresh(committed, nowMs);
         calls++;
-        if (!isFresh && source.leader() >= 0 && takeLookup()) {
+        if (!isFresh && source.leader() >= 0 && !silent.contains(source.leader()) && takeLookup()) {
             boolean hasFailed = found != null && found.offset() == committed;
             long pauseMs = hasFailed ? Math.min(2 * found.pauseMs(), PAUSE_MAX_MS) : FRESH_MS;
-            found = new Found(committed, timestamps.applyAsLong(source, committed), nowMs, pauseMs);
+            found = new Found(committed, lookUp(source, committed), nowMs, pauseMs);
         }
         if (found == null) {
             return OptionalLong.empty();
@@ -119,24 +141,11 @@ final class LagAges {
         return true;
     }
 
-    /** Reads the batch at an offset. If retention has deleted it, reads the oldest batch that is left. */
-    private static ByteBuffer firstBatch(ClusterClient client, Fetches.Source source, long offset)
-            throws IOException, Refusal {
-        long start = client.offsets(Map.of(source.leader(), List.of(source.partition())), ClusterClient.EARLIEST)
-                .getOrDefault(source.partition(), offset);
-        return Fetches.read(client, source, Math.max(start, offset), 1);
-    }
-
-    private static long timestamp(ClusterClient client, Fetches.Source source, long offset) {
+    private long lookUp(LedPartition source, long offset) {
         try {
-            BatchCursor batches = new BatchCursor(firstBatch(client, source, offset));
-            if (!batches.advance() || batches.batch().magic() != RecordBatch.MAGIC) {
-                return RecordBatch.NO_TIMESTAMP;
-            }
-            RecordBatch batch = batches.batch();
-            // A compacted batch can have a delete horizon in the place of its first timestamp.
-            return batch.deleteHorizonMs().isPresent() ? batch.maxTimestamp() : batch.baseTimestamp();
-        } catch (IOException | Refusal | MalformedMessage e) {
+            return timestamps.timestamp(source, offset);
+        } catch (IOException e) {
+            silent.add(source.leader());
             return RecordBatch.NO_TIMESTAMP;
         }
     }

@@ -1,0 +1,132 @@
+package io.ottla.broker.observe.lag;
+
+import io.ottla.broker.coordinator.group.part.GroupCommand;
+import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.runtime.Coordinators;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.TopicsImage;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.io.ApiMessage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds how far the groups of this broker lag behind, in records and in time. The broker's metrics show this. For
+ * use by one thread at a time.
+ */
+public final class GroupLags {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupLags.class);
+
+    /** A {@link #read} looks up the lag's age in at most this many partitions. Each look-up fetches a batch. */
+    private static final int AGES_OF_ROUND = 100;
+
+    /** The longest wait for a shard or another broker. A leader that does not answer is waited for once in a reading. */
+    public static final int ANSWER_TIMEOUT_MS = 5_000;
+
+    private final ClusterViews views;
+    private final OwnGroups groups;
+    private final PartitionLeaders own;
+    private final PartitionLeaders others;
+    private final LagAges ages;
+
+    /**
+     * The lag of a group in a topic. It covers the partitions in which the group has committed an offset, and whose
+     * leader answers.
+     *
+     * @param records the number of records from the committed offsets to the ends of the partitions
+     * @param ageMs the highest known age of these records; empty if no age is known yet
+     */
+    public record Lag(String group, String topic, long records, OptionalLong ageMs) {}
+
+    /** @param brokers reaches the leaders of the partitions that this broker does not lead */
+    public GroupLags(
+            Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators,
+            PartitionService service,
+            BrokerCalls brokers) {
+        this.views = service.views();
+        this.groups = new OwnGroups(coordinators);
+        this.own = new OwnPartitions(service.partitions());
+        this.others = new AskedLeaders(brokers);
+        this.ages = new LagAges((source, offset) -> at(source.leader()).timestamp(source, offset), AGES_OF_ROUND);
+    }
+
+    private PartitionLeaders at(int leader) {
+        return leader == views.current().nodeId() ? own : others;
+    }
+
+    /**
+     * Finds the lag in each topic in which a group has committed offsets.
+     *
+     * @throws IOException when the coordinators do not answer
+     */
+    public List<Lag> read(long nowMs) throws IOException {
+        Map<String, Map<TopicPartition, Long>> committed = groups.committed();
+        Map<TopicPartition, LedPartition> sources = sources(committed.values());
+        Map<TopicPartition, Long> ends = ends(sources.values());
+        ages.begin(nowMs);
+        List<Lag> lags = new ArrayList<>();
+        committed.forEach((group, offsets) -> {
+            List<Position> positions = offsets.keySet().stream()
+                    .filter(sources::containsKey)
+                    .map(name ->
+                            ages.position(group, sources.get(name), offsets.get(name), ends.getOrDefault(name, -1L)))
+                    .toList();
+            addTo(lags, group, positions);
+        });
+        return lags;
+    }
+
+    private static void addTo(List<Lag> lags, String group, List<Position> positions) {
+        Map<String, List<Position>> byTopic = positions.stream()
+                .collect(Collectors.groupingBy(
+                        position -> position.partition().topic(), TreeMap::new, Collectors.toList()));
+        byTopic.forEach((topic, ofTopic) -> Position.lag(ofTopic)
+                .ifPresent(records -> lags.add(new Lag(group, topic, records, Position.lagMs(ofTopic)))));
+    }
+
+    /** The partitions in which groups have committed offsets, as far as they still exist. */
+    private Map<TopicPartition, LedPartition> sources(Collection<Map<TopicPartition, Long>> committed) {
+        TopicsImage topics = views.current().image().topics();
+        Map<TopicPartition, LedPartition> sources = new HashMap<>();
+        for (Map<TopicPartition, Long> offsets : committed) {
+            for (TopicPartition name : offsets.keySet()) {
+                PartitionRegistration registered = topics.partition(name.topic(), name.partition());
+                if (registered != null) {
+                    sources.put(
+                            name, new LedPartition(topics.topic(name.topic()).id(), name, registered.leader()));
+                }
+            }
+        }
+        return sources;
+    }
+
+    /** Finds the ends of partitions. Leaves out those whose leader does not answer. */
+    private Map<TopicPartition, Long> ends(Collection<LedPartition> sources) {
+        Map<Integer, List<TopicPartition>> wanted = sources.stream()
+                .filter(source -> source.leader() >= 0)
+                .collect(Collectors.groupingBy(
+                        LedPartition::leader, Collectors.mapping(LedPartition::partition, Collectors.toList())));
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        wanted.forEach((leader, partitions) -> {
+            try {
+                ends.putAll(at(leader).ends(leader, partitions));
+            } catch (IOException e) {
+                LOG.debug("Broker {} does not tell where its partitions end", leader, e);
+            }
+        });
+        return ends;
+    }
+}

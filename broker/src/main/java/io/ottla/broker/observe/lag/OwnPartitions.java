@@ -1,0 +1,116 @@
+package io.ottla.broker.observe.lag;
+
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionQuery;
+import io.ottla.broker.data.partition.PartitionReader;
+import io.ottla.broker.data.partition.PartitionReceiver;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.AtLeast;
+import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.ReadResult;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.RecordBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/** The partitions that this broker leads, asked on their shards. */
+record OwnPartitions(Partitions partitions) implements PartitionLeaders {
+    private static final int ANY_EPOCH = -1;
+
+    /** A larger query would keep the clients of the shards waiting. */
+    private static final int PARTITIONS_OF_QUERY = 2_000;
+
+    @Override
+    public Map<TopicPartition, Long> ends(int leader, List<TopicPartition> names) throws IOException {
+        PartitionQuery<TopicPartition, OptionalLong> query = new PartitionQuery<>(
+                partitions, name -> name, (partition, name, turn) -> endOf(partition), error -> OptionalLong.empty());
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (int from = 0; from < names.size(); from += PARTITIONS_OF_QUERY) {
+            List<TopicPartition> some = names.subList(from, Math.min(names.size(), from + PARTITIONS_OF_QUERY));
+            CompletableFuture<List<OptionalLong>> answer = new CompletableFuture<>();
+            query.start(some, answer::complete, answer::completeExceptionally);
+            Iterator<OptionalLong> found = ShardAnswers.await(answer).iterator();
+            some.forEach(name -> found.next().ifPresent(end -> ends.put(name, end)));
+        }
+        return ends;
+    }
+
+    /** Empty while a new leader does not know yet how much of its log is replicated. */
+    private static OptionalLong endOf(Partition partition) {
+        return partition.checkLeader(ANY_EPOCH) == ErrorCode.NONE
+                        && partition.epochStartOffset() <= partition.highWatermark()
+                ? OptionalLong.of(partition.highWatermark())
+                : OptionalLong.empty();
+    }
+
+    @Override
+    public long timestamp(LedPartition source, long offset) throws IOException {
+        TopicPartition name = source.partition();
+        PartitionTable table = partitions.tableOf(name);
+        HeaderReader reader = new HeaderReader(offset, new CompletableFuture<>());
+        partitions
+                .ownerOf(name)
+                .send(turn -> table.find(
+                        name,
+                        PartitionReceiver.of(
+                                partition -> table.read(
+                                        name, reader.startIn(partition), RecordBatch.HEADER_SIZE, turn, reader),
+                                reader::failed)));
+        return ShardAnswers.await(reader.timestamp());
+    }
+
+    /** Reads the timestamp from the header of a batch, once the batch is in memory. */
+    private record HeaderReader(long offset, CompletableFuture<Long> timestamp) implements PartitionReader {
+        long startIn(Partition partition) {
+            return Math.max(offset, partition.log().logStartOffset());
+        }
+
+        @Override
+        public void read(Partition partition, int maxBytes) {
+            ReadResult result =
+                    partition.log().read(startIn(partition), maxBytes, AtLeast.ONE_BATCH, partition.highWatermark());
+            timestamp.complete(result instanceof LogSlice slice ? timestampIn(slice) : RecordBatch.NO_TIMESTAMP);
+        }
+
+        private static long timestampIn(LogSlice slice) {
+            ByteBuffer header = ByteBuffer.allocate(Math.min(RecordBatch.HEADER_SIZE, slice.sizeInBytes()));
+            try {
+                slice.copyTo(header, 0, header.capacity());
+                return PartitionLeaders.timestampIn(header.flip());
+            } catch (IOException unreadable) {
+                return RecordBatch.NO_TIMESTAMP;
+            } finally {
+                slice.release();
+            }
+        }
+
+        @Override
+        public boolean waitsForLog() {
+            return false;
+        }
+
+        @Override
+        public boolean waitsFor(int maxBytes) {
+            return true;
+        }
+
+        @Override
+        public void passOver(Partition partition) {
+            timestamp.complete(RecordBatch.NO_TIMESTAMP);
+        }
+
+        @Override
+        public void failed(ErrorCode error) {
+            timestamp.complete(RecordBatch.NO_TIMESTAMP);
+        }
+    }
+}
