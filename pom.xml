@@ -51,6 +51,7 @@
 
     <!-- Run-time dependencies; docs/dependencies.md gives the reason for each. -->
     <jctools.version>4.0.7</jctools.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.13.0</lz4.version>
     <netty.version>4.2.20.Final</netty.version>
@@ -171,6 +172,11 @@
         <groupId>org.pcollections</groupId>
         <artifactId>pcollections</artifactId>
         <version>${pcollections.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bitbucket.b_c</groupId>
+        <artifactId>jose4j</artifactId>
+        <version>${jose4j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -6,28 +6,21 @@ import io.ottla.broker.text.InvalidBase64Exception;
 import io.ottla.broker.text.LogText;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.Json.InvalidJsonException;
-import java.math.BigInteger;
-import java.security.AlgorithmParameters;
-import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
-import java.security.KeyFactory;
 import java.security.PublicKey;
-import java.security.spec.ECGenParameterSpec;
-import java.security.spec.ECParameterSpec;
-import java.security.spec.ECPoint;
-import java.security.spec.ECPublicKeySpec;
-import java.security.spec.RSAPublicKeySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jose4j.jwk.PublicJsonWebKey;
+import org.jose4j.keys.BigEndianBigInteger;
+import org.jose4j.lang.JoseException;
 
 /** The public keys of an issuer of tokens, by their ids (RFC 7517). Immutable. */
 final class JwtKeys {
     static final JwtKeys NONE = new JwtKeys(List.of(), List.of());
 
     private static final int RSA_BITS_MIN = 2048;
-    private static final Map<String, String> CURVES =
-            Map.of("P-256", "secp256r1", "P-384", "secp384r1", "P-521", "secp521r1");
+    private static final List<String> CURVES = List.of("P-256", "P-384", "P-521");
 
     private final List<NamedKey> keys;
     private final List<String> leftOut;
@@ -52,7 +45,7 @@ final class JwtKeys {
                 Object id = key.get("kid");
                 try {
                     keys.add(new NamedKey(id, publicKey(key)));
-                } catch (GeneralSecurityException e) {
+                } catch (InvalidKeyException e) {
                     leftOut.add((id == null ? "without an id" : LogText.quoted(id)) + ": " + e.getMessage());
                 }
             }
@@ -85,55 +78,56 @@ final class JwtKeys {
                 .toList();
     }
 
-    private static PublicKey publicKey(Map<?, ?> key) throws GeneralSecurityException {
+    private static PublicKey publicKey(Map<?, ?> key) throws InvalidKeyException {
         if ("enc".equals(key.get("use")) || (key.get("key_ops") instanceof List<?> uses && !uses.contains("verify"))) {
             throw new InvalidKeyException("it is not for signatures");
         }
+        try {
+            return PublicJsonWebKey.Factory.newPublicJwk(publicFields(key)).getPublicKey();
+        } catch (JoseException | RuntimeException e) {
+            // Java's key factory throws a RuntimeException for a point that is too long for its curve.
+            throw new InvalidKeyException("its numbers make no public key", e);
+        }
+    }
+
+    /** Leaves out all other fields, so that a faulty certificate beside the key does no harm. */
+    private static Map<String, Object> publicFields(Map<?, ?> key) throws InvalidKeyException {
         return switch (String.valueOf(key.get("kty"))) {
-            case "RSA" -> rsaKey(key);
-            case "EC" -> curveKey(key);
+            case "RSA" -> Map.of("kty", "RSA", "n", modulus(key), "e", number(key, "e"));
+            case "EC" -> Map.of("kty", "EC", "crv", curve(key), "x", number(key, "x"), "y", number(key, "y"));
             default ->
                 throw new InvalidKeyException(
                         "its type is " + LogText.quoted(key.get("kty")) + ", but must be RSA or EC");
         };
     }
 
-    private static PublicKey rsaKey(Map<?, ?> key) throws GeneralSecurityException {
-        BigInteger modulus = number(key, "n");
-        if (modulus.bitLength() < RSA_BITS_MIN) {
-            throw new InvalidKeyException("it has " + modulus.bitLength() + " bits, but needs " + RSA_BITS_MIN);
+    private static String modulus(Map<?, ?> key) throws InvalidKeyException {
+        String modulus = number(key, "n");
+        int bits = BigEndianBigInteger.fromBase64Url(modulus).bitLength();
+        if (bits < RSA_BITS_MIN) {
+            throw new InvalidKeyException("it has " + bits + " bits, but needs " + RSA_BITS_MIN);
         }
-        return KeyFactory.getInstance("RSA").generatePublic(new RSAPublicKeySpec(modulus, number(key, "e")));
+        return modulus;
     }
 
-    private static PublicKey curveKey(Map<?, ?> key) throws GeneralSecurityException {
-        String name = CURVES.get(String.valueOf(key.get("crv")));
-        if (name == null) {
-            throw new InvalidKeyException(
-                    "its curve is " + LogText.quoted(key.get("crv")) + ", but must be P-256, P-384 or P-521");
+    private static String curve(Map<?, ?> key) throws InvalidKeyException {
+        if (key.get("crv") instanceof String name && CURVES.contains(name)) {
+            return name;
         }
-        AlgorithmParameters parameters = AlgorithmParameters.getInstance("EC");
-        parameters.init(new ECGenParameterSpec(name));
-        ECParameterSpec curve = parameters.getParameterSpec(ECParameterSpec.class);
-        ECPoint point = new ECPoint(number(key, "x"), number(key, "y"));
-        // Java's key factory would throw a RuntimeException.
-        if (point.getAffineX().max(point.getAffineY()).bitLength()
-                > curve.getCurve().getField().getFieldSize()) {
-            throw new InvalidKeyException("it is too long for its curve");
-        }
-        return KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(point, curve));
+        throw new InvalidKeyException(
+                "its curve is " + LogText.quoted(key.get("crv")) + ", but must be P-256, P-384 or P-521");
     }
 
-    /** Reads base64 in any form. Against RFC 7518, some issuers use padding, line breaks or the usual alphabet. */
-    private static BigInteger number(Map<?, ?> key, String field) throws InvalidKeyException {
+    /** Returns a number in base64url. Against RFC 7518, some issuers use padding, line breaks or the usual alphabet. */
+    private static String number(Map<?, ?> key, String field) throws InvalidKeyException {
         if (!(key.get(field) instanceof String text)) {
             throw new InvalidKeyException("it lacks the field " + field);
         }
+        String number = text.replaceAll("[=\\s]", "").replace('+', '-').replace('/', '_');
         try {
-            return new BigInteger(
-                    1,
-                    Base64Text.decodeUrl(
-                            text.replaceAll("[=\\s]", "").replace('+', '-').replace('/', '_')));
+            // jose4j would skip wrong letters.
+            Base64Text.decodeUrl(number);
+            return number;
         } catch (InvalidBase64Exception e) {
             throw new InvalidKeyException("its field " + field + " is not in base64", e);
         }

@@ -1,6 +1,5 @@
 package io.ottla.broker.security.oauth;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.text.Base64Text;
@@ -9,9 +8,14 @@ import io.ottla.broker.text.LogText;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.Json.InvalidJsonException;
 import java.security.PublicKey;
+import java.security.interfaces.ECPublicKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jose4j.jwa.AlgorithmConstraints;
+import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
+import org.jose4j.jws.JsonWebSignature;
+import org.jose4j.lang.JoseException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +29,10 @@ public final class TokenUsers {
             "it is no JSON Web Token",
             "the issuer must give tokens with three parts in base64url, not opaque or encrypted ones");
     private static final String KEY_SET = "sasl.oauthbearer.jwks.endpoint.url";
+
+    /** The issuer signs with a private key (RFC 7518). {@code HS256} is missing, since Ottla would need the issuer's secret to check it. */
+    private static final List<String> ALGORITHMS =
+            List.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512");
 
     private final JwtRules rules;
     /** Empty if tokens without a signature are accepted. */
@@ -64,15 +72,15 @@ public final class TokenUsers {
 
     private static Optional<TokenResult.Invalid> wrongSignature(
             Map<String, Object> header, String[] parts, JwtKeySource source) throws InvalidBase64Exception {
-        Optional<JwtAlgorithm> algorithm = JwtAlgorithm.named(header.get("alg"));
+        boolean isAllowed = header.get("alg") instanceof String name && ALGORITHMS.contains(name);
         // "crit" lists extensions that a reader of the token must understand. Ottla knows none.
-        if (algorithm.isEmpty() || header.containsKey("crit")) {
+        if (!isAllowed || header.containsKey("crit")) {
             return Optional.of(new TokenResult.Invalid(
                     "its signature is of a kind that is not accepted",
-                    algorithm.isPresent()
+                    isAllowed
                             ? "it needs the extensions " + LogText.quoted(header.get("crit"))
                             : "its algorithm is " + LogText.quoted(header.get("alg")) + ", but must be one of "
-                                    + List.of(JwtAlgorithm.values())));
+                                    + ALGORITHMS));
         }
         byte[] signature = Base64Text.decodeUrl(parts[2]);
         JwtKeys known = source.keys();
@@ -84,11 +92,30 @@ public final class TokenUsers {
             return Optional.of(new TokenResult.Invalid(
                     "the key of its signature is unknown", describe(header.get("kid"), source.keys())));
         }
-        byte[] signed = (parts[0] + "." + parts[1]).getBytes(US_ASCII);
-        return keys.stream().anyMatch(key -> algorithm.get().verifies(key, signed, signature))
+        return keys.stream().anyMatch(key -> hasFullLength(key, signature) && isSignedBy(key, parts))
                 ? Optional.empty()
                 : Optional.of(
                         new TokenResult.Invalid("its signature is wrong", describe(header.get("kid"), source.keys())));
+    }
+
+    /** A signature on a curve is two numbers of a fixed length. jose4j would also accept shorter ones, and a stray byte. */
+    private static boolean hasFullLength(PublicKey key, byte[] signature) {
+        return !(key instanceof ECPublicKey point)
+                || signature.length
+                        == 2 * Math.ceilDiv(point.getParams().getOrder().bitLength(), Byte.SIZE);
+    }
+
+    private static boolean isSignedBy(PublicKey key, String[] parts) {
+        JsonWebSignature token = new JsonWebSignature();
+        token.setAlgorithmConstraints(
+                new AlgorithmConstraints(ConstraintType.PERMIT, ALGORITHMS.toArray(String[]::new)));
+        try {
+            token.setCompactSerialization(String.join(".", parts));
+            token.setKey(key);
+            return token.verifySignature();
+        } catch (JoseException unfitKey) {
+            return false;
+        }
     }
 
     private static String describe(Object keyId, JwtKeys known) {

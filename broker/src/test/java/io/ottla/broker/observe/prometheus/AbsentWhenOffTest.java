@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker without the metrics endpoint and the console does not load the classes for them. */
+/** A broker without the metrics endpoint, the console and OAUTHBEARER does not load the classes for them. */
 @Timeout(120)
 @Tag("full")
 class AbsentWhenOffTest {
@@ -21,7 +21,7 @@ class AbsentWhenOffTest {
     Path folder;
 
     @Test
-    void aBrokerWithoutEndpointAndConsoleLoadsNoneOfTheirClasses() throws Exception {
+    void aBrokerWithoutTheseFeaturesLoadsNoneOfTheirClasses() throws Exception {
         List<String> loaded = classesOfAStart();
 
         assertThat(loaded).anyMatch(line -> line.contains("io.ottla.broker.metrics.MetricsRegistry"));
@@ -31,6 +31,7 @@ class AbsentWhenOffTest {
                         || line.contains("io.ottla.broker.observe.lag")
                         || line.contains("io.prometheus")
                         || line.contains("httpserver")
+                        || line.contains("org.jose4j")
                         || line.contains("io.ottla.broker.observe.health.Readiness"));
     }
 

@@ -66,6 +66,12 @@ class KeySetFormsTest {
     }
 
     @Test
+    void fieldsBesideThePublicKeyAreIgnored() throws Exception {
+        assertThat(accepts(issuer.keySet().replace("\"use\"", "\"x5c\":[\"none\"],\"alg\":1,\"use\"")))
+                .isTrue();
+    }
+
+    @Test
     void keysMayShareAnId() throws Exception {
         assertThat(accepts(issuer.keySet().replace("second", "first"))).isTrue();
     }

@@ -90,7 +90,8 @@ public final class TestIssuer {
         return sign(algorithm, keyId, "", claims);
     }
 
-    private String sign(String algorithm, String keyId, String more, String claims) throws GeneralSecurityException {
+    /** @param more further fields of the header, each after a comma */
+    String sign(String algorithm, String keyId, String more, String claims) throws GeneralSecurityException {
         String signed = encode(("{\"alg\":\"" + algorithm + "\"" + more + "}").getBytes(UTF_8)) + "."
                 + encode(claims.getBytes(UTF_8));
         int bits = Integer.parseInt(algorithm.substring(2));
