@@ -18,6 +18,7 @@ import io.ottla.controller.image.NodesImage;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.log.StorageFailure;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -87,6 +88,10 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
      */
     FirstFolderReports join(ControllerAccess cluster, PartitionWiring partitions)
             throws TimeoutException, InterruptedException {
+        if (cluster.link().isPresent() && registered.tellOfLastRun()) {
+            // The logs are checked against the old registration, and the result goes into the new one.
+            node.progress().awaitPatiently(partitions.opened(), "getting the cluster's metadata and opening the logs");
+        }
         Shard shard = network.shards().all().getFirst();
         Membership member = new Membership(
                 shard,
@@ -125,7 +130,7 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
                 FeaturePolicy.CURRENT.ofBroker(),
                 settings.node().rack(),
                 registered.ids(),
-                registered.cleanShutdownEpoch());
+                partitions.ledgers().doubtsCleanStop() ? OptionalLong.empty() : registered.cleanShutdownEpoch());
     }
 
     void leaveIfOthersAreActive(ControllerAccess cluster) throws InterruptedException, ExecutionException {

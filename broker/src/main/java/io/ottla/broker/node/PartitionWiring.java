@@ -9,6 +9,7 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.logs.PartitionStore;
 import io.ottla.broker.data.logs.RunningDiskThreads;
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.decide.Ids;
@@ -30,6 +31,7 @@ import java.util.function.Supplier;
  */
 final class PartitionWiring implements BrokerPart, ImageListener {
     private final PartitionHost partitions;
+    private final Metrics metrics;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private Supplier<Set<Uuid>> deletedTopics = Set::of;
     /**
@@ -39,6 +41,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
 
     /** @param offlineDirs is told of data folders that fail */
     PartitionWiring(Node node, Shards shards, LogDirs dirs, OfflineDirs offlineDirs, LongSupplier brokerEpoch) {
+        metrics = node.metrics();
         StorageSettings storage = node.settings().storage();
         RunningDiskThreads threads = node.threads().startDiskThreads(storage);
         LogEnvironments environments = new LogEnvironments(
@@ -71,6 +74,9 @@ final class PartitionWiring implements BrokerPart, ImageListener {
 
     @Override
     public void follow(ControllerAccess cluster) {
+        if (cluster.link().isPresent()) {
+            service().ledgers().keep(metrics);
+        }
         beforeStop = cluster.beforeStop();
         deletedTopics = cluster.controller()::deletedTopics;
         cluster.controller().addListener(this);

@@ -146,7 +146,8 @@ record FolderContent(
                 folderOf(dir, partition),
                 topicIds.get(partition),
                 checkpoint,
-                offset(OffsetCheckpoint.HIGH_WATERMARK, partition).orElse(0));
+                offset(OffsetCheckpoint.HIGH_WATERMARK, partition).orElse(0),
+                offset(OffsetCheckpoint.LOG_START_OFFSET, partition).isPresent());
     }
 
     private OptionalLong offset(OffsetCheckpoint checkpoint, TopicPartition partition) {

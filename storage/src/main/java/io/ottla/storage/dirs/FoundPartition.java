@@ -2,6 +2,7 @@ package io.ottla.storage.dirs;
 
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.ExpectedLog;
 import io.ottla.storage.log.LogCheckpoint;
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.LogRecovery;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param topicId from {@code partition.metadata}; empty if the file is missing or damaged
  * @param highWatermark from {@code replication-offset-checkpoint}; 0 if the file has none for this partition
+ * @param hasStoredStart whether {@code log-start-offset-checkpoint} has the partition. Kafka leaves most of them out
  */
 public record FoundPartition(
         TopicPartition partition,
@@ -30,7 +32,8 @@ public record FoundPartition(
         Path folder,
         Optional<Uuid> topicId,
         LogCheckpoint checkpoint,
-        long highWatermark) {
+        long highWatermark,
+        boolean hasStoredStart) {
     private static final Logger LOG = LoggerFactory.getLogger(FoundPartition.class);
     /** The id is stored as text. One damaged character changes at most this number of bits. */
     private static final int BITS_PER_CHARACTER = 6;
@@ -51,6 +54,16 @@ public record FoundPartition(
 
     /** Opens the log. This may take long; any thread may do it, for several logs at once. */
     public RecoveredLog recover(Disk disk, LogConfig config, ProducerSettings producerSettings, long nowMs) {
+        return recover(disk, config, producerSettings, Optional.empty(), nowMs);
+    }
+
+    /** Opens the log, and compares it with the expected one if it has other replicas. */
+    public RecoveredLog recover(
+            Disk disk,
+            LogConfig config,
+            ProducerSettings producerSettings,
+            Optional<ExpectedLog> expected,
+            long nowMs) {
         // A user may have put a log without a topic id here while the broker was stopped. Such a log may be damaged,
         // even after a clean shutdown.
         boolean closedCleanly = dir.cleanShutdown() && topicId.isPresent();
@@ -60,7 +73,7 @@ public record FoundPartition(
         RecoveryRequest request =
                 new RecoveryRequest(partition, folder, config, producerSettings, checkpoint, closedCleanly, nowMs);
         try {
-            return LogRecovery.recover(disk, request);
+            return LogRecovery.recover(disk, request, expected);
         } catch (CorruptLogException damaged) {
             if (!closedCleanly) {
                 throw damaged;
@@ -69,7 +82,7 @@ public record FoundPartition(
                     "{} has changed since the broker stopped cleanly, and is recovered: {}",
                     partition,
                     damaged.getMessage());
-            return LogRecovery.recover(disk, request.afterKill());
+            return LogRecovery.recover(disk, request.afterKill(), expected);
         }
     }
 

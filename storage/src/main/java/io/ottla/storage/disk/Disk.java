@@ -54,6 +54,12 @@ public interface Disk {
      */
     Optional<AutoCloseable> lock(Path file) throws IOException;
 
+    /**
+     * An id of the page cache that holds the unflushed writes near {@code file}, a file that never changes. The id is
+     * another one after the kernel has restarted, and for a copy of the file. Empty if the system does not tell.
+     */
+    Optional<String> cacheId(Path file) throws IOException;
+
     /** True if there is a file or folder of this name. */
     default boolean exists(Path path) throws IOException {
         return stat(path).kind() != Kind.MISSING;

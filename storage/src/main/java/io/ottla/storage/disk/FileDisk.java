@@ -1,5 +1,6 @@
 package io.ottla.storage.disk;
 
+import io.ottla.storage.segment.SegmentFileName.Kind;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +19,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The file system of this machine. */
@@ -150,6 +152,17 @@ public final class FileDisk implements Disk {
             throw new IOException("the size of the volume of " + folder + " is unknown");
         }
         return new Space(totalBytes, asked.getUsableSpace());
+    }
+
+    @Override
+    public Optional<String> cacheId(Path file) throws IOException {
+        Path bootId = Path.of("/proc/sys/kernel/random/boot_id");
+        if (WINDOWS || !Files.isReadable(bootId)) {
+            return Optional.empty();
+        }
+        // A copy may get the inode of a deleted file, but no tool can set its ctime.
+        return Optional.of(Files.readString(bootId).strip() + " "
+                + new TreeMap<>(Files.readAttributes(file, "unix:dev,ino,ctime")));
     }
 
     @Override

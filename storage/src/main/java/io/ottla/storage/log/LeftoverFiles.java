@@ -43,10 +43,10 @@ final class LeftoverFiles {
         this.folder = folder;
     }
 
-    /** Cleans up; returns the names of the remaining segment files. */
-    List<SegmentFileName> clear() throws IOException {
+    /** Cleans up a folder that has these files; returns the names of the remaining segment files. */
+    List<SegmentFileName> clear(List<String> all) throws IOException {
         List<String> names = new ArrayList<>();
-        for (String name : disk.list(folder)) {
+        for (String name : all) {
             if (name.endsWith(".deleted") && !name.endsWith(QUORUM_SNAPSHOT_DELETED)) {
                 disk.delete(folder.resolve(name));
             } else if (name.contains(CutRecords.MARK)) {

@@ -222,6 +222,7 @@ public final class LogCompactor {
         int first = log.segments.floor(cleaned.baseOffset());
         List<LogSegment> old = List.copyOf(
                 log.segments.all().subList(first, first + group.replaced().size()));
+        SegmentList.drop(log);
         rename(cleaned, Stage.CLEANED, Stage.SWAP);
         List<Path> deleted = new ArrayList<>();
         for (LogSegment segment : old) {
@@ -237,6 +238,7 @@ public final class LogCompactor {
         log.noteNamesChanged();
         log.environment.deletions().add(log.logDir(), deleted, nowMs, log.config.fileDeleteDelayMs());
         reader.forget();
+        SegmentList.update(log);
     }
 
     private void rename(SegmentFacts segment, Stage from, Stage to) throws IOException {

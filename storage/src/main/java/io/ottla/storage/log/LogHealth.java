@@ -9,15 +9,36 @@ import java.util.List;
  * forgets damage together with the records: when it is truncated, or when its start passes them.
  */
 public final class LogHealth {
-    private LogTrust trust = LogTrust.SURE;
-    private List<OffsetRange> damage = List.of();
+    private LogTrust trust;
+    private List<OffsetRange> damage;
+
+    /** Null for a log without other replicas. */
+    private Runnable onChange;
+
+    LogHealth(LogCondition condition) {
+        this.trust = condition.trust();
+        this.damage = condition.damage();
+    }
+
+    /** Calls {@code listener} after each change. From now on, the log also keeps a list of its segments. */
+    public void watch(Runnable listener) {
+        onChange = listener;
+    }
+
+    public boolean isWatched() {
+        return onChange != null;
+    }
+
+    public LogCondition condition() {
+        return new LogCondition(trust, damage);
+    }
 
     public LogTrust trust() {
         return trust;
     }
 
     public void mark(LogTrust trust) {
-        this.trust = trust;
+        change(trust, damage);
     }
 
     /** The damaged ranges, ascending and apart from each other. The list is immutable. */
@@ -47,17 +68,31 @@ public final class LogHealth {
         }
         all.add(new OffsetRange(from, to));
         all.sort(Comparator.comparingLong(OffsetRange::fromOffset));
-        boolean isNews = !all.equals(damage);
-        damage = List.copyOf(all);
-        return isNews;
+        return change(trust, all);
     }
 
     /** Forgets the damage outside these offsets. */
     void keepWithin(long logStartOffset, long logEndOffset) {
-        List<OffsetRange> before = damage;
-        damage = List.of();
-        for (OffsetRange range : before) {
-            noteDamage(Math.max(range.fromOffset(), logStartOffset), Math.min(range.toOffset(), logEndOffset));
+        List<OffsetRange> kept = new ArrayList<>();
+        for (OffsetRange range : damage) {
+            long from = Math.max(range.fromOffset(), logStartOffset);
+            long to = Math.min(range.toOffset(), logEndOffset);
+            if (from < to) {
+                kept.add(new OffsetRange(from, to));
+            }
         }
+        change(trust, kept);
+    }
+
+    private boolean change(LogTrust newTrust, List<OffsetRange> newDamage) {
+        if (newTrust == trust && newDamage.equals(damage)) {
+            return false;
+        }
+        trust = newTrust;
+        damage = List.copyOf(newDamage);
+        if (isWatched()) {
+            onChange.run();
+        }
+        return true;
     }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,7 @@ public final class LogRecovery {
     private final EpochRecovery epochs;
     private final ProducerRecovery producers;
     private final CutRecords cut;
+    private final LossSearch losses;
     private ByteBuffer block = ByteBuffer.allocate(RecordBatch.HEADER_SIZE);
     /** True if anything in the folder had to be changed. */
     private boolean repaired;
@@ -56,10 +58,11 @@ public final class LogRecovery {
     /** The end offset of the previous segment, if it is known. */
     private OptionalLong previousEnd = OptionalLong.empty();
 
-    private LogRecovery(Disk disk, RecoveryRequest request, List<SegmentFileName> names) {
+    private LogRecovery(Disk disk, RecoveryRequest request, List<SegmentFileName> names, LossSearch losses) {
         this.disk = disk;
         this.request = request;
         this.names = names;
+        this.losses = losses;
         this.files = FilePool.forOneTask(disk, OPEN_FILES_MAX);
         this.inspection = new SegmentInspection(disk, request, files, names);
         this.epochs = new EpochRecovery(disk, request.folder());
@@ -73,10 +76,24 @@ public final class LogRecovery {
      * @throws StorageFailure when the disk refuses, or holds something that this broker cannot read
      */
     public static RecoveredLog recover(Disk disk, RecoveryRequest request) {
+        return recover(disk, request, Optional.empty());
+    }
+
+    /**
+     * Opens an existing folder, and finds the records that the log has lost.
+     *
+     * @param expected empty for a log without other replicas
+     */
+    public static RecoveredLog recover(Disk disk, RecoveryRequest request, Optional<ExpectedLog> expected) {
         try {
+            List<String> all = disk.list(request.folder());
+            LossSearch losses = new LossSearch(disk, request, expected);
+            if (all.contains(SegmentList.FILE_NAME)) {
+                losses.takeList();
+            }
             LeftoverFiles leftovers = new LeftoverFiles(disk, request.folder());
-            List<SegmentFileName> names = leftovers.clear();
-            return new LogRecovery(disk, request, names).run(leftovers.cutFiles());
+            List<SegmentFileName> names = leftovers.clear(all);
+            return new LogRecovery(disk, request, names, losses).run(leftovers.cutFiles());
         } catch (IOException refused) {
             Path logDir = request.folder().toAbsolutePath().getParent();
             throw StorageFailure.of(logDir, "opening " + request.partition(), refused);
@@ -84,10 +101,8 @@ public final class LogRecovery {
     }
 
     private RecoveredLog run(List<CutFile> cutFiles) throws IOException {
-        for (long baseOffset : baseOffsets(Kind.LOG)) {
-            segments.add(inspection.open(baseOffset));
-        }
         try {
+            openSegments();
             deleteBeforeStart();
             producers.deleteStraySnapshots(segments);
             inspection.checkIndexes(segments.all().subList(0, firstUnflushed()));
@@ -115,6 +130,20 @@ public final class LogRecovery {
     }
 
     // Segments.
+
+    /** Opens the segments in the folder. An empty segment takes the place of lost ones at the log's start. */
+    private void openSegments() throws IOException {
+        List<Long> baseOffsets = baseOffsets(Kind.LOG);
+        OptionalLong lostStart = losses.findLostStart(baseOffsets);
+        if (lostStart.isPresent()) {
+            repaired = true;
+            segments.add(LogSegment.create(files, request.folder(), lostStart.getAsLong(), request.nowMs(), 0));
+            disk.forceDirectory(request.folder());
+        }
+        for (long baseOffset : baseOffsets) {
+            segments.add(inspection.open(baseOffset));
+        }
+    }
 
     /**
      * Warns if the first segments are gone, or all. The former shows only after a clean stop: after a kill, retention
@@ -169,6 +198,7 @@ public final class LogRecovery {
         repaired = true;
         boolean flushed = index < firstUnflushed;
         boolean last = index == segments.count() - 1;
+        int indexEntries = segment.offsetEntries();
         SegmentEnd end = segment.recover(
                 flushedOffset(flushed, last),
                 flushed && !last ? segments.get(index + 1).baseOffset() : Long.MAX_VALUE,
@@ -185,10 +215,19 @@ public final class LogRecovery {
                     public void passDamagedMarker(long producerId, long offset) {
                         producers.producers().applyDamagedMarker(producerId, offset);
                     }
+
+                    @Override
+                    public void passDamage(long fromOffset, long toOffset) {
+                        losses.noteDamage(fromOffset, toOffset);
+                    }
                 });
         previousEnd = OptionalLong.of(end.nextOffset());
         if (end.bytesAfter() > 0) {
             settleEndOf(index, end, flushed);
+        } else if (!last && losses.endsBefore(segments.get(index + 1), segment, end.nextOffset())) {
+            takeOutFrom(index + 1);
+        } else if (last && !flushed && segment.offsetEntries() < indexEntries) {
+            losses.trustAtMost(LogTrust.UNSURE);
         }
         if (flushed) {
             segment.forceIndexes();
@@ -234,9 +273,11 @@ public final class LogRecovery {
             takeOutFrom(index + 1);
         }
         if (isEndOfLog || index == segments.count() - 1) {
+            losses.trustAtMost(LogTrust.UNSURE);
             cut.cutOff(segment, end, end.hasBatchAfter() || end.nextOffset() < request.flushedEndOffset());
         } else {
             LOG.warn("{} is damaged from position {} on: {}", logFile(segment), end.position(), end.damage());
+            losses.noteDamage(end.nextOffset(), segments.get(index + 1).baseOffset());
             for (AbortedTransaction transaction : end.abortedAfter()) {
                 segment.noteAborted(transaction);
             }
@@ -339,6 +380,7 @@ public final class LogRecovery {
             delete(segment);
         }
         if (!deleted.isEmpty()) {
+            losses.trustAtMost(LogTrust.SHORT);
             disk.forceDirectory(request.folder());
         }
     }
@@ -360,18 +402,30 @@ public final class LogRecovery {
         return Math.max(request.logStartOffset(), segments.first().baseOffset());
     }
 
-    private RecoveredLog result(long logEndOffset, List<CutFile> cutFiles) {
+    private RecoveredLog result(long logEndOffset, List<CutFile> cutFiles) throws IOException {
+        List<Long> snapshots = baseOffsets(Kind.PRODUCER_SNAPSHOT);
+        if (!snapshots.isEmpty() && snapshots.getLast() > logEndOffset) {
+            losses.trustAtMost(LogTrust.UNSURE);
+        }
+        LogHealth health = losses.finish(segments, files, firstOffset(), logEndOffset);
         long recoveryPoint = request.cleanShutdown() ? logEndOffset : Math.min(request.recoveryPoint(), logEndOffset);
-        RecoveredFiles files = new RecoveredFiles(
+        RecoveredFiles recovered = new RecoveredFiles(
                 request.folder(),
                 segments.all().stream().map(LogSegment::facts).toList(),
                 producers.snapshotOffsets(),
                 cutFiles,
                 !repaired && !epochs.haveChanged(),
+                losses.isListed(segments),
                 request.nowMs());
         LogCheckpoint checkpoint =
                 request.checkpoint().withLogStartOffset(firstOffset()).withRecoveryPoint(recoveryPoint);
         return new RecoveredLog(
-                request.partition(), files, checkpoint, logEndOffset, producers.producers(), epochs.epochs());
+                request.partition(),
+                recovered,
+                checkpoint,
+                logEndOffset,
+                producers.producers(),
+                epochs.epochs(),
+                health);
     }
 }

@@ -22,12 +22,15 @@ final class LogState {
     final ProducerStateTable producers;
     final ProducerSnapshotFiles snapshots;
     final LogEpochs epochs;
-    final LogHealth health = new LogHealth();
+    final LogHealth health;
     List<CutFile> cutFiles;
     LogConfig config;
     long logStartOffset;
     long logEndOffset;
     long highWatermark;
+
+    /** The number of segments when the {@link SegmentList} was last updated; 0 if it was dropped since. */
+    int listedSegments;
 
     /** True if anything has changed since the last clean close. */
     boolean changed;
@@ -54,6 +57,8 @@ final class LogState {
         this.cutFiles = files.cutFiles();
         this.space = environment.gaugeOf(logDirOf(files.folder()));
         this.producers = found.producers();
+        this.health = found.health();
+        this.listedSegments = files.isListed() ? files.segments().size() : 0;
         this.snapshots = new ProducerSnapshotFiles(environment.disk(), folder, files.snapshots());
         for (SegmentFacts facts : files.segments()) {
             segments.add(new LogSegment(environment.files(), folder, facts, files.recoveredMs(), drawJitterMs()));
@@ -108,7 +113,13 @@ final class LogState {
         LogCheckpoint checkpoint =
                 copy.checkpoint().withLogStartOffset(logStartOffset).withCleanedOffset(cleanedOffset);
         return new RecoveredLog(
-                partition, copy.files().movedTo(newFolder), checkpoint, logEndOffset, producers, epochs.cache());
+                partition,
+                copy.files().movedTo(newFolder),
+                checkpoint,
+                logEndOffset,
+                producers,
+                epochs.cache(),
+                health);
     }
 
     /** All offsets of the segment at {@code index} are lower than the result. */

@@ -144,6 +144,7 @@ final class LogTruncation {
         if (segments.isEmpty()) {
             return;
         }
+        SegmentList.drop(log);
         List<Path> files = new ArrayList<>();
         for (LogSegment segment : segments) {
             files.addAll(segment.markDeleted());

@@ -204,6 +204,7 @@ public final class PartitionLog {
         guard.begin("appending to");
         try {
             appender.write();
+            SegmentList.update(log);
         } catch (IOException refused) {
             throw guard.takeBack("appending to", refused);
         }

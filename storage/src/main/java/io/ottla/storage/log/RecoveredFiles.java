@@ -12,6 +12,7 @@ import java.util.List;
  * @param snapshots the offsets of the producer snapshots, ascending
  * @param unchanged true if the recovery had nothing to repair, as after a clean stop. Then the next clean stop writes
  *     nothing, unless the log changes before it
+ * @param isListed true if the {@link SegmentList} needs no update
  * @param recoveredMs when the recovery ran
  */
 public record RecoveredFiles(
@@ -20,6 +21,7 @@ public record RecoveredFiles(
         List<Long> snapshots,
         List<CutFile> cutFiles,
         boolean unchanged,
+        boolean isListed,
         long recoveredMs) {
 
     /**
@@ -27,6 +29,6 @@ public record RecoveredFiles(
      * the files. So {@code unchanged} is false, and the next clean stop writes the epochs and producers.
      */
     RecoveredFiles movedTo(Path newFolder) {
-        return new RecoveredFiles(newFolder, segments, snapshots, cutFiles, false, recoveredMs);
+        return new RecoveredFiles(newFolder, segments, snapshots, cutFiles, false, false, recoveredMs);
     }
 }

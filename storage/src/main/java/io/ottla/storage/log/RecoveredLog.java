@@ -10,6 +10,7 @@ import io.ottla.storage.producer.ProducerStateTable;
  * @param checkpoint the offsets that belong in the checkpoint files now
  * @param producers the producer state at {@code logEndOffset}; the log takes it over
  * @param epochs the leader epochs; the log takes them over
+ * @param health the losses that are known; the log takes it over
  */
 public record RecoveredLog(
         TopicPartition partition,
@@ -17,4 +18,5 @@ public record RecoveredLog(
         LogCheckpoint checkpoint,
         long logEndOffset,
         ProducerStateTable producers,
-        LeaderEpochCache epochs) {}
+        LeaderEpochCache epochs,
+        LogHealth health) {}

@@ -14,4 +14,7 @@ public interface BatchVisitor {
      * transaction has ended there.
      */
     default void passDamagedMarker(long producerId, long offset) {}
+
+    /** Called when a recovery skips damaged batches, which end before {@code toOffset}. */
+    default void passDamage(long fromOffset, long toOffset) {}
 }

@@ -32,6 +32,7 @@ final class SegmentRecovery {
             RecordBatch batch = scan.batch();
             if (scan.damage() != null) {
                 LOG.warn("{}", scan.describeDamage(batch.baseOffset()));
+                visitor.passDamage(nextOffset, batch.baseOffset());
                 for (AbortedTransaction transaction : endedWithin(formerlyAborted, nextOffset, batch.baseOffset())) {
                     indexes.noteAborted(transaction);
                     visitor.passDamagedMarker(transaction.producerId(), transaction.lastOffset());

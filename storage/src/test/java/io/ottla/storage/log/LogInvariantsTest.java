@@ -97,7 +97,13 @@ class LogInvariantsTest {
     private RecoveredLog found(long logStartOffset, long logEndOffset) {
         LogCheckpoint checkpoint = LogCheckpoint.NONE.withLogStartOffset(logStartOffset);
         return new RecoveredLog(
-                found.partition(), found.files(), checkpoint, logEndOffset, found.producers(), found.epochs());
+                found.partition(),
+                found.files(),
+                checkpoint,
+                logEndOffset,
+                found.producers(),
+                found.epochs(),
+                new LogHealth(LogCondition.SOUND));
     }
 
     private static void assertBroken(ThrowingCallable step, String rule) {

@@ -17,7 +17,6 @@ import io.ottla.storage.dirs.FoundPartition;
 import io.ottla.storage.dirs.FutureFolder;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
-import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.log.PendingDeletions;
 import io.ottla.storage.log.RecoveredLog;
 import io.ottla.storage.log.Shortage;
@@ -113,8 +112,8 @@ final class LogFolderOwner {
             }
 
             @Override
-            public void write(OffsetCheckpoint checkpoint, LogDir dir) {
-                checkpoints.write(checkpoint, dir);
+            public CheckpointWriter checkpoints() {
+                return checkpoints;
             }
         });
     }
@@ -261,6 +260,7 @@ final class LogFolderOwner {
                         views.current().producers(),
                         isCopied(topicId, name.partition(), view),
                         keeper.nowMs());
+                checkpoints.ledgers().created(log, view.image().topics().partition(topicId, name.partition()));
                 PartitionTable table = partitions.tableOf(name);
                 views.opened(log, topicId, 0)
                         .ifPresent(opened -> table.shard().sendEvenIfFull(new Installation(table, List.of(opened))));
@@ -317,6 +317,7 @@ final class LogFolderOwner {
     private void deleted(TopicPartition name, Uuid topicId, long delayMs) {
         replicaDirs.deleted(topicId, name.partition());
         discard(name, delayMs);
+        checkpoints.ledgers().forget(topicId, name.partition());
         if (deleting.merge(name, -1, Integer::sum) > 0) {
             return;
         }
@@ -380,6 +381,7 @@ final class LogFolderOwner {
                     offlineDirs.failed(dir, places);
                 });
                 reportFailures();
+                checkpoints.ledgers().folderFailed(dir);
                 if (dirs.online().isEmpty()) {
                     offlineDirs.noneLeft(failure);
                 }

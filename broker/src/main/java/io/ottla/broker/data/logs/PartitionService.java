@@ -106,6 +106,10 @@ public final class PartitionService {
         return new LogDirReports(store.partitions(), store.views(), store.logs().dirs(), keeper, shardMoves);
     }
 
+    public Ledgers ledgers() {
+        return store.logs().checkpoints().ledgers();
+    }
+
     public LogStarts logStarts() {
         return new LogStarts(store.logs(), keeper);
     }
@@ -137,6 +141,10 @@ public final class PartitionService {
                     deletion -> keeper.execute(() -> logs.run(deletion)));
             housekeepings.add(housekeeping);
             shard.send(housekeeping::start);
+            if (ledgers().areKept()) {
+                shard.sendEvenIfFull(
+                        turn -> partitions.tableOf(shard).watch(new HealthWatcher(views(), ledgers(), keeper), turn));
+            }
             cleaner.start(
                     partitions.tableOf(shard),
                     shardMoves.get(shard.index())::isMoving,
@@ -221,7 +229,9 @@ public final class PartitionService {
      * Stores the health of the partition's log. Then calls {@code stored} on the partition's shard. Called on that shard.
      */
     public void storeHealth(Partition partition, Runnable stored) {
-        storeRecoveryPoint(partition, stored);
+        Shard shard = store.partitions().tableOf(partition.name()).shard();
+        Runnable told = () -> shard.sendEvenIfFull(turn -> stored.run());
+        keeper.execute(() -> ledgers().whenStored(partition.name(), told));
     }
 
     /** Runs {@link PartitionStore#closeDirs} on the {@link KeeperThread}. */

@@ -81,9 +81,11 @@ public final class PartitionStore {
      * @param clean whether to mark the folders as clean. A folder with a log to recover gets no mark
      */
     void closeDirs(long brokerEpoch, boolean clean) {
+        Ledgers ledgers = logs.checkpoints().ledgers();
         if (clean) {
-            dirs.markCleanShutdown(brokerEpoch, logs.uncleanDirs());
+            dirs.markCleanShutdown(brokerEpoch, ledgers.writeLast(logs.uncleanDirs()));
         }
+        ledgers.close();
         dirs.close();
     }
 }

@@ -12,6 +12,7 @@ import io.ottla.storage.dirs.FoundPartition;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.dirs.OffsetCheckpoint;
+import io.ottla.storage.log.ExpectedLog;
 import io.ottla.storage.log.RecoveredLog;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * its partition. Recovery of a log has one of these results:
  *
  * <pre>
- *   recovered      its shard gets it; if the log lost records at its end, the checkpoints are corrected first
+ *   recovered      its shard gets it; if the log lost records, the ledger and the checkpoints are corrected first
  *   shortage       the disk is full, or no more files can be opened: the partition is offline, and recovery is tried
  *                  again until it succeeds, the topic is deleted, or the broker stops
  *   damaged        the partition is offline, and its folder stays as it is
@@ -63,6 +64,7 @@ final class StartupRecovery {
     private final KeeperThread keeper;
     private final Executor recoverers;
     private final Owner owner;
+    private final StartupTrust trust;
     private final UnrecoveredLogs unrecovered = new UnrecoveredLogs();
 
     /** The work that {@link LogFolderOwner} does for this class. Called on the keeper's thread. */
@@ -79,8 +81,7 @@ final class StartupRecovery {
         /** Tells the controller that a log stays offline until the next start. */
         void reportFailed(Uuid topicId, int partition);
 
-        /** Writes a checkpoint file of a data folder. */
-        void write(OffsetCheckpoint checkpoint, LogDir dir);
+        CheckpointWriter checkpoints();
     }
 
     StartupRecovery(
@@ -96,16 +97,22 @@ final class StartupRecovery {
         this.keeper = keeper;
         this.recoverers = recoverers;
         this.owner = owner;
+        this.trust = new StartupTrust(dirs, owner.checkpoints().ledgers());
     }
 
     /** A log that was found, with the id of its topic. */
-    private record Known(FoundPartition found, Uuid topicId) {}
+    private record Known(FoundPartition found, Uuid topicId, Optional<ExpectedLog> expected) {}
 
     /** A log that was recovered. */
-    private record Recovered(FoundPartition found, OpenedLog opened) {
-        /** True if the checkpoint files have the right offsets. False, for example, if the log lost its end. */
+    private record Recovered(Known known, OpenedLog opened) {
+        /** True if the checkpoints and the ledger are right. False, for example, if the log lost its end. */
         boolean matchesCheckpoints() {
-            return opened.log().checkpoint().equals(found.checkpoint());
+            return opened.log().checkpoint().equals(known.found().checkpoint())
+                    && (known.expected().isEmpty()
+                            || known.expected()
+                                    .get()
+                                    .condition()
+                                    .equals(opened.log().health().condition()));
         }
     }
 
@@ -118,9 +125,11 @@ final class StartupRecovery {
     void recoverAll(List<FoundPartition> found, ClusterView view) {
         int atOnce = Math.clamp(found.size() / RECOVERY_TASKS, 1, RECOVERED_AT_ONCE_MAX);
         Map<PartitionTable, List<Known>> known = new LinkedHashMap<>();
+        trust.begin(view);
         for (FoundPartition log : found) {
+            Uuid topicId = topicIdOf(log, view);
             known.computeIfAbsent(partitions.tableOf(log.partition()), table -> new ArrayList<>())
-                    .add(new Known(log, topicIdOf(log, view)));
+                    .add(new Known(log, topicId, trust.expect(log, topicId, view)));
         }
         List<CompletableFuture<Outcome>> recoveries = new ArrayList<>();
         known.forEach((table, logs) -> {
@@ -164,13 +173,15 @@ final class StartupRecovery {
             RecoveredLog log = recovered.opened().log();
             recoveryPoints.put(log.partition(), log.checkpoint().recoveryPoint());
             starts.put(log.partition(), log.checkpoint().logStartOffset());
-            changed.add(recovered.found().dir());
+            changed.add(recovered.known().found().dir());
+            recovered.known().expected().ifPresent(expected -> trust.recovered(recovered.opened(), expected));
         }
+        trust.store();
         dirs.note(OffsetCheckpoint.RECOVERY_POINT, recoveryPoints);
         dirs.note(OffsetCheckpoint.LOG_START_OFFSET, starts);
         for (LogDir dir : changed) {
-            owner.write(OffsetCheckpoint.RECOVERY_POINT, dir);
-            owner.write(OffsetCheckpoint.LOG_START_OFFSET, dir);
+            owner.checkpoints().write(OffsetCheckpoint.RECOVERY_POINT, dir);
+            owner.checkpoints().write(OffsetCheckpoint.LOG_START_OFFSET, dir);
         }
         for (Recovered recovered : logs) {
             OpenedLog log = recovered.opened();
@@ -200,7 +211,7 @@ final class StartupRecovery {
                 continue;
             }
             try {
-                recover(known, view).ifPresent(log -> recovered.add(new Recovered(known.found(), log)));
+                recover(known, view).ifPresent(log -> recovered.add(new Recovered(known, log)));
             } catch (Shortage shortage) {
                 LOG.error("Could not recover {}; trying again in {} ms: {}", name, PAUSE_MS, shortage.getMessage());
                 unopened.add(new Unopened(known, true));
@@ -229,7 +240,8 @@ final class StartupRecovery {
             dirs.writeTopicId(found, known.topicId());
         }
         TopicSettings settings = view.settingsOf(found.partition().topic());
-        RecoveredLog log = found.recover(dirs.disk(), settings.log(), view.producers(), keeper.nowMs());
+        RecoveredLog log =
+                found.recover(dirs.disk(), settings.log(), view.producers(), known.expected(), keeper.nowMs());
         return views.opened(log, known.topicId(), found.highWatermark());
     }
 
@@ -237,6 +249,7 @@ final class StartupRecovery {
         unrecovered.add(log.known().found());
         owner.openingFailed(log.known().found().partition());
         if (log.again()) {
+            log.known().expected().ifPresent(expected -> trust.postponed());
             keeper.later(PAUSE_MS, () -> recoverAgain(log.known()));
         } else {
             owner.reportFailed(

@@ -153,7 +153,7 @@ public record ClusterView(
      * True if the image shows that this broker has registered since its start. Before that, the in-sync replicas in the
      * image may be outdated, so this broker leads no partition with several replicas.
      */
-    boolean isRegistered() {
+    public boolean isRegistered() {
         BrokerRegistration known = image.nodes().broker(nodeId);
         return known != null && known.incarnationId().equals(incarnationId);
     }

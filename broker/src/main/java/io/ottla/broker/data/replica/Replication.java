@@ -1,5 +1,6 @@
 package io.ottla.broker.data.replica;
 
+import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.api.ErrorCode;
@@ -68,7 +69,7 @@ public final class Replication {
             epochStartOffset = epochBegunAt;
         }
         partitionEpoch = to.partitionEpoch();
-        followers.removeIf(follower -> !to.replicas().contains(follower.id()));
+        followers.removeIf(follower -> !to.replicas().contains(follower.id()) || stepsAside(follower, to));
         for (Follower follower : followers) {
             if (inSync.contains(follower.id()) && !to.isr().contains(follower.id())) {
                 follower.fallsBehind();
@@ -82,6 +83,12 @@ public final class Replication {
             }
         }
         followers.forEach(follower -> follower.liesIn(to.directoryOf(follower.id())));
+    }
+
+    /** A replica that reports its log as lost may return with a shorter one, so its progress is forgotten. */
+    private static boolean stepsAside(Follower follower, PartitionRegistration to) {
+        return to.directoryOf(follower.id()).equals(DirectoryIds.LOST)
+                && !follower.directory().equals(DirectoryIds.LOST);
     }
 
     private Follower find(int id) {
@@ -151,7 +158,7 @@ public final class Replication {
     public long lowWatermark(long logStartOffset) {
         long lowest = logStartOffset;
         for (Follower follower : followers) {
-            if (brokers.isActive(follower.id())) {
+            if (isLive(follower)) {
                 lowest = Math.min(lowest, follower.logStartOffset());
             }
         }
@@ -207,10 +214,14 @@ public final class Replication {
      * folder than the metadata says.
      */
     private boolean mayBeInSync(Follower follower) {
-        return brokers.isActive(follower.id())
-                && (brokers.isOnline(follower.id(), follower.directory()) || follower.hasLogElsewhere())
+        return isLive(follower)
                 && (follower.brokerEpoch() == ReplicaBrokers.NO_EPOCH
                         || follower.brokerEpoch() == brokers.epochOf(follower.id()));
+    }
+
+    private boolean isLive(Follower follower) {
+        return brokers.isActive(follower.id())
+                && (brokers.isOnline(follower.id(), follower.directory()) || follower.hasLogElsewhere());
     }
 
     /**

@@ -62,6 +62,7 @@ public final class SimulatedDisk implements Disk {
     private final Set<Path> protectedFiles = new HashSet<>();
     private boolean readOnly;
     private long nowMs;
+    private long cacheId;
 
     /** Creates an empty disk. */
     public SimulatedDisk(long seed) {
@@ -71,6 +72,7 @@ public final class SimulatedDisk implements Disk {
     private SimulatedDisk(long seed, Folder root) {
         this.random = new Random(seed);
         this.root = root;
+        this.cacheId = seed;
     }
 
     /** The number of operations that have begun. Reads do not count. */
@@ -92,7 +94,9 @@ public final class SimulatedDisk implements Disk {
     /** The disk after the process was killed: all that was written. A power failure can still take some of it. */
     public SimulatedDisk afterKill() {
         dead = true;
-        return new SimulatedDisk(random.nextLong(), root.afterKill());
+        SimulatedDisk left = new SimulatedDisk(random.nextLong(), root.afterKill());
+        left.cacheId = cacheId;
+        return left;
     }
 
     /** From now on, {@code next} decides which operations fail. */
@@ -212,6 +216,11 @@ public final class SimulatedDisk implements Disk {
         openFiles++;
         mostOpenFiles = Math.max(mostOpenFiles, openFiles);
         return new SimulatedFile(this, file, inode);
+    }
+
+    @Override
+    public Optional<String> cacheId(Path file) {
+        return Optional.of(Long.toString(cacheId));
     }
 
     @Override

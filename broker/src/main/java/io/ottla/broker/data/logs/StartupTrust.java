@@ -1,0 +1,146 @@
+package io.ottla.broker.data.logs;
+
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.OpenedLog;
+import io.ottla.controller.image.TopicImage;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.dirs.FolderLedger;
+import io.ottla.storage.dirs.FoundPartition;
+import io.ottla.storage.dirs.LogDir;
+import io.ottla.storage.dirs.LogDirs;
+import io.ottla.storage.log.ExpectedLog;
+import io.ottla.storage.log.LogCondition;
+import io.ottla.storage.log.LogTrust;
+import io.ottla.wire.io.Uuid;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Decides at a start how far the logs with other replicas can be trusted, and whether the broker may register as
+ * cleanly stopped. Owned by the {@link KeeperThread}.
+ *
+ * <p>A start hides the traces of a loss: it corrects checkpoints, and creates missing logs. So {@link #store} comes
+ * before both.
+ */
+final class StartupTrust {
+    private static final Logger LOG = LoggerFactory.getLogger(StartupTrust.class);
+
+    private final LogDirs dirs;
+    private final Ledgers ledgers;
+    private final Map<LogDir, Folder> folders = new HashMap<>();
+
+    /** The logs that have lost records at their end, or are gone. */
+    private final SortedSet<TopicPartition> shortened = new TreeSet<>();
+
+    private record Folder(LastRun lastRun, Map<FolderLedger.Key, LogCondition> logs) {}
+
+    StartupTrust(LogDirs dirs, Ledgers ledgers) {
+        this.dirs = dirs;
+        this.ledgers = ledgers;
+    }
+
+    /** Marks the logs that the start has not found. Called before any log is recovered. */
+    void begin(ClusterView view) {
+        if (!ledgers.areKept()) {
+            return;
+        }
+        ledgers.begin(view);
+        // While a folder is offline, it may have the missing logs. They are not created, and no stop counts as clean.
+        if (dirs.offline().isEmpty()) {
+            markMissing(view);
+        }
+    }
+
+    private void markMissing(ClusterView view) {
+        for (TopicImage topic : view.image().topics().all()) {
+            topic.partitions().forEach((id, partition) -> {
+                TopicPartition name = new TopicPartition(topic.name(), id);
+                if (view.hosts(partition)
+                        && ledgers.cover(partition)
+                        && dirs.dirOf(name).isEmpty()) {
+                    ledgers.note(new FolderLedger.Key(topic.id(), id), LogCondition.NEW);
+                    // A replica that was assigned while the broker was down never had a log, and cannot be elected.
+                    if (partition.isr().contains(view.nodeId())
+                            || partition.elr().contains(view.nodeId())) {
+                        shortened.add(name);
+                    }
+                }
+            });
+        }
+    }
+
+    /** Marks a log by the state of its folder, and returns the facts for its recovery. */
+    Optional<ExpectedLog> expect(FoundPartition log, Uuid topicId, ClusterView view) {
+        if (!ledgers.cover(
+                view.image().topics().partition(topicId, log.partition().partition()))) {
+            return Optional.empty();
+        }
+        Folder folder = folders.computeIfAbsent(log.dir(), dir -> read(dir, view));
+        FolderLedger.Key key = new FolderLedger.Key(topicId, log.partition().partition());
+        LogCondition condition = folder.logs()
+                .getOrDefault(key, LogCondition.SOUND)
+                .atMost(folder.lastRun().trust());
+        ledgers.note(key, condition);
+        return Optional.of(
+                new ExpectedLog(condition, log.highWatermark(), folder.lastRun().evidenceFor(log)));
+    }
+
+    private Folder read(LogDir dir, ClusterView view) {
+        Optional<FolderLedger> ledger = FolderLedger.read(dirs.disk(), dir);
+        LastRun lastRun =
+                LastRun.in(dirs.disk(), dir, ledger, view.image().nodes().broker(view.nodeId()));
+        if (!lastRun.allowsCleanStop()) {
+            ledgers.doubtCleanStop();
+        }
+        if (lastRun.trust() != LogTrust.SURE) {
+            LOG.atLevel(lastRun == LastRun.OUTDATED ? Level.WARN : Level.INFO)
+                    .log(
+                            "The data folder {} {}. Its replicas count as {} until they are in sync again",
+                            dir,
+                            lastRun.description(),
+                            lastRun.trust().name().toLowerCase(Locale.ROOT));
+        }
+        // Another broker may have replaced the logs that the ledger describes.
+        return new Folder(
+                lastRun,
+                ledger.isEmpty() || lastRun == LastRun.FOREIGN
+                        ? Map.of()
+                        : ledger.get().logs());
+    }
+
+    /** Notes the findings of a log's recovery. */
+    void recovered(OpenedLog opened, ExpectedLog expected) {
+        TopicPartition name = opened.log().partition();
+        LogCondition found = opened.log().health().condition();
+        ledgers.note(new FolderLedger.Key(opened.topicId(), name.partition()), found);
+        if (found.trust() != expected.condition().trust()) {
+            shortened.add(name);
+        }
+    }
+
+    /** Called for a log whose recovery is put off. It may find a loss after the broker has registered. */
+    void postponed() {
+        ledgers.doubtCleanStop();
+    }
+
+    /** Reports and stores the findings so far. */
+    void store() {
+        if (!shortened.isEmpty()) {
+            LOG.warn(
+                    "The logs of {} partitions, such as {}, are missing or have lost their end. The broker registers as after a crash, and copies the records from other replicas",
+                    shortened.size(),
+                    shortened.getFirst());
+            ledgers.noteShortened(shortened.size());
+            shortened.clear();
+        }
+        folders.clear();
+        ledgers.writeAll();
+    }
+}

@@ -1,0 +1,149 @@
+package io.ottla.storage.log;
+
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.segment.FilePool;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentEnd;
+import io.ottla.storage.segment.SegmentFileName;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the records that a log has lost, and so its {@link LogHealth}. Used by one {@link LogRecovery}.
+ *
+ * <pre>
+ *   short    the log ends below its recovery point or its high watermark, or its last segment is gone
+ *   unsure   the log ends in a torn batch, or an index or a producer snapshot reaches beyond its end
+ *   damage   an earlier segment is gone, is shorter than listed, or has a damaged batch
+ * </pre>
+ *
+ * <p>A log without other replicas gets no marks. Nothing could repair it, so it goes on with the records that it has.
+ */
+final class LossSearch {
+    private static final Logger LOG = LoggerFactory.getLogger(LossSearch.class);
+
+    private final Disk disk;
+    private final RecoveryRequest request;
+    private final Optional<ExpectedLog> expected;
+    private final ExpectedLog.Evidence evidence;
+    private final LogHealth health;
+
+    private NavigableMap<Long, Integer> listed = Collections.emptyNavigableMap();
+
+    /** @param expected empty for a log without other replicas */
+    LossSearch(Disk disk, RecoveryRequest request, Optional<ExpectedLog> expected) {
+        this.disk = disk;
+        this.request = request;
+        this.expected = expected;
+        this.evidence = expected.isPresent() ? expected.get().evidence() : ExpectedLog.Evidence.NONE;
+        this.health = new LogHealth(expected.isPresent() ? expected.get().condition() : LogCondition.SOUND);
+    }
+
+    /** Reads the list of segments. Deletes it if another broker, such as Kafka, may have changed the log since. */
+    void takeList() throws IOException {
+        if (evidence == ExpectedLog.Evidence.SEGMENT_LIST) {
+            listed = SegmentList.read(disk, request.folder());
+        } else {
+            disk.delete(request.folder().resolve(SegmentList.FILE_NAME));
+            disk.forceDirectory(request.folder());
+        }
+    }
+
+    /**
+     * Notes the loss of the first segments, and returns where they began. The log must keep that start. If it led with
+     * a later one, its followers would delete the records that it has lost.
+     *
+     * @param baseOffsets those of the segments in the folder, ascending
+     */
+    OptionalLong findLostStart(List<Long> baseOffsets) {
+        if (baseOffsets.isEmpty()) {
+            trustAtMost(LogTrust.SHORT);
+            return OptionalLong.empty();
+        }
+        long firstOffset = baseOffsets.getFirst();
+        long startOffset = switch (evidence) {
+            case SEGMENT_LIST -> listed.isEmpty() ? firstOffset : Math.max(listed.firstKey(), request.logStartOffset());
+            case STORED_START -> request.logStartOffset();
+            case NONE -> firstOffset;
+        };
+        noteMissing(startOffset, firstOffset);
+        return startOffset < firstOffset ? OptionalLong.of(startOffset) : OptionalLong.empty();
+    }
+
+    /**
+     * Tells if a power failure took the end of an unflushed segment, and left the next segment. The log then ends at
+     * the gap, as after a torn batch. All replicas may have lost these records, and none could fill the gap.
+     */
+    boolean endsBefore(LogSegment next, LogSegment segment, long endOffset) {
+        if (evidence != ExpectedLog.Evidence.SEGMENT_LIST
+                || endOffset >= next.baseOffset()
+                || request.wasFlushed(endOffset)
+                || health.damage().stream().anyMatch(range -> range.contains(endOffset))) {
+            return false;
+        }
+        if (listed.containsKey(next.baseOffset())) {
+            return segment.sizeBytes() < listed.getOrDefault(segment.baseOffset(), 0);
+        }
+        return !request.config().cleanup().compacts()
+                && request.checkpoint().cleanedOffset().isEmpty();
+    }
+
+    void trustAtMost(LogTrust limit) {
+        health.mark(health.trust().atMost(limit));
+    }
+
+    void noteDamage(long fromOffset, long toOffset) {
+        health.noteDamage(fromOffset, toOffset);
+    }
+
+    private void noteMissing(long fromOffset, long toOffset) {
+        if (health.noteDamage(fromOffset, toOffset)) {
+            LOG.warn(
+                    "{} has lost the records from offset {} to {}: a segment in {} is missing or too short. They will be copied from another replica",
+                    request.partition(),
+                    fromOffset,
+                    toOffset - 1,
+                    request.folder());
+        }
+    }
+
+    /** True if the list of segments needs no update. */
+    boolean isListed(Segments segments) {
+        return listed.equals(SegmentList.of(segments));
+    }
+
+    /** Compares the recovered log with the expected one, and returns all findings. */
+    LogHealth finish(Segments segments, FilePool files, long logStartOffset, long logEndOffset) throws IOException {
+        if (expected.isEmpty()) {
+            return new LogHealth(LogCondition.SOUND);
+        }
+        if (logEndOffset < Math.max(request.flushedEndOffset(), expected.get().highWatermark())
+                || listed.higherKey(segments.active().baseOffset()) != null) {
+            trustAtMost(LogTrust.SHORT);
+        }
+        for (int i = 0; i < segments.count() - 1; i++) {
+            findGap(segments.get(i), segments.get(i + 1).baseOffset(), files);
+        }
+        health.keepWithin(logStartOffset, logEndOffset);
+        return health;
+    }
+
+    /** Notes a gap after a segment, if the list has more bytes up to the next segment than this one holds. */
+    private void findGap(LogSegment segment, long nextBaseOffset, FilePool files) throws IOException {
+        long listedBytes = 0;
+        for (int sizeBytes : listed.subMap(segment.baseOffset(), nextBaseOffset).values()) {
+            listedBytes += sizeBytes;
+        }
+        if (segment.sizeBytes() < listedBytes) {
+            SegmentFileName name =
+                    new SegmentFileName(segment.baseOffset(), SegmentFileName.Kind.LOG, SegmentFileName.Stage.LIVE);
+            noteMissing(SegmentEnd.nextOffsetIn(files, request.folder(), name), nextBaseOffset);
+        }
+    }
+}
