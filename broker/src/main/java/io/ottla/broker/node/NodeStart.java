@@ -27,6 +27,8 @@ import io.ottla.controller.raft.ReplicaKey;
 import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskWithSpare;
 import io.ottla.storage.log.StorageFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -133,7 +135,9 @@ public final class NodeStart {
         // A program that embeds the broker may lack the class TopicsImage. This line then fails, and start() cleans up.
         // After a failure in the constructor, start() would not clean up.
         beforeStop = TopicsImage.EMPTY;
-        Controller controller = openController(dirs, quorum);
+        DiskWithSpare metadataDisk =
+                new DiskWithSpare(node.disk(), dirs.metadataDir().path());
+        Controller controller = openController(dirs, metadataDisk, quorum);
         if (tls.isPresent()) {
             controller.addListener(new OwnConfigsListener(
                     settings.configs(),
@@ -146,6 +150,7 @@ public final class NodeStart {
         } else {
             node.progress().complete();
         }
+        metadataDisk.beginFilling();
         if (readiness.isPresent()) {
             tellOfReadiness(readiness.get(), controller);
         }
@@ -271,13 +276,13 @@ public final class NodeStart {
         return Optional.of(opened);
     }
 
-    private Controller openController(LogDirs dirs, Optional<QuorumEndpoint> quorum) throws IOException {
+    private Controller openController(LogDirs dirs, Disk disk, Optional<QuorumEndpoint> quorum) throws IOException {
         ExecutorService snapshots = node.threads().startWorker("metadata-snapshots");
         node.parts().add("The writer of metadata snapshots", snapshots::shutdown);
         ControllerSettings controller = ControllerSetup.settings(
                 settings, dirs, quorum.map(QuorumEndpoint::listeners).orElse(List.of()));
         ControllerEnvironment environment = new ControllerEnvironment(
-                node.disk(), node.clockMs(), node.random(), snapshots, ControllerSetup.rules(settings), node.onFatal());
+                disk, node.clockMs(), node.random(), snapshots, ControllerSetup.rules(settings), node.onFatal());
         if (quorum.isEmpty()) {
             Controller opened = asPartOfNode(ControllerStart.open(controller, environment));
             beforeStop = opened.image().topics();
