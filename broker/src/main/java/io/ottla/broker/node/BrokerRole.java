@@ -3,6 +3,7 @@ package io.ottla.broker.node;
 import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.control.membership.RegisteredDirs;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.repair.Repairs;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.broker.peer.PeerCalls;
@@ -24,6 +25,7 @@ final class BrokerRole {
     private final GroupWiring groups;
     private final ReplicationWiring replication;
     private final TrafficWiring traffic;
+    private final RepairWiring repair;
 
     /** The parts get each image in this order. The network comes last, since it lets clients in. */
     private final List<BrokerPart> parts;
@@ -41,7 +43,8 @@ final class BrokerRole {
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
-        parts = List.of(partitions, groups, transactions, membership, traffic, replication, network);
+        repair = new RepairWiring(node, network, service, replication, membership::epoch);
+        parts = List.of(partitions, groups, transactions, membership, traffic, replication, repair, network);
     }
 
     /**
@@ -80,6 +83,11 @@ final class BrokerRole {
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers).orElse(List.of()));
         return handlers.table(cluster.link());
+    }
+
+    /** Empty if no other node can join this one. Called after {@link #serve}. */
+    Optional<Repairs> repairs() {
+        return repair.repairs();
     }
 
     NetworkWiring network() {

@@ -39,6 +39,9 @@ public final class SpaceGauge {
 
     private long trustedUntilMs = Long.MIN_VALUE;
     private boolean isShort;
+
+    /** The free space above the reserve when it was last read. */
+    private long freeBytes;
     /** The number of bytes that coordinators may still write while clients may not. */
     private long bytesForCoordinators;
 
@@ -86,6 +89,11 @@ public final class SpaceGauge {
         return !admits(0, nowMs);
     }
 
+    /** True if about {@code bytes} fit above the reserve. They do not count as written. */
+    public boolean hasRoomFor(long bytes, long nowMs) {
+        return !isShort(nowMs) && bytes <= freeBytes;
+    }
+
     /** Notes that the disk has refused a write for lack of space. */
     public void noteFull(long nowMs) {
         if (!isShort) {
@@ -111,6 +119,7 @@ public final class SpaceGauge {
         long free = space.usableBytes() - (isShort ? reserved + reserved / 4 : reserved);
         boolean wasShort = isShort;
         isShort = free < bytes;
+        freeBytes = free;
         trustedBytes = Math.max(bytes, free / TRUST);
         bytesForCoordinators = space.usableBytes() - reserve.lastBytesOf(space.totalBytes());
         trustedUntilMs = nowMs + (isShort ? MEASURE_WHILE_SHORT_MS : MEASURE_EVERY_MS);

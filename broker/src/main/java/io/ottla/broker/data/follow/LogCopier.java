@@ -3,7 +3,6 @@ package io.ottla.broker.data.follow;
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.log.PartitionLog;
-import io.ottla.storage.log.SpaceGauge;
 import io.ottla.storage.log.StageResult;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.batch.BatchCursor;
@@ -77,11 +76,8 @@ final class LogCopier {
      * may use most of the reserve. A follower must do the same, or these records may never be committed.
      */
     private static boolean hasRoom(Partition partition, RecordBatch batch, long nowMs) {
-        SpaceGauge space = partition.log().space();
         boolean isOfCoordinator =
                 batch.isControl() || InternalTopics.contains(partition.name().topic());
-        return isOfCoordinator
-                ? space.admitsCoordinators(batch.sizeInBytes(), nowMs)
-                : space.admits(batch.sizeInBytes(), nowMs);
+        return partition.admits(batch.sizeInBytes(), isOfCoordinator, nowMs);
     }
 }

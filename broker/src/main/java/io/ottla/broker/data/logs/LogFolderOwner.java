@@ -6,6 +6,7 @@ import io.ottla.broker.data.partition.Installation;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.TopicSettings;
+import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.PartitionRegistration;
@@ -264,11 +265,13 @@ final class LogFolderOwner {
                 PartitionTable table = partitions.tableOf(name);
                 views.opened(log, topicId, 0)
                         .ifPresent(opened -> table.shard().sendEvenIfFull(new Installation(table, List.of(opened))));
+                replicaDirs.created(new ReplicaId(topicId, name.partition()));
                 reportFolder(topicId, name.partition());
                 return;
             } catch (Shortage shortage) {
                 LOG.error("Could not create {}; trying again in {} ms: {}", name, PAUSE_MS, shortage.getMessage());
                 openingFailed(name);
+                report(replicaDirs.notCreated(views.current(), new ReplicaId(topicId, name.partition())));
                 keeper.later(PAUSE_MS, () -> openIfStillThere(name, topicId));
                 return;
             } catch (StorageFailure failure) {
@@ -441,7 +444,14 @@ final class LogFolderOwner {
     void reportFolder(Uuid topicId, int partition) {
         ClusterView view = views.current();
         TopicImage topic = view.image().topics().topic(topicId);
-        List<Assignment> found = topic == null ? List.of() : replicaDirs.misplaced(view, topic, partition);
+        report(topic == null ? List.of() : replicaDirs.misplaced(view, topic, partition));
+    }
+
+    ReplicaDirs replicaDirs() {
+        return replicaDirs;
+    }
+
+    void report(List<Assignment> found) {
         if (!found.isEmpty()) {
             folderReports.accept(found);
         }

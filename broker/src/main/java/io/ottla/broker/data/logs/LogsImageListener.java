@@ -147,7 +147,8 @@ public final class LogsImageListener {
             if (wasHere && (isHere || isBack(topicId, partition))) {
                 if (!isHere) {
                     kept.add(name);
-                } else if (mustReportFolder(changed, partition, view)) {
+                } else if (mustReportFolder(changed, partition, view)
+                        || logs.replicaDirs().wasAside(topicId, partition)) {
                     logs.reportFolder(topicId, partition);
                 }
                 lead(name, topicId);

@@ -97,6 +97,10 @@ public final class PartitionService {
         return reported;
     }
 
+    public AsideReports asideReports() {
+        return new AsideReports(store.logs(), keeper);
+    }
+
     /** Applies changes of the cluster's image. */
     public LogsImageListener imageListener() {
         return imageListener;

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the replicas of this broker whose data folders must be reported to the controller. A replica whose log has
- * failed counts as being in the folder {@link DirectoryIds#LOST}, so that it cannot lead. Owned by the
- * {@link KeeperThread}.
+ * failed, or that has stepped aside, counts as being in the folder {@link DirectoryIds#LOST}, so that it cannot lead.
+ * Owned by the {@link KeeperThread}.
  */
 final class ReplicaDirs {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaDirs.class);
@@ -34,6 +34,13 @@ final class ReplicaDirs {
     private final Set<Uuid> own = new HashSet<>();
 
     private final Set<ReplicaId> failed = new HashSet<>();
+    private final Set<ReplicaId> aside = new HashSet<>();
+
+    /** The replicas that have stepped aside since the start, also if they are back. */
+    private final Set<ReplicaId> everAside = new HashSet<>();
+
+    /** The replicas whose logs wait for room to be created. */
+    private final Set<ReplicaId> uncreated = new HashSet<>();
 
     ReplicaDirs(LogDirs dirs) {
         this.dirs = dirs;
@@ -48,9 +55,49 @@ final class ReplicaDirs {
         return new Assignment(DirectoryIds.LOST, topicId, partition);
     }
 
+    List<Assignment> stepAside(ReplicaId replica) {
+        everAside.add(replica);
+        return aside.add(replica)
+                ? List.of(new Assignment(DirectoryIds.LOST, replica.topicId(), replica.partition()))
+                : List.of();
+    }
+
+    List<Assignment> comeBack(ReplicaId replica, TopicPartition name) {
+        aside.remove(replica);
+        return dirs.dirOf(name).filter(dir -> !failed.contains(replica)).stream()
+                .map(dir -> new Assignment(dir.id(), replica.topicId(), replica.partition()))
+                .toList();
+    }
+
+    /**
+     * Lets a replica without room for its new log step aside, if the partition takes writes without it. A follower
+     * waits for its second attempt, so that the replicas do not all leave at once.
+     */
+    List<Assignment> notCreated(ClusterView view, ReplicaId replica) {
+        boolean isRepeated = !uncreated.add(replica);
+        PartitionRegistration partition = view.image().topics().partition(replica.topicId(), replica.partition());
+        if (!view.hosts(partition) || !(isRepeated || partition.leader() == view.nodeId())) {
+            return List.of();
+        }
+        int minInSync = view.settingsOf(view.nameOf(replica.topicId())).minInSyncReplicas();
+        return partition.isr().without(view.nodeId()).size() >= minInSync ? stepAside(replica) : List.of();
+    }
+
+    void created(ReplicaId replica) {
+        if (!uncreated.isEmpty() && uncreated.remove(replica)) {
+            aside.remove(replica);
+        }
+    }
+
+    /** True if the replica has stepped aside since the start. A delayed copy of an old report may undo a newer one. */
+    boolean wasAside(Uuid topicId, int partition) {
+        return has(everAside, topicId, partition);
+    }
+
     /** Notes that a log is deleted. The replica may come back to this broker with a new log. */
     void deleted(Uuid topicId, int partition) {
-        failed.remove(new ReplicaId(topicId, partition));
+        ReplicaId replica = new ReplicaId(topicId, partition);
+        List.of(failed, aside, everAside, uncreated).forEach(replicas -> replicas.remove(replica));
     }
 
     /**
@@ -85,7 +132,7 @@ final class ReplicaDirs {
         }
         Uuid recorded = partition.directoryOf(view.nodeId());
         boolean isRecordedAsLost = recorded.equals(DirectoryIds.LOST);
-        if (hasFailed(topic, id)) {
+        if (belongsInLost(topic, id)) {
             return isRecordedAsLost ? List.of() : List.of(new Assignment(DirectoryIds.LOST, topic.id(), id));
         }
         TopicPartition name = new TopicPartition(topic.name(), id);
@@ -96,7 +143,9 @@ final class ReplicaDirs {
         Assignment actual = new Assignment(dir.get().id(), topic.id(), id);
         boolean wasOffline =
                 isRecordedAsLost || (isFormer(recorded) && partition.replicas().size() > 1);
-        return wasOffline ? tellIfBlank(actual, isRecordedAsLost, dir.get(), name) : List.of(actual);
+        return wasOffline && !wasAside(topic.id(), id)
+                ? tellIfBlank(actual, isRecordedAsLost, dir.get(), name)
+                : List.of(actual);
     }
 
     /**
@@ -120,7 +169,8 @@ final class ReplicaDirs {
 
     /**
      * The reports for a replica that was offline. An empty log must not lead, because the other replicas would delete
-     * their records. The request has no field for this, so the controller goes by the folder that the replica leaves.
+     * their records. Logs are not compared while a replica or the controller runs Kafka or an older Ottla. The request
+     * has no field for this, so Ottla's controller then goes by the folder that the replica leaves.
      *
      * <ul>
      *   <li>{@code LOST} means a repaired log. A log that an operator has moved out of a former data folder is first
@@ -149,17 +199,21 @@ final class ReplicaDirs {
         return List.of(new Assignment(directory, actual.topicId(), actual.partitionId()), actual);
     }
 
-    private boolean hasFailed(TopicImage topic, int id) {
-        // The first test spares a start the hash code of a record, for which Java has to generate code.
-        return !failed.isEmpty() && failed.contains(new ReplicaId(topic.id(), id));
+    private boolean belongsInLost(TopicImage topic, int id) {
+        return has(failed, topic.id(), id) || has(aside, topic.id(), id);
     }
 
-    /** The replicas in a data folder that has failed, except those of deleted topics and those that failed before. */
+    private static boolean has(Set<ReplicaId> replicas, Uuid topicId, int partition) {
+        // The first test spares a start the hash code of a record, for which Java has to generate code.
+        return !replicas.isEmpty() && replicas.contains(new ReplicaId(topicId, partition));
+    }
+
+    /** The replicas in a data folder that has failed, except those of deleted topics and those in {@code LOST}. */
     List<Assignment> lost(ClusterView view, LogDir dir, List<TopicPartition> partitions) {
         List<Assignment> lost = new ArrayList<>();
         for (TopicPartition partition : partitions) {
             TopicImage topic = view.image().topics().topic(partition.topic());
-            if (topic != null && !hasFailed(topic, partition.partition())) {
+            if (topic != null && !belongsInLost(topic, partition.partition())) {
                 lost.add(new Assignment(dir.id(), topic.id(), partition.partition()));
             }
         }

@@ -1,0 +1,95 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.peer.Outcome;
+import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.PeerCalls;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.BatchCursor;
+import io.ottla.wire.batch.LegacyBatch;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.io.MalformedMessage;
+import io.ottla.wire.message.FetchRequest;
+import io.ottla.wire.message.FetchRequest.FetchPartition;
+import io.ottla.wire.message.FetchRequest.FetchTopic;
+import io.ottla.wire.message.FetchResponse;
+import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+
+/**
+ * Fetches records from a leader only to learn that it can deliver them. The requests are those of a follower, so they
+ * need no further rights.
+ *
+ * @param peers connections on which no fetch waits for records
+ */
+public record TrialReads(
+        Partitions partitions,
+        PeerCalls peers,
+        IntFunction<Optional<PeerAddress>> addresses,
+        FollowSettings settings,
+        LongSupplier brokerEpoch) {
+
+    /** The leader has sent sound batches up to {@code endOffset}, which is excluded. */
+    public record Delivered(long endOffset, long highWatermark) {}
+
+    /**
+     * Fetches once. Called on the partition's shard.
+     *
+     * @param offset must be below the high watermark. Otherwise the leader takes the replica for caught up
+     * @param then called on the shard; gets nothing after an error
+     */
+    public void read(Partition partition, long offset, Consumer<Optional<Delivered>> then) {
+        int leaderEpoch = partition.leadership().epoch();
+        FetchPartition wanted = new FetchPartition()
+                .partition(partition.name().partition())
+                .currentLeaderEpoch(leaderEpoch)
+                .fetchOffset(offset)
+                .logStartOffset(partition.log().logStartOffset())
+                .partitionMaxBytes(settings.partitionMaxBytes());
+        FetchRequest request = new FetchRequest()
+                .maxBytes(settings.responseMaxBytes())
+                .topics(List.of(new FetchTopic().topicId(partition.topicId()).partitions(List.of(wanted))));
+        AnswersToShard answers = new AnswersToShard(partitions.ownerOf(partition.name()), partitions::burst);
+        new LeaderConnections(answers, peers, addresses, settings, brokerEpoch)
+                .fetch(
+                        partition.leadership().leaderId(),
+                        request,
+                        (outcome, turn) ->
+                                then.accept(dataIn(outcome).flatMap(data -> check(data, offset, leaderEpoch))));
+    }
+
+    private static Optional<PartitionData> dataIn(Outcome<FetchResponse> outcome) {
+        if (!(outcome instanceof Outcome.Answered<FetchResponse> answer)) {
+            return Optional.empty();
+        }
+        return answer.response().responses().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(data -> data.errorCode() == ErrorCode.NONE.code())
+                .findFirst();
+    }
+
+    private static Optional<Delivered> check(PartitionData data, long offset, int leaderEpoch) {
+        ByteBuffer records = data.records() instanceof BufferRecords sent ? sent.buffer() : ByteBuffer.allocate(0);
+        BatchCursor batches = new BatchCursor(records);
+        long endOffset = offset;
+        try {
+            while (batches.advance()) {
+                RecordBatch batch = LegacyBatch.upgraded(batches.batch());
+                if (!batch.isCrcValid() || batch.partitionLeaderEpoch() > leaderEpoch) {
+                    break;
+                }
+                endOffset = Math.max(endOffset, batch.nextOffset());
+            }
+        } catch (MalformedMessage damaged) {
+            return Optional.empty();
+        }
+        return Optional.of(new Delivered(endOffset, data.highWatermark()));
+    }
+}

@@ -1,0 +1,25 @@
+package io.ottla.broker.data.logs;
+
+import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.storage.TopicPartition;
+
+/** Tells the controller that a replica with an open log steps aside, or returns. Safe from any thread. */
+public final class AsideReports {
+    private final LogFolderOwner logs;
+    private final KeeperThread keeper;
+
+    AsideReports(LogFolderOwner logs, KeeperThread keeper) {
+        this.logs = logs;
+        this.keeper = keeper;
+    }
+
+    /** Reports the replica in {@code LOST}. It stays there even if its log moves to another data folder. */
+    public void stepAside(ReplicaId replica) {
+        keeper.execute(() -> logs.report(logs.replicaDirs().stepAside(replica)));
+    }
+
+    /** Reports the replica in its data folder, unless its log has failed meanwhile. */
+    public void comeBack(ReplicaId replica, TopicPartition name) {
+        keeper.execute(() -> logs.report(logs.replicaDirs().comeBack(replica, name)));
+    }
+}

@@ -1,0 +1,92 @@
+package io.ottla.broker.data.repair;
+
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.repair.Absence.Stage;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.shard.LineLimit;
+import io.ottla.broker.shard.ShardTurn;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the operator what the replicas of one shard do about their trouble. Owned by the shard. */
+final class RepairNews {
+    private static final int REPAIRS_KEPT = 20;
+    private static final Logger LOG = LoggerFactory.getLogger(RepairNews.class);
+
+    private final Counter repairs;
+    private final Deque<ReplicaStatus> latest = new ArrayDeque<>();
+    private final LineLimit warnings = new LineLimit(
+            more -> LOG.warn("Left out {} more warnings about replicas that are damaged or lack room", more));
+    private final LineLimit notes =
+            new LineLimit(more -> LOG.info("Left out {} more lines about replicas that return or are repaired", more));
+
+    RepairNews(Counter repairs) {
+        this.repairs = repairs;
+    }
+
+    Stream<ReplicaStatus> latestRepairs() {
+        return latest.stream();
+    }
+
+    /** @param checkedOffset the first offset that no leader has delivered */
+    void moved(Partition partition, Stage before, Absence absence, long checkedOffset, ShardTurn turn) {
+        Stage after = absence.stage();
+        if (after == Stage.LEAVING && warnings.admits(turn)) {
+            String reason = absence.isForRoom() ? "its disk takes no more records" : "its log is damaged";
+            LOG.warn(
+                    "The replica of {} in {} steps aside for the others: {}",
+                    partition,
+                    partition.log().folder().getParent(),
+                    reason);
+        } else if (before == Stage.RETURNING && absence.isForRoom() && notes.admits(turn)) {
+            LOG.info("The replica of {} is back, and catches up as soon as its disk has room", partition);
+        } else if (after == Stage.RETURNING && before == Stage.CHECKING && warnings.admits(turn)) {
+            LOG.warn(
+                    "The repair of {} is tried again later: no other replica has delivered offset {} yet",
+                    partition,
+                    checkedOffset);
+        } else if (after == Stage.RETURNING
+                && before == Stage.LEAVING
+                && !absence.isForRoom()
+                && warnings.admits(turn)) {
+            LOG.warn(
+                    "The replica of {} follows with its damage for now. A repair needs the other replicas in sync,"
+                            + " and room for a copy of the log",
+                    partition);
+        }
+    }
+
+    void cut(Partition partition, ShardTurn turn) {
+        if (notes.admits(turn)) {
+            LOG.info(
+                    "Repairing {}: its records from offset {} on are copied from the leader again",
+                    partition,
+                    partition.log().logEndOffset());
+        }
+    }
+
+    void repaired(Partition partition, ShardTurn turn) {
+        repairs.increment();
+        if (latest.size() == REPAIRS_KEPT) {
+            latest.removeFirst();
+        }
+        latest.addLast(new ReplicaStatus(partition.name(), ReplicaStatus.State.REPAIRED, turn.nowMs(), List.of()));
+        if (notes.admits(turn)) {
+            LOG.info("Repaired {}: it has all records, and is in sync again", partition);
+        }
+    }
+
+    void incomplete(Partition partition, ShardTurn turn) {
+        if (warnings.admits(turn)) {
+            LOG.warn(
+                    "{} has lost committed records during its repair, since a replica without them was elected."
+                            + " They are kept for up to a week. Print them with: ottla salvage --records {}",
+                    partition,
+                    partition.log().folder());
+        }
+    }
+}

@@ -1,0 +1,8 @@
+package io.ottla.broker.data.repair;
+
+import io.ottla.broker.data.follow.ShardFollower;
+import io.ottla.broker.data.follow.TrialReads;
+import io.ottla.broker.data.logs.PartitionService;
+
+/** The parts of the broker through which the replicas of one shard act. Used on that shard. */
+record RepairTools(PartitionService service, ShardFollower follower, TrialReads reads, RepairNews news) {}

@@ -1,0 +1,66 @@
+package io.ottla.broker.data.repair;
+
+import io.ottla.broker.data.follow.CopiedPartitions;
+import io.ottla.broker.data.follow.TrialReads;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.repair.ReplicaStatus.State;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.shard.Shard;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Runs the repairs on all shards, and tells how they stand. Safe from any thread. */
+public final class Repairs {
+    private final List<ShardRepairs> shards;
+
+    private Repairs(List<ShardRepairs> shards) {
+        this.shards = shards;
+    }
+
+    /** Begins to watch all partitions. Called once the broker is registered. */
+    public static Repairs start(PartitionService service, CopiedPartitions copied, TrialReads reads, Metrics metrics) {
+        Counter repaired = metrics.counter(MetricName.of("replica_repairs_total"));
+        List<ShardRepairs> shards = new ArrayList<>();
+        for (Shard shard : service.partitions().shards()) {
+            RepairTools tools = new RepairTools(service, copied.on(shard), reads, new RepairNews(repaired));
+            ShardRepairs repairs = new ShardRepairs(service.partitions().tableOf(shard), tools);
+            shard.sendEvenIfFull(repairs::start);
+            shards.add(repairs);
+        }
+        Repairs all = new Repairs(List.copyOf(shards));
+        all.register(metrics);
+        return all;
+    }
+
+    private void register(Metrics metrics) {
+        metrics.gauge(
+                MetricName.of("replicas_damaged"), count(one -> !one.damage().isEmpty()));
+        metrics.gauge(
+                MetricName.of("replicas_aside", "reason", "damage"), count(one -> one.state() == State.REPAIRING));
+        metrics.gauge(MetricName.of("replicas_aside", "reason", "full"), count(one -> one.state() == State.FULL));
+    }
+
+    private LongSupplier count(Predicate<ReplicaStatus> counts) {
+        return () -> statuses().filter(counts).count();
+    }
+
+    /** The replicas in trouble, and the latest that were repaired since the start, sorted by partition. */
+    public List<ReplicaStatus> snapshot() {
+        return statuses().sorted(Comparator.comparing(ReplicaStatus::partition)).toList();
+    }
+
+    private Stream<ReplicaStatus> statuses() {
+        return shards.stream().flatMap(shard -> shard.statuses().stream());
+    }
+
+    /** Begins no further step. The next start goes on with the repairs. */
+    public void stop() {
+        shards.forEach(ShardRepairs::stop);
+    }
+}

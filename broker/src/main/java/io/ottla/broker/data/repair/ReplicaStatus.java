@@ -1,0 +1,24 @@
+package io.ottla.broker.data.repair;
+
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.OffsetRange;
+import java.util.List;
+
+/**
+ * The trouble of one replica of this broker. Immutable.
+ *
+ * @param sinceMs the time of day at which the state began
+ * @param damage the offsets that the replica cannot read
+ */
+public record ReplicaStatus(TopicPartition partition, State state, long sinceMs, List<OffsetRange> damage) {
+    public enum State {
+        /** Leads or follows with its damage, until other replicas allow a repair. */
+        DAMAGED,
+        /** Is out of sync while its log is checked against the leader, cut or copied. */
+        REPAIRING,
+        /** Is out of sync because its disk takes no records. */
+        FULL,
+        /** Is in sync again after a repair. */
+        REPAIRED
+    }
+}

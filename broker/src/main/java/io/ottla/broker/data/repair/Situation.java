@@ -1,0 +1,79 @@
+package io.ottla.broker.data.repair;
+
+import io.ottla.controller.image.DirectoryIds;
+import io.ottla.controller.image.PartitionRegistration;
+
+/**
+ * The facts by which a replica decides to step aside or to return.
+ *
+ * @param self the replica's broker
+ * @param partition the newest metadata that this broker has
+ * @param minInSync {@code min.insync.replicas}
+ */
+record Situation(int self, PartitionRegistration partition, int minInSync, Damage damage, Room room) {
+    enum Damage {
+        NONE,
+        /** This broker could copy the log now. */
+        REPAIRABLE,
+        /** A copy has to wait for room, or for other repairs. */
+        DEFERRED
+    }
+
+    enum Room {
+        ENOUGH,
+        /** The folder is full, but the replica has had nothing to write. */
+        SHORT,
+        /** The replica has just refused records. */
+        REFUSING
+    }
+
+    boolean leads() {
+        return partition.leader() == self;
+    }
+
+    boolean isInSync() {
+        return partition.isr().contains(self);
+    }
+
+    boolean isLost() {
+        return partition.directoryOf(self).equals(DirectoryIds.LOST);
+    }
+
+    /** True if the controller has taken the replica out, so that no clean election can choose it. */
+    boolean isOut() {
+        return isLost() && !isInSync() && !partition.elr().contains(self);
+    }
+
+    /** The replica's place among the replicas, from 0. */
+    int rank() {
+        return partition.replicas().indexOf(self);
+    }
+
+    /** True if the partition takes writes without this replica. */
+    boolean canBeSpared() {
+        return othersInSync() >= Math.min(minInSync, partition.replicas().size());
+    }
+
+    boolean blocksWrites() {
+        return room == Room.REFUSING && isInSync() && canBeSpared();
+    }
+
+    /** True if another leader may have the records that this one cannot read. */
+    boolean blocksReads() {
+        return damage != Damage.NONE && leads() && othersInSync() > 0;
+    }
+
+    /**
+     * True if the log may be cut. Two other replicas must be in sync where there are two, whatever the topic demands.
+     * So of three replicas only one is repaired at a time, and the other two can fill each other's gaps.
+     */
+    boolean allowsRepair() {
+        return damage == Damage.REPAIRABLE
+                && canBeSpared()
+                && othersInSync() >= Math.min(2, partition.replicas().size() - 1);
+    }
+
+    private int othersInSync() {
+        return partition.hasLeader() ? partition.isr().without(self).size() : 0;
+    }
+}

@@ -1,0 +1,197 @@
+package io.ottla.broker.data.repair;
+
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.repair.Absence.Stage;
+import io.ottla.broker.data.repair.ReplicaStatus.State;
+import io.ottla.broker.data.repair.Situation.Damage;
+import io.ottla.broker.data.repair.Situation.Room;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.image.MetadataVersion;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.PartitionLog;
+import java.util.Optional;
+
+/** Gives an {@link Absence} the facts about its replica, and does the work of each stage. Owned by a shard. */
+final class TroubledReplica {
+    /** Producers and followers repeat refused records sooner than this. */
+    private static final long REFUSAL_COUNTS_MS = 5_000;
+
+    private final Partition partition;
+    private final RepairTools tools;
+    private final ShardTurn turn;
+    private final Absence absence;
+    private final SourceCheck check;
+    private final RepairEnd end;
+
+    /** Counts the stages, so that late work of an earlier one is ignored. */
+    private int stages;
+
+    private boolean isRepairing;
+    private long refusedMs;
+    private long refusedAtOffset = -1;
+    private Optional<ReplicaStatus> status = Optional.empty();
+
+    TroubledReplica(Partition partition, RepairTools tools, ShardTurn turn) {
+        this.partition = partition;
+        this.tools = tools;
+        this.turn = turn;
+        this.absence = new Absence(turn.steadyMs());
+        this.check = new SourceCheck(partition, tools.reads(), absence);
+        this.end = new RepairEnd(partition, tools.news());
+    }
+
+    Partition partition() {
+        return partition;
+    }
+
+    Optional<ReplicaStatus> status() {
+        return status;
+    }
+
+    /** True from leaving for a repair until the return. */
+    boolean isRepairing() {
+        return isRepairing;
+    }
+
+    boolean isOver() {
+        PartitionLog log = partition.log();
+        return absence.isOver(turn.steadyMs())
+                && !isRefusing()
+                && !log.health().isDamaged()
+                && !log.cuts().awaitsRepair();
+    }
+
+    void refusedRecords() {
+        refusedMs = turn.steadyMs();
+        refusedAtOffset = partition.log().logEndOffset();
+    }
+
+    private boolean isRefusing() {
+        return refusedAtOffset == partition.log().logEndOffset() && turn.steadyMs() - refusedMs < REFUSAL_COUNTS_MS;
+    }
+
+    /** @param mayRepair false if other repairs have to end first */
+    void step(boolean mayRepair) {
+        ClusterView view = tools.service().views().current();
+        PartitionRegistration known = view.image()
+                .topics()
+                .partition(partition.topicId(), partition.name().partition());
+        if (!view.hosts(known) || !view.isRegistered()) {
+            return;
+        }
+        Situation now = new Situation(
+                view.nodeId(), known, partition.settings().minInSyncReplicas(), damage(mayRepair), room());
+        Stage before = absence.stage();
+        if (takesReports(view) && absence.step(now, turn.steadyMs())) {
+            tools.news().moved(partition, before, absence, check.nextOffset(), turn);
+            workOf(absence.stage(), now).run();
+        } else if (before == Stage.CHECKING) {
+            check.resume(turn);
+        } else if (before == Stage.SERVING && now.isInSync() && known.hasLeader()) {
+            end.inSync(turn);
+        }
+        isRepairing = absence.stage() != Stage.SERVING && !absence.isForRoom() && now.allowsRepair();
+        status = state(now).map(this::statusOf);
+    }
+
+    private static boolean takesReports(ClusterView view) {
+        return view.image()
+                .features()
+                .metadataVersion()
+                .filter(MetadataVersion::hasDirectoryAssignment)
+                .isPresent();
+    }
+
+    private Damage damage(boolean mayRepair) {
+        PartitionLog log = partition.log();
+        if (!log.health().isDamaged()) {
+            return Damage.NONE;
+        }
+        // The cut files stay until the copy is complete.
+        double share = (log.logEndOffset() - log.cuts().repairOffset())
+                / (double) Math.max(1, log.logEndOffset() - log.logStartOffset());
+        boolean hasRoom = log.space().hasRoomFor((long) (share * log.sizeBytes()), turn.nowMs());
+        return mayRepair && hasRoom ? Damage.REPAIRABLE : Damage.DEFERRED;
+    }
+
+    private Room room() {
+        if (isRefusing()) {
+            return Room.REFUSING;
+        }
+        return partition.log().space().isShort(turn.nowMs()) ? Room.SHORT : Room.ENOUGH;
+    }
+
+    private Runnable workOf(Stage stage, Situation now) {
+        int current = ++stages;
+        Runnable done = () -> {
+            if (stages == current) {
+                absence.workDone();
+            }
+        };
+        return switch (stage) {
+            case SERVING -> () -> serve(now);
+            case HOLDING -> () -> tools.follower().hold(partition, done);
+            case LEAVING -> () -> tools.service().asideReports().stepAside(partition.id());
+            case OVERDUE -> () -> tools.follower().release(partition, turn);
+            case WAITING -> () -> {};
+            case CHECKING -> () -> check.resume(turn);
+            case MARKING -> () -> mark(done);
+            case CUTTING -> () -> cut(done);
+            case RETURNING -> this::comeBack;
+        };
+    }
+
+    private void serve(Situation now) {
+        tools.follower().release(partition, turn);
+        if (!now.partition().hasLeader()) {
+            // Kafka's controller elects by the folders from before a report. So only a second one lets this replica
+            // lead.
+            comeBack();
+        }
+    }
+
+    private void comeBack() {
+        tools.service().asideReports().comeBack(partition.id(), partition.name());
+    }
+
+    private void mark(Runnable done) {
+        partition.log().health().mark(LogTrust.SHORT);
+        tools.service().storeHealth(partition, done);
+    }
+
+    private void cut(Runnable done) {
+        if (!check.coversCut()) {
+            done.run();
+            return;
+        }
+        end.beforeCut();
+        tools.follower().cutDamage(partition, turn, isCut -> {
+            if (isCut) {
+                check.forget();
+                tools.news().cut(partition, turn);
+            }
+            done.run();
+        });
+    }
+
+    private Optional<State> state(Situation now) {
+        boolean isFull = now.room() == Room.REFUSING || (absence.isForRoom() && now.room() == Room.SHORT);
+        if (!now.isInSync() && isFull) {
+            return Optional.of(State.FULL);
+        }
+        if (!now.isInSync() && (isRepairing || partition.log().cuts().awaitsRepair())) {
+            return Optional.of(State.REPAIRING);
+        }
+        return now.damage() == Damage.NONE ? Optional.empty() : Optional.of(State.DAMAGED);
+    }
+
+    private ReplicaStatus statusOf(State state) {
+        long sinceMs = status.filter(last -> last.state() == state)
+                .map(ReplicaStatus::sinceMs)
+                .orElse(turn.nowMs());
+        return new ReplicaStatus(
+                partition.name(), state, sinceMs, partition.log().health().damage());
+    }
+}
