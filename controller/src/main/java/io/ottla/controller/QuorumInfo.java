@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param highWatermark one more than the last committed offset; empty when it is not known
  * @param observers the replicas of the log that have no vote
  * @param leaving former voters whose removal is not committed yet. The leader may be one of them
+ * @param isCatchingUp true while this controller refills a folder that was empty or damaged
  */
 public record QuorumInfo(
         OptionalInt leaderId,
@@ -21,7 +22,8 @@ public record QuorumInfo(
         OptionalLong highWatermark,
         List<Replica> voters,
         List<Replica> observers,
-        List<Replica> leaving) {
+        List<Replica> leaving,
+        boolean isCatchingUp) {
 
     public QuorumInfo {
         voters = List.copyOf(voters);
@@ -36,7 +38,7 @@ public record QuorumInfo(
             OptionalLong highWatermark,
             List<Replica> voters,
             List<Replica> observers) {
-        this(leaderId, leaderEpoch, highWatermark, voters, observers, List.of());
+        this(leaderId, leaderEpoch, highWatermark, voters, observers, List.of(), false);
     }
 
     /** Tells if this snapshot is the leader's. Only the leader knows where the replicas' logs end. */

@@ -25,9 +25,6 @@ import org.slf4j.LoggerFactory;
 final class ClusterFolder {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFolder.class);
 
-    private static final String LOST_VOTES = ". If this voter has lost its folder, first let the other voters catch up"
-            + " with their leader, as docs/recovery.md says under 'A lost folder'";
-
     private ClusterFolder() {}
 
     /**
@@ -45,7 +42,7 @@ final class ClusterFolder {
             throw new DataFolderException("The data folder " + folder
                     + " is missing or empty, and the settings name other nodes. Run 'ottla format' first, with the same"
                     + " cluster id on all nodes. If a node has data already, take the cluster.id in its"
-                    + " meta.properties" + (isStaticVoter(settings) ? LOST_VOTES : ""));
+                    + " meta.properties");
         }
         write(node, settings.node().newClusterId().get(), new FirstVoters.BySettings());
     }

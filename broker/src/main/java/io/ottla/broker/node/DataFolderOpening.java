@@ -1,5 +1,6 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.config.QuorumSettings;
 import io.ottla.broker.config.Settings;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.driver.MetadataCheck;
@@ -52,7 +53,7 @@ final class DataFolderOpening {
                     disk,
                     metadataFolder,
                     new MetadataCheck.Traces(found.cleanStopEpochs(), found::topicIds),
-                    others(settings),
+                    others(settings, disk),
                     settings.controller().log().acceptedEndOffset());
             return found.open();
         }
@@ -78,12 +79,18 @@ final class DataFolderOpening {
         }
     }
 
-    private static MetadataCheck.Others others(Settings settings) {
+    private static MetadataCheck.Others others(Settings settings, Disk disk) throws IOException {
         if (!settings.node().isController()) {
             return MetadataCheck.Others.CONTROLLERS;
         }
-        return settings.controller().quorum().hasOthers()
-                ? MetadataCheck.Others.FELLOW_CONTROLLERS
-                : MetadataCheck.Others.NONE;
+        QuorumSettings quorum = settings.controller().quorum();
+        // A single bootstrap server may be another name of this node.
+        boolean isAlone = !quorum.hasOthers()
+                || (quorum.joining().bootstrapServers().size() == 1
+                        && MetadataCheck.isOnlyVoter(
+                                disk,
+                                settings.storage().metadataLogDir(),
+                                settings.node().nodeId()));
+        return isAlone ? MetadataCheck.Others.NONE : MetadataCheck.Others.FELLOW_CONTROLLERS;
     }
 }

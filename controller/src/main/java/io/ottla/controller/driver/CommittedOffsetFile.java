@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
  * that the leader does not have. Before each of these changes, the file gets the form {@code N+N}, and is synced.
  * After a crash, the node starts even if the log is damaged from offset N on. Older versions of Ottla treat a file of
  * this form as missing.
+ *
+ * <p>The file {@code high-watermark} has the same form, and is written in the same way.
  */
 final class CommittedOffsetFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CommittedOffsetFile.class);

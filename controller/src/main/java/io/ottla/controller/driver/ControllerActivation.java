@@ -7,6 +7,7 @@ import io.ottla.controller.decide.Ids;
 import io.ottla.controller.decide.RegisterController;
 import io.ottla.controller.decide.partition.ElectLeaders;
 import io.ottla.controller.decide.partition.PeriodicElection;
+import io.ottla.controller.decide.partition.SkipLostDecisions;
 import io.ottla.controller.decide.token.RemoveExpiredTokens;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ControllerRegistration;
@@ -72,6 +73,15 @@ final class ControllerActivation {
         if (machine.image().features().metadataVersion().isEmpty()) {
             throw new IOException(
                     format.bootstrap() + " sets no " + MetadataVersion.FEATURE + ". Put the file back from a copy");
+        }
+        if (!isNew && quorum.isRebuilt()) {
+            LOG.warn(
+                    "Most controllers have lost their metadata, and the quorum is rebuilt from the log of controller {}."
+                            + " Changes after its offset {} are lost, if there were any: check topics, configurations and rights."
+                            + " Producer ids and leader epochs skip ahead",
+                    settings.nodeId(),
+                    committed.applied().offset());
+            active.execute(new SkipLostDecisions(), nowMs);
         }
         active.execute(new RegisterController(registration()), nowMs);
         ClusterImage image = machine.image();

@@ -134,15 +134,13 @@ public final class ControllerStart {
      * Tells if this node, with its empty folder, should create a new cluster. Otherwise, it joins an existing cluster,
      * without a vote.
      *
-     * @throws IOException when the settings name other voters, and this node can neither found a cluster nor join one.
-     *     Without a network, it cannot join. If it is a voter itself, it may have voted before its folder was emptied,
-     *     and must not vote again
+     * @throws IOException when the settings name other voters, and this node has no network
      */
     private boolean mayFound() throws IOException {
         if (!settings.voters().isEmpty()) {
             boolean isVoter = settings.voters().stream().anyMatch(voter -> voter.id() == settings.nodeId());
             boolean hasOthers = settings.voters().stream().anyMatch(voter -> voter.id() != settings.nodeId());
-            if (hasOthers && (isVoter || network == NoNetwork.INSTANCE)) {
+            if (hasOthers && network == NoNetwork.INSTANCE) {
                 throw new IOException(folder.dataFolder() + " is empty, and node " + settings.nodeId()
                         + " is not the only voter in controller.quorum.voters. Format the folder for its"
                         + " cluster first");
@@ -236,9 +234,14 @@ public final class ControllerStart {
                 && !environment.disk().exists(folder.bootstrap());
     }
 
-    private static IOException irreplaceable(CheckpointFiles.DamagedException damage) {
+    private IOException irreplaceable(CheckpointFiles.DamagedException damage) {
+        String fromOthers = network == NoNetwork.INSTANCE
+                ? ""
+                : ". If other controllers have the metadata, move " + folder.log()
+                        + " out of the data folder instead: this node then copies it from them";
         return new IOException(
-                damage.getMessage() + ", and the log does not hold all of its records. Put the file back from a copy",
+                damage.getMessage() + ", and the log does not hold all of its records. Put the file back from a copy"
+                        + fromOthers,
                 damage);
     }
 
@@ -302,7 +305,10 @@ public final class ControllerStart {
         SnapshotTransfer snapshots = new SnapshotTransfer(environment.disk(), folder, store, settings.clusterId());
         Outbox outbox = new Outbox(
                 network, bootstrapServers(), settings.listeners().get(0).listener());
-        return new Quorum(core, history, file, log, snapshots, outbox);
+        boolean hasDecisions =
+                replay.builder().visible().features().metadataVersion().isPresent();
+        VoterFiles files = new VoterFiles(environment.disk(), folder, log, hasDecisions);
+        return new Quorum(core, history, files, log, snapshots, outbox);
     }
 
     /** The other voters in the settings stand in for missing bootstrap servers. The log may have older addresses. */

@@ -20,8 +20,10 @@ import java.util.Set;
  * @param end a sentence with the file and {@code endOffset}, for error messages
  * @param mayHaveLostItsEnd true if the log is empty or damaged
  * @param damage describes damage in the middle of the log; empty when there is none
+ * @param wrongEpoch describes the first batch whose epoch cannot be right. The checksum does not cover the epoch
  */
-record LogExtent(long endOffset, String end, boolean mayHaveLostItsEnd, Optional<String> damage) {
+record LogExtent(
+        long endOffset, String end, boolean mayHaveLostItsEnd, Optional<String> damage, Optional<String> wrongEpoch) {
 
     /** Reads the log's segments among the files {@code names} in {@code folder}. Changes nothing. */
     static LogExtent read(Disk disk, Path folder, List<String> names) throws IOException {
@@ -61,6 +63,8 @@ record LogExtent(long endOffset, String end, boolean mayHaveLostItsEnd, Optional
         private long endOffset;
         private boolean isEmpty = true;
         private String damage = "";
+        private int lastEpoch;
+        private Optional<String> wrongEpoch = Optional.empty();
         private ByteBuffer window = ByteBuffer.allocate(0);
         private long windowStart;
 
@@ -82,7 +86,8 @@ record LogExtent(long endOffset, String end, boolean mayHaveLostItsEnd, Optional
                     timestamps.size() > 1
                             ? Optional.of(
                                     "The metadata log is damaged: " + damage + ", and undamaged batches follow it")
-                            : Optional.empty());
+                            : Optional.empty(),
+                    wrongEpoch);
         }
 
         void read(Path path, long baseOffset) throws IOException {
@@ -123,11 +128,23 @@ record LogExtent(long endOffset, String end, boolean mayHaveLostItsEnd, Optional
                         + endOffset;
             }
             if (damage.isEmpty()) {
+                checkEpoch(path);
                 endOffset = batch.nextOffset();
                 isEmpty = false;
             } else {
                 timestamps.add(batch.maxTimestamp());
             }
+        }
+
+        /** Epochs only rise, and each begins with a control batch. */
+        private void checkEpoch(Path path) {
+            int epoch = batch.partitionLeaderEpoch();
+            boolean mayRise = isEmpty || batch.isControl();
+            if (wrongEpoch.isEmpty() && (epoch < lastEpoch || (epoch > lastEpoch && !mayRise))) {
+                wrongEpoch = Optional.of("The metadata log is damaged: in " + path + ", epoch " + epoch
+                        + " follows epoch " + lastEpoch + " at offset " + endOffset);
+            }
+            lastEpoch = epoch;
         }
 
         /**

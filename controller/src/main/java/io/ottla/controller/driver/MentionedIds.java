@@ -47,6 +47,11 @@ final class MentionedIds implements MetadataVisitor {
         return deletedTopics;
     }
 
+    /** The ids of all dynamic voters, including former ones. */
+    Set<Integer> voters() {
+        return voterDirectories.keySet();
+    }
+
     /** The ids of a node's data folders. */
     Set<Uuid> directories(int nodeId) {
         Set<Uuid> directories = new HashSet<>(brokerDirectories.getOrDefault(nodeId, Set.of()));

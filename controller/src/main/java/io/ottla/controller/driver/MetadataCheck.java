@@ -1,5 +1,6 @@
 package io.ottla.controller.driver;
 
+import io.ottla.controller.raft.Forgotten;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.io.Uuid;
@@ -18,6 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks that the metadata log is complete, before a start changes anything. Other files reveal if the log has lost its
  * end. For example, a partition log exists, but the metadata log lacks its topic.
+ *
+ * <p>After a loss, a node whose log is the only one refuses to start. Any other node copies what is missing.
  */
 public final class MetadataCheck {
     /** An operator sets this to the offset where the log now ends, to accept the loss. Meant for one start. */
@@ -44,8 +47,8 @@ public final class MetadataCheck {
         /** The node's log is the only one. */
         NONE,
         /**
-         * This node is one of several controllers. After a loss, the operator decides if the node may start, because
-         * the node's vote could elect a leader that lacks committed records.
+         * This node is one of several controllers. After a loss, its vote could elect a leader that lacks
+         * committed records. So it gets a {@link CatchingUpFile}.
          */
         FELLOW_CONTROLLERS,
         /** This node is only a broker. It copies lost records from the controllers. */
@@ -65,7 +68,7 @@ public final class MetadataCheck {
     }
 
     /**
-     * Checks the log in {@code dataFolder}. If the node may start without the lost end, deletes the files that belong
+     * Checks the log in {@code dataFolder}. If the node may start without the lost end, sets aside the files that belong
      * to that end.
      *
      * @param acceptedEnd the end offset that the operator accepts; empty for none
@@ -87,38 +90,70 @@ public final class MetadataCheck {
         }
     }
 
+    /** Tells if the metadata log in {@code dataFolder} names this node as a voter, and has never named another. */
+    public static boolean isOnlyVoter(Disk disk, Path dataFolder, int nodeId) throws IOException {
+        return MentionedIds.read(disk, new MetadataFolder(dataFolder)).voters().equals(Set.of(nodeId));
+    }
+
     private void run() throws IOException {
         List<String> names = disk.exists(folder.log()) ? disk.list(folder.log()) : List.of();
         LogExtent extent = LogExtent.read(disk, folder.log(), names);
         Optional<String> loss = loss(extent, names);
-        if (loss.isEmpty()) {
+        if (loss.isPresent()) {
+            checkIsNowhereElse();
+        }
+        if (others != Others.NONE) {
+            prepareCopy(extent, extent.wrongEpoch().or(() -> loss), names);
             return;
         }
-        checkIsNowhereElse();
-        if (others == Others.CONTROLLERS) {
-            LOG.warn("{}. This broker copies what is missing from the controllers", loss.get());
-            deleteAfter(extent.endOffset(), names);
-            return;
+        if (loss.isPresent()) {
+            checkAccepted(loss.get(), extent.endOffset());
+            setAsideFrom(extent.endOffset() + 1, names);
         }
-        if (acceptedEnd.equals(OptionalLong.of(extent.endOffset()))) {
-            LOG.warn(
-                    "Starting with a metadata log that lost its end, since {} allows it. {}",
-                    ACCEPTED_END_KEY,
-                    loss.get());
-            deleteAfter(extent.endOffset(), names);
-            return;
+        if (names.contains(folder.catchingUp().getFileName().toString())) {
+            // The settings named other controllers at an earlier start.
+            noteForgotten(extent.endOffset(), loss.isPresent(), true);
         }
-        throw new IOException(loss.get() + ". Nothing was changed. " + cure(extent.endOffset()));
     }
 
-    private String cure(long endOffset) {
-        String accepted = ACCEPTED_END_KEY + "=" + endOffset + " for one start";
-        return others == Others.FELLOW_CONTROLLERS
-                ? "If most of the other controllers run and have their logs, set " + accepted
-                        + ": this node then copies what is missing from them. Otherwise, put " + folder.log()
-                        + " back from a copy"
-                : "Put " + folder.log() + " back from a copy. To start without the lost metadata, set " + accepted
-                        + ": partition logs of lost topics are then kept in folders whose names end in -stray";
+    private void checkAccepted(String loss, long endOffset) throws IOException {
+        if (!acceptedEnd.equals(OptionalLong.of(endOffset))) {
+            throw new IOException(
+                    loss + ". Nothing was changed. Put " + folder.log()
+                            + " back from a copy. To start without the lost metadata, set " + ACCEPTED_END_KEY + "="
+                            + endOffset
+                            + " for one start: partition logs of lost topics are then kept in folders whose names end in -stray");
+        }
+        LOG.warn("Starting with a metadata log that lost its end, since {} allows it. {}", ACCEPTED_END_KEY, loss);
+    }
+
+    /** Removes what is damaged. A controller first notes the loss, since the removal hides it from the next start. */
+    private void prepareCopy(LogExtent extent, Optional<String> loss, List<String> names) throws IOException {
+        boolean knowsElection = new QuorumStateFile(disk, folder.quorumState()).isIntact();
+        if (others == Others.FELLOW_CONTROLLERS) {
+            noteForgotten(extent.endOffset(), loss.isPresent(), !knowsElection || extent.endOffset() == 0);
+        }
+        if (!knowsElection && disk.exists(folder.quorumState())) {
+            disk.delete(folder.quorumState());
+        }
+        if (loss.isPresent()) {
+            LOG.warn("{}. This node copies what is missing from the controllers", loss.get());
+            // Of two epochs that do not fit together, either may be the wrong one.
+            setAsideFrom(extent.wrongEpoch().isPresent() ? 0 : extent.endOffset() + 1, names);
+        }
+    }
+
+    private void noteForgotten(long endOffset, boolean hasLostRecords, boolean mayHaveForgotten) throws IOException {
+        CatchingUpFile file = new CatchingUpFile(disk, folder);
+        Optional<Forgotten> before = file.read();
+        if (before.isPresent() || hasLostRecords || mayHaveForgotten) {
+            long highWatermark =
+                    CommittedOffsetFile.read(disk, folder.highWatermark()).orElse(0);
+            long reachedOffset = Math.max(
+                    before.orElse(Forgotten.MAYBE_NEW).reachedOffset(),
+                    Math.max(highWatermark, hasLostRecords ? 1 : 0));
+            file.write(new Forgotten(reachedOffset, acceptedEnd.equals(OptionalLong.of(endOffset))));
+        }
     }
 
     private void checkIsNowhereElse() throws IOException {
@@ -195,13 +230,19 @@ public final class MetadataCheck {
         return Optional.empty();
     }
 
-    private void deleteAfter(long endOffset, List<String> names) throws IOException {
+    /** Removes the segments that begin at {@code baseOffset} or later. Their records stay, under another name. */
+    private void setAsideFrom(long baseOffset, List<String> names) throws IOException {
         disk.delete(folder.committedOffset());
         for (String name : names) {
-            if (SegmentFileName.parse(name)
-                    .filter(file -> file.baseOffset() > endOffset)
-                    .isPresent()) {
-                disk.delete(folder.log().resolve(name));
+            Optional<SegmentFileName> file = SegmentFileName.parse(name);
+            if (file.isEmpty() || file.get().baseOffset() < baseOffset) {
+                continue;
+            }
+            Path path = folder.log().resolve(name);
+            if (file.get().kind() == SegmentFileName.Kind.LOG) {
+                disk.rename(path, path.resolveSibling(name + SnapshotStore.DAMAGED_SUFFIX));
+            } else {
+                disk.delete(path);
             }
         }
     }

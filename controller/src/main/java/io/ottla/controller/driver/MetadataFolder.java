@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
  *       00000000000000000148-0000000002.checkpoint  a snapshot: end offset, epoch
  *       quorum-state                                the last election
  *       committed-offset                            the log's end offset at its last sync, to notice lost records
+ *       high-watermark                              a voter's last high watermark, to keep committed records
+ *       catching-up                                 this controller may have forgotten votes and records
  *       had-vote                                    keeps a removed voter from adding itself again
  *       partition.metadata                          the topic's id
  * </pre>
@@ -45,6 +47,14 @@ record MetadataFolder(Path dataFolder) {
 
     Path committedOffset() {
         return log().resolve("committed-offset");
+    }
+
+    Path highWatermark() {
+        return log().resolve("high-watermark");
+    }
+
+    Path catchingUp() {
+        return log().resolve("catching-up");
     }
 
     Path hadVote() {

@@ -51,6 +51,7 @@ final class MetadataLog implements AutoCloseable {
     private final PendingDeletions deletions;
     private final PartitionLog log;
     private final CommittedOffsetFile committed;
+    private final CommittedOffsetFile highWatermark;
     private long nextOffset;
     private long syncedOffset;
     private int stagedBytes;
@@ -59,11 +60,12 @@ final class MetadataLog implements AutoCloseable {
     /** For followers: the timestamp of all staged batches; empty if their timestamps differ. */
     private OptionalLong stagedTimestampMs = OptionalLong.empty();
 
-    private MetadataLog(Disk disk, PendingDeletions deletions, PartitionLog log, CommittedOffsetFile committed) {
+    private MetadataLog(Disk disk, PendingDeletions deletions, PartitionLog log, MetadataFolder folder) {
         this.disk = disk;
         this.deletions = deletions;
         this.log = log;
-        this.committed = committed;
+        this.committed = new CommittedOffsetFile(disk, folder.committedOffset());
+        this.highWatermark = new CommittedOffsetFile(disk, folder.highWatermark());
         this.nextOffset = log.logEndOffset();
         this.syncedOffset = nextOffset;
     }
@@ -81,7 +83,7 @@ final class MetadataLog implements AutoCloseable {
         PendingDeletions deletions = new PendingDeletions();
         LogEnvironment environment = new LogEnvironment(new FilePool(disk, OPEN_FILES_MAX), deletions, random);
         PartitionLog log = new PartitionLog(LogRecovery.recover(disk, request), config, environment);
-        return new MetadataLog(disk, deletions, log, new CommittedOffsetFile(disk, folder.committedOffset()));
+        return new MetadataLog(disk, deletions, log, folder);
     }
 
     /** Retention is off, since the log may be deleted only up to a snapshot. */
@@ -292,6 +294,11 @@ final class MetadataLog implements AutoCloseable {
         log.updateHighWatermark(offset);
     }
 
+    /** Notes for the next start that the synced records below {@code offset} are committed. */
+    void storeHighWatermark(long offset) {
+        highWatermark.write(offset);
+    }
+
     /** Deletes all records, and continues at the end of a snapshot that is ahead of the log. */
     void restartAt(OffsetAndEpoch snapshot, long nowMs) {
         log.truncateFullyAndStartAt(snapshot.offset(), nowMs);
@@ -332,11 +339,13 @@ final class MetadataLog implements AutoCloseable {
             log.abandon();
         }
         committed.close();
+        highWatermark.close();
     }
 
     /** Closes the files without writing to them, after a failure. */
     void abandon() {
         log.abandon();
         committed.close();
+        highWatermark.close();
     }
 }

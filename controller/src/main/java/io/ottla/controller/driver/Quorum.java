@@ -6,6 +6,7 @@ import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.raft.Envelope;
 import io.ottla.controller.raft.LogBatch;
+import io.ottla.controller.raft.OtherHistoryException;
 import io.ottla.controller.raft.RaftCore;
 import io.ottla.controller.raft.RaftInput;
 import io.ottla.controller.raft.RaftMessage;
@@ -41,12 +42,13 @@ final class Quorum {
     static final short KRAFT_VERSION_MAX = 1;
 
     private final RaftCore core;
-    private final QuorumStateFile file;
+    private final VoterFiles files;
     private final MetadataLog log;
     private final SnapshotTransfer snapshots;
     private final Outbox outbox;
     private final SteadyClock clock = new SteadyClock();
     private final VoterReports reports = new VoterReports();
+    private final QuorumAdvice advice = new QuorumAdvice();
     private final FormerLeader formerLeader = new FormerLeader();
 
     /**
@@ -72,13 +74,13 @@ final class Quorum {
     Quorum(
             RaftCore core,
             QuorumHistory history,
-            QuorumStateFile file,
+            VoterFiles files,
             MetadataLog log,
             SnapshotTransfer snapshots,
             Outbox outbox) {
         this.core = core;
         this.history = history;
-        this.file = file;
+        this.files = files;
         this.log = log;
         this.snapshots = snapshots;
         this.outbox = outbox;
@@ -99,16 +101,16 @@ final class Quorum {
      */
     void start(Voter self, long nowMs) throws IOException {
         this.self = self;
-        step(new RaftInput.Start(), nowMs);
+        step(files.read(voters().isVoter(self.key()), nowMs), nowMs);
     }
 
     /** Passes an event to the core, and does the work that the core asks for. */
     void step(RaftInput input, long nowMs) throws IOException {
-        Ready ready = core.step(input, clock.at(nowMs));
+        Ready ready = decide(input, clock.at(nowMs));
+        files.follow(core);
         deadlineMs = ready.deadlineMs();
         if (ready.electionState().isPresent()) {
-            QuorumHistory.State state = history.latest();
-            file.write(ready.electionState().get(), state.voters(), state.kraftVersion());
+            files.write(ready.electionState().get(), history.latest());
         }
         if (ready.truncateTo().isPresent()) {
             long endOffset = ready.truncateTo().getAsLong();
@@ -141,6 +143,16 @@ final class Quorum {
         if (input instanceof RaftInput.Received received) {
             note(received.envelope().message());
             formerLeader.received(received.envelope(), clock.at(nowMs));
+        }
+    }
+
+    private Ready decide(RaftInput input, long steadyMs) throws IOException {
+        try {
+            Ready ready = core.step(input, steadyMs);
+            advice.giveIfDue(core, history.latest(), log.nextOffset(), steadyMs);
+            return ready;
+        } catch (OtherHistoryException other) {
+            throw QuorumAdvice.stop(other, voters().isVoter(core.self()), files.logFolder());
         }
     }
 
@@ -343,6 +355,11 @@ final class Quorum {
         return core.voters().isOnlyVoter(core.self());
     }
 
+    /** Tells if this node leads a quorum that has lost most of its folders, and has decided nothing since. */
+    boolean isRebuilt() {
+        return core.isRebuilt();
+    }
+
     boolean isLeader() {
         return core.role() instanceof Role.Leader;
     }
@@ -397,6 +414,7 @@ final class Quorum {
                 log.nextOffset(),
                 core.followers(),
                 clock.settableMs(0),
-                state.kraftVersion());
+                state.kraftVersion(),
+                core.mayHaveForgotten());
     }
 }

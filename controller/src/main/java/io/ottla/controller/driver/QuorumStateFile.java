@@ -70,6 +70,11 @@ final class QuorumStateFile {
         return state.orElse(ElectionState.INITIAL);
     }
 
+    /** Tells if the file exists, and is undamaged. */
+    boolean isIntact() throws IOException {
+        return read(QuorumStateFile::electionState).isPresent();
+    }
+
     /** The ids of the static voters in the file. Empty for dynamic voters, and when the file is missing or damaged. */
     List<Integer> readVoters() throws IOException {
         return read(QuorumStateFile::voters).orElse(List.of());

@@ -29,7 +29,8 @@ record QuorumView(
         long logEndOffset,
         List<Follower> followers,
         long clockStartMs,
-        short kraftVersion) {
+        short kraftVersion,
+        boolean isCatchingUp) {
     private static final short PLAINTEXT = 0;
     private static final long UNKNOWN = -1;
 
@@ -45,7 +46,13 @@ record QuorumView(
                 .map(follower -> replica(follower.key(), List.of(), follower))
                 .toList();
         return new QuorumInfo(
-                leaderId, epoch, highWatermark, replicas(voters, nowMs), observers, replicas(leaving, nowMs));
+                leaderId,
+                epoch,
+                highWatermark,
+                replicas(voters, nowMs),
+                observers,
+                replicas(leaving, nowMs),
+                isCatchingUp);
     }
 
     private List<QuorumInfo.Replica> replicas(VoterSet nodes, long nowMs) {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SnapshotStore {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStore.class);
-    private static final String DAMAGED_SUFFIX = ".damaged";
+    static final String DAMAGED_SUFFIX = ".damaged";
 
     private final Disk disk;
     private final MetadataFolder folder;

@@ -52,7 +52,7 @@ final class Elections {
 
     /** Starts the timeout of the first role. For the only voter, it ends at once. */
     void start(long nowMs) {
-        boolean isAlone = member.voters().isOnlyVoter(member.self);
+        boolean isAlone = member.voters().isOnlyVoter(member.self) && member.rollCall.isEmpty();
         long untilMs = isAlone ? nowMs : nowMs + member.electionMs();
         Role role = member.role;
         member.role = switch (role.kind()) {
@@ -62,7 +62,10 @@ final class Elections {
                         ? new Role.Unattached(role.epoch(), unattached.knownLeader(), untilMs)
                         : rejoin(unattached, untilMs);
             }
-            case CANDIDATE -> new Role.Candidate(role.epoch(), ((Role.Candidate) role).votes(), untilMs);
+            case CANDIDATE ->
+                member.mayVote(role.epoch(), member.log.end())
+                        ? new Role.Candidate(role.epoch(), ((Role.Candidate) role).votes(), untilMs)
+                        : new Role.Unattached(role.epoch(), OptionalInt.empty(), untilMs);
             case RESIGNED -> new Role.Resigned(role.epoch(), List.of(), Votes.NONE, untilMs);
             case PROSPECTIVE, LEADER, FOLLOWER -> role;
         };
@@ -78,6 +81,7 @@ final class Elections {
 
     /** Changes the role if this is due, as after a timeout or a won vote. Returns true if the role has changed. */
     boolean hasNewRole(long nowMs) {
+        endAbstention(nowMs);
         Role before = member.role;
         Role after = switch (before.kind()) {
             case UNATTACHED -> advance((Role.Unattached) before, nowMs);
@@ -88,6 +92,14 @@ final class Elections {
             case RESIGNED -> advance((Role.Resigned) before, nowMs);
         };
         return after != before;
+    }
+
+    /** Stands for election soon, if the {@link RollCall} now lets this member vote. */
+    private void endAbstention(long nowMs) {
+        boolean lacksLeader = member.role instanceof Role.Unattached || member.role instanceof Role.Prospective;
+        if (lacksLeader && member.rollCall.isPresent() && member.rollCall.get().beginsToVote(nowMs)) {
+            member.become(new Role.Unattached(member.role.epoch(), OptionalInt.empty(), afterLossMs(nowMs)));
+        }
     }
 
     /**
@@ -182,8 +194,8 @@ final class Elections {
     }
 
     private Role advance(Role.Prospective prospective, long nowMs) {
-        if (prospective.votes().isWon(member.voters())) {
-            int epoch = prospective.epoch() + 1;
+        int epoch = prospective.epoch() + 1;
+        if (prospective.votes().isWon(member.voters()) && member.mayVote(epoch, member.log.end())) {
             member.peers.clear();
             member.remember(new ElectionState(epoch, OptionalInt.empty(), Optional.of(member.self)));
             member.become(new Role.Candidate(epoch, Votes.NONE.with(member.self.id()), nowMs + member.electionMs()));
@@ -274,9 +286,11 @@ final class Elections {
     // --- Messages ----------------------------------------------------------------------------------------------------
 
     void vote(Envelope request, RaftMessage.Vote vote, long nowMs) {
+        endAbstention(nowMs);
         int epoch = member.role.epoch();
-        boolean isGranted =
-                vote.epoch() == epoch && ElectionRules.isGranted(vote, member.role, member.election, member.log);
+        boolean isGranted = vote.epoch() == epoch
+                && ElectionRules.isGranted(vote, member.role, member.election, member.log)
+                && member.mayVote(vote.isPreVote() ? epoch + 1 : epoch, vote.logEnd());
         if (isGranted && !vote.isPreVote()) {
             member.remember(new ElectionState(epoch, OptionalInt.empty(), Optional.of(vote.candidate())));
             member.become(new Role.Unattached(epoch, OptionalInt.empty(), nowMs + member.electionMs()));

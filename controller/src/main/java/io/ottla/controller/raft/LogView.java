@@ -24,6 +24,9 @@ public record LogView(
         OffsetAndEpoch snapshot, OffsetAndEpoch start, long endOffset, NavigableMap<Integer, Long> epochStarts) {
     private static final OffsetAndEpoch ORIGIN = new OffsetAndEpoch(0, 0);
 
+    /** A leader begins its epoch with a record of its election, and may add {@code kraft.version} and the voters. */
+    private static final int OPENING_RECORDS_MAX = 3;
+
     public static final LogView EMPTY = new LogView(OffsetAndEpoch.NOTHING, ORIGIN, 0, Collections.emptyNavigableMap());
 
     public LogView {
@@ -100,6 +103,17 @@ public record LogView(
         }
         Map.Entry<Integer, Long> next = epochStarts.higherEntry(epoch);
         return new OffsetAndEpoch(next == null ? endOffset : next.getValue(), found.getKey());
+    }
+
+    /** The last epoch before {@code epoch} that has more than its opening records, or else that of the log's start. */
+    int lastBusyEpochBefore(int epoch) {
+        for (Map.Entry<Integer, Long> earlier :
+                epochStarts.headMap(epoch, false).descendingMap().entrySet()) {
+            if (endOf(earlier.getKey()).offset() - earlier.getValue() > OPENING_RECORDS_MAX) {
+                return earlier.getKey();
+            }
+        }
+        return start.epoch();
     }
 
     /** Tells if a log that ends at {@code end} has all records of this log. */

@@ -1,5 +1,6 @@
 package io.ottla.controller.raft;
 
+import io.ottla.controller.image.OffsetAndEpoch;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -21,6 +22,12 @@ final class Member {
     Role role;
     ElectionState election;
     OptionalLong highWatermark = OptionalLong.empty();
+
+    /** The high watermark from before the start. It only guards the log: the image waits for a leader's word. */
+    long committedAtStart;
+
+    /** Present while this member may have forgotten votes or records. */
+    Optional<RollCall> rollCall = Optional.empty();
 
     /** The results of the current step. */
     StepResult result = new StepResult();
@@ -63,6 +70,16 @@ final class Member {
         boolean isLeaving = !voterHistory.isSettled(highWatermark.orElse(0))
                 && voterHistory.previous().isVoter(self);
         return isVoter() || isLeaving;
+    }
+
+    /** The offset below which this member knows its records to be committed. */
+    long committedOffset() {
+        return Math.max(committedAtStart, highWatermark.orElse(0));
+    }
+
+    /** Tells if a vote in {@code epoch} for a candidate with this log agrees with all that may be forgotten. */
+    boolean mayVote(int epoch, OffsetAndEpoch logEnd) {
+        return rollCall.isEmpty() || rollCall.get().allowsVote(epoch, logEnd);
     }
 
     /** The leader of the epoch. A leader that has resigned no longer names itself. */
@@ -110,7 +127,7 @@ final class Member {
     /** Fails if the epoch has another leader. The records of two leaders could not be told apart. */
     void checkOnlyLeader(int leaderId) {
         if (election.leaderId().isPresent() && election.leaderId().getAsInt() != leaderId) {
-            throw new IllegalStateException("epoch " + role.epoch() + " of the metadata log has two leaders: "
+            throw new OtherHistoryException("epoch " + role.epoch() + " of the metadata log has two leaders: "
                     + election.leaderId().getAsInt() + " and " + leaderId);
         }
     }

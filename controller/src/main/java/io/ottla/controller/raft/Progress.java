@@ -15,10 +15,10 @@ import java.util.TreeMap;
 public record Progress(NavigableMap<Integer, Long> endOffsets) {
     static final Progress NONE = new Progress(Collections.emptyNavigableMap());
 
-    /** A copy in which voter {@code id} has reached {@code endOffset}. An offset below the known one is ignored. */
+    /** A copy in which voter {@code id} has reached {@code endOffset}. It may have lost records since its last report. */
     Progress with(int id, long endOffset) {
         TreeMap<Integer, Long> updated = new TreeMap<>(endOffsets);
-        updated.merge(id, endOffset, Math::max);
+        updated.put(id, endOffset);
         return new Progress(Collections.unmodifiableNavigableMap(updated));
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.controller.raft;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
@@ -53,7 +54,13 @@ public final class RaftCore {
             // A role may be over as soon as it begins, as when the only voter votes for itself.
             isSettled = !elections.hasNewRole(nowMs);
         }
+        if (member.rollCall.isPresent() && member.rollCall.get().isOver(replication.durableOffset())) {
+            member.rollCall = Optional.empty();
+        }
         long deadlineMs = work(nowMs);
+        if (member.rollCall.isPresent()) {
+            deadlineMs = Math.min(deadlineMs, member.rollCall.get().call(nowMs));
+        }
         OptionalLong after = member.highWatermark;
         return member.result.ready(member.election, after.equals(before) ? OptionalLong.empty() : after, deadlineMs);
     }
@@ -78,6 +85,30 @@ public final class RaftCore {
     /** The nodes that fetch from this one, if it leads. */
     public List<Follower> followers() {
         return member.role instanceof Role.Leader ? member.followers.all() : List.of();
+    }
+
+    /** True from a start with {@link Forgotten} until the member has caught up. The caller keeps this over restarts. */
+    public boolean mayHaveForgotten() {
+        return member.rollCall.isPresent();
+    }
+
+    /** Present while this member gives no vote, since it may have forgotten earlier ones. */
+    public Optional<Abstention> abstention() {
+        return member.rollCall.flatMap(RollCall::abstention);
+    }
+
+    /** The end of the committed records on this member's disk, for its next {@link RaftInput.Start}. */
+    public long committedOffset() {
+        return Math.min(member.committedOffset(), replication.durableOffset());
+    }
+
+    /**
+     * Tells if the voters have made an {@link EpochLeap} since the last decision in this leader's log. Committed
+     * decisions may be missing then.
+     */
+    public boolean isRebuilt() {
+        return member.role instanceof Role.Leader leader
+                && leader.epoch() - member.log.lastBusyEpochBefore(leader.epoch()) >= EpochLeap.EPOCHS_MIN;
     }
 
     public VoterSet voters() {

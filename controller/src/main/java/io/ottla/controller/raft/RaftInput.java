@@ -1,6 +1,7 @@
 package io.ottla.controller.raft;
 
 import io.ottla.controller.image.OffsetAndEpoch;
+import java.util.Optional;
 
 /** The events that a quorum member processes in {@link RaftCore#step}. */
 public sealed interface RaftInput {
@@ -8,10 +9,26 @@ public sealed interface RaftInput {
     /** Passes this event to the part that handles it. A switch over the types would make each start slower. */
     void passTo(Receivers receivers, long nowMs);
 
-    /** The member starts. */
-    record Start() implements RaftInput {
+    /**
+     * The member starts.
+     *
+     * @param committedOffset the member's records below this offset are known to be committed
+     * @param forgotten present if the member may lack votes or records that it once had
+     * @param timeOfDayMs milliseconds since 1970, for an {@link EpochLeap}
+     */
+    record Start(long committedOffset, Optional<Forgotten> forgotten, long timeOfDayMs) implements RaftInput {
+        /** The start of a member that has forgotten nothing, and knows only its snapshot to be committed. */
+        public Start() {
+            this(0, Optional.empty(), 0);
+        }
+
         @Override
         public void passTo(Receivers receivers, long nowMs) {
+            Member member = receivers.member();
+            member.committedAtStart = committedOffset;
+            if (forgotten.isPresent()) {
+                member.rollCall = Optional.of(new RollCall(member, forgotten.get(), timeOfDayMs, nowMs));
+            }
             receivers.elections().start(nowMs);
         }
     }

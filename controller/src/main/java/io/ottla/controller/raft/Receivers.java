@@ -11,10 +11,12 @@ record Receivers(Member member, Elections elections, Replication replication) {
                 if (request.epoch() > member.role.epoch() && isOfElection(request)) {
                     member.observe(request.epoch(), OptionalInt.empty(), nowMs);
                 }
+                member.rollCall.ifPresent(call -> call.note(request));
                 answer(envelope, request, nowMs);
             }
             case RaftMessage.Answer answer -> {
                 if (member.peers.isAnswered(envelope.peer(), envelope.correlation())) {
+                    member.rollCall.ifPresent(call -> call.answeredBy(envelope.peer()));
                     OptionalInt leader = elections.isOutdated(answer, nowMs) ? OptionalInt.empty() : answer.leaderId();
                     member.observe(answer.epoch(), leader, nowMs);
                     if (answer.epoch() == member.role.epoch()) {

@@ -9,6 +9,8 @@ import io.ottla.wire.io.Uuid;
  * @param directoryId {@link Uuid#ZERO} when it is not known, as with static voters
  */
 public record ReplicaKey(int id, Uuid directoryId) {
+    /** Names no node, as in the fetches of tools. The leader serves such a fetch, but does not count it. */
+    static final ReplicaKey NOBODY = new ReplicaKey(-1, Uuid.ZERO);
 
     /** Tells if it names both the node and its folder. */
     public boolean isComplete() {

@@ -48,13 +48,16 @@ final class Replication {
         if (durableOffset < member.log.endOffset()) {
             return Role.FOREVER;
         }
+        if (!member.peers.isFree(leaderId, nowMs)) {
+            return member.peers.freeAtMs(leaderId);
+        }
         int epoch = member.role.epoch();
         if (download.isPresent() && download.get().epoch() == epoch) {
             Download begun = download.get();
             return member.send(
                     leaderId,
                     new RaftMessage.FetchSnapshot(
-                            epoch, member.self, begun.snapshot(), begun.position(), FetchLimits.DEFAULTS.maxBytes()),
+                            epoch, fetcher(), begun.snapshot(), begun.position(), FetchLimits.DEFAULTS.maxBytes()),
                     nowMs);
         }
         return member.send(leaderId, request(FetchLimits.DEFAULTS), nowMs);
@@ -68,14 +71,27 @@ final class Replication {
     }
 
     private RaftMessage.Fetch request(FetchLimits limits) {
-        return new RaftMessage.Fetch(
-                member.role.epoch(), member.self, member.log.end(), member.highWatermark.orElse(0), limits);
+        // The first fetch tells no high watermark. A leader that lacks committed records then says where the logs
+        // differ. Its Contradiction would look like any other error.
+        boolean isFirst = !(member.role instanceof Role.Follower follower && follower.hasFetched());
+        long highWatermark = isFirst ? 0 : member.highWatermark.orElse(0);
+        return new RaftMessage.Fetch(member.role.epoch(), fetcher(), member.log.end(), highWatermark, limits);
+    }
+
+    private ReplicaKey fetcher() {
+        return member.rollCall.map(RollCall::countsNextFetch).orElse(true) ? member.self : ReplicaKey.NOBODY;
+    }
+
+    /** The end of the records that are on this member's disk. */
+    long durableOffset() {
+        return durableOffset;
     }
 
     void append(int peer, RaftMessage.Records records, long nowMs) {
         if (!isFollowing(peer) || records.fromOffset() != member.log.endOffset()) {
             return;
         }
+        member.rollCall.ifPresent(call -> call.copied((Role.Follower) member.role, records, nowMs));
         for (LogBatch batch : records.batches()) {
             if (batch.baseOffset() != member.log.endOffset()) {
                 throw new IllegalStateException("the leader's batch at offset " + batch.baseOffset()
@@ -97,6 +113,7 @@ final class Replication {
     /** Begins to fetch a snapshot. */
     void begin(int peer, OffsetAndEpoch leaderSnapshot, long nowMs) {
         if (isFollowing(peer)) {
+            checkCommitted(peer, leaderSnapshot.offset());
             download = Optional.of(new Download(member.role.epoch(), leaderSnapshot, 0));
             hasFetched(peer, nowMs);
         }
@@ -112,7 +129,6 @@ final class Replication {
         member.result.snapshotPiece = Optional.of(piece);
         hasFetched(peer, nowMs);
         if (position >= piece.size()) {
-            checkCommitted(peer, piece.snapshot().offset());
             download = Optional.empty();
             member.log = LogView.after(piece.snapshot());
             durableOffset = member.log.endOffset();
@@ -146,10 +162,9 @@ final class Replication {
      * have lost records.
      */
     private void checkCommitted(int leaderId, long end) {
-        long committed = member.highWatermark.orElse(0);
-        if (end < committed) {
-            throw new IllegalStateException("the metadata log of leader " + leaderId
-                    + " lacks the committed records from offset " + end + " to " + (committed - 1));
+        if (end < member.committedOffset()) {
+            throw new OtherHistoryException("the metadata log of leader " + leaderId
+                    + " lacks the committed records from offset " + end + " on");
         }
     }
 

@@ -8,6 +8,7 @@
  *               ├─ Receivers    passes each event to the parts below
  *               ├─ Member       state and changes of role
  *               ├─ Elections    timeouts and votes
+ *               ├─ RollCall     holds back a voter whose folder was empty or damaged
  *               └─ Replication  fetches, truncation, high watermark
  * </pre>
  *

@@ -2,32 +2,23 @@ package io.ottla.controller.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.controller.CommandReply;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.VoterChange;
 import io.ottla.controller.decide.ApiError;
-import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.Command;
-import io.ottla.controller.decide.CreateTopics;
-import io.ottla.controller.decide.FeaturePolicy;
-import io.ottla.controller.decide.RegisterBroker;
-import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
-import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.controller.raft.Envelope;
 import io.ottla.controller.raft.RaftMessage;
 import io.ottla.controller.raft.Scenario;
 import io.ottla.controller.raft.Voter;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
-import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
@@ -41,7 +32,6 @@ import java.util.stream.IntStream;
  */
 final class ControllerSimulation {
     private static final int LOST_OF_100 = 5;
-    private static final int BROKER = 100;
 
     /**
      * Marks the sender of a request to {@link Envelope#ANY_NODE}. For example, the receiver sees node 3 as -103,
@@ -53,13 +43,14 @@ final class ControllerSimulation {
 
     private final Random random;
     private final PublishedImages published = new PublishedImages();
+    private final SimulatedAdmin admin;
     private final boolean hasNewVoters;
 
     /**
      * The only voter that may restart with another address or an empty disk; empty if there is none. The other voters
      * are a majority, so they can elect a leader without it.
      */
-    private final OptionalInt mover;
+    private OptionalInt mover;
 
     private final List<SimulatedController> nodes = new ArrayList<>();
     private final PriorityQueue<Delivery> network = new PriorityQueue<>();
@@ -67,7 +58,6 @@ final class ControllerSimulation {
     private final Set<Integer> paused = new HashSet<>();
     private long nowMs = 1_700_000_000_000L;
     private long deliveries;
-    private int lastTopic;
     private boolean isCalm;
 
     /**
@@ -77,6 +67,7 @@ final class ControllerSimulation {
     ControllerSimulation(long seed, int voters, int observers, int kraftVersion) throws IOException {
         // Neighbouring seeds would all begin with nearly the same number.
         random = new Random(new SplittableRandom(seed).nextLong());
+        admin = new SimulatedAdmin(random, published);
         hasNewVoters = observers > 0;
         mover = kraftVersion > 0 && !hasNewVoters && voters > 2 ? OptionalInt.of(voters) : OptionalInt.empty();
         QuorumHistory.State quorum = new QuorumHistory.State(
@@ -158,7 +149,8 @@ final class ControllerSimulation {
             default -> {
                 if (random.nextInt(5) == 0) {
                     // Half of the clients know the active controller.
-                    createTopic(active().filter(leader -> random.nextBoolean()).orElse(node));
+                    admin.createTopic(
+                            active().filter(leader -> random.nextBoolean()).orElse(node));
                 } else {
                     advance();
                 }
@@ -181,7 +173,8 @@ final class ControllerSimulation {
 
     /** Restarts the {@link #mover} with another address, or with an empty disk. */
     private void restartElsewhere(boolean hasNewDisk) throws IOException {
-        if (mover.isPresent()) {
+        if (mover.isPresent()
+                && nodes.stream().allMatch(node -> node.id() == mover.getAsInt() || published.hasImage(node.id()))) {
             SimulatedController node = node(mover.getAsInt());
             if (hasNewDisk) {
                 node.replaceDisk();
@@ -191,6 +184,22 @@ final class ControllerSimulation {
             }
             node.start(nowMs);
         }
+    }
+
+    /** Keeps {@link #step} from giving a voter another address or directory id. */
+    void keepVoters() {
+        mover = OptionalInt.empty();
+    }
+
+    /** Empties the disks of these voters, and formats them as at the founding. The nodes stay down. */
+    void formatAgain(List<Integer> ids) throws IOException {
+        for (int id : ids) {
+            node(id).formatAgain();
+            // No connection lasts as long as this takes.
+            network.removeIf(
+                    delivery -> delivery.to() == id || delivery.envelope().peer() == id);
+        }
+        published.forgetWhatIsLost();
     }
 
     private void restartLeader() throws IOException {
@@ -324,80 +333,6 @@ final class ControllerSimulation {
     }
 
     /**
-     * Asks a node to create a topic. The first calls register and unfence a broker instead. Only the active controller
-     * accepts.
-     */
-    private void createTopic(SimulatedController node) {
-        if (!node.isUp()) {
-            return;
-        }
-        ClusterImage image = node.loop().image();
-        BrokerRegistration broker = image.nodes().broker(BROKER);
-        if (broker == null) {
-            node.loop().submit(registration(), new Ignored<>());
-        } else if (broker.fenced()) {
-            long offset = image.applied().offset();
-            node.loop()
-                    .submit(
-                            new BrokerHeartbeat(
-                                    BROKER, broker.epoch(), offset, false, false, List.of(), Optional.of(List.of())),
-                            new Ignored<>());
-        } else {
-            lastTopic++;
-            String topic = "topic-" + lastTopic;
-            node.loop().submit(Harness.topic(topic, 1 + random.nextInt(3)), new Answer(node, topic));
-        }
-    }
-
-    private static RegisterBroker registration() {
-        return new RegisterBroker(
-                BROKER,
-                "a-cluster",
-                new Uuid(BROKER, 1),
-                List.of(new ListenerEndpoint("PLAINTEXT", "localhost", 9092, (short) 0)),
-                FeaturePolicy.CURRENT.supported(),
-                Optional.empty(),
-                List.of(new Uuid(BROKER, 2)),
-                OptionalLong.empty());
-    }
-
-    private static final class Ignored<R> implements CommandReply<R> {
-        @Override
-        public void done(R reply) {
-            // The simulation sees the result in the image.
-        }
-
-        @Override
-        public void refused(ApiError error) {
-            // The simulation repeats the command.
-        }
-    }
-
-    private final class Answer implements CommandReply<List<CreateTopics.Outcome>> {
-        private final SimulatedController node;
-        private final String topic;
-
-        Answer(SimulatedController node, String topic) {
-            this.node = node;
-            this.topic = topic;
-        }
-
-        @Override
-        public void done(List<CreateTopics.Outcome> reply) {
-            assertThat(reply).singleElement().isInstanceOf(CreateTopics.Created.class);
-            published.acknowledged(topic, node.loop().image());
-        }
-
-        @Override
-        public void refused(ApiError error) {
-            assertThat(error.code()).as(error.message()).isEqualTo(ErrorCode.NOT_CONTROLLER);
-            if (error.equals(ControllerLoop.DEPOSED)) {
-                published.happened(Scenario.A_LEADER_DECIDES_AFTER_IT_WAS_REPLACED);
-            }
-        }
-    }
-
-    /**
      * Ends all faults. The cluster must create topics again soon, and all nodes must come to the same image and voters.
      */
     void heal() throws IOException {
@@ -413,7 +348,7 @@ final class ControllerSimulation {
         long limitMs = nowMs + 60_000;
         while (published.acknowledgements() == before || !areEqual()) {
             if (published.acknowledgements() == before && random.nextInt(20) == 0) {
-                nodes.forEach(this::createTopic);
+                nodes.forEach(admin::createTopic);
             }
             advance();
             for (SimulatedController node : nodes) {

@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +56,30 @@ final class ControllerSimulationTest {
             assertThat(voterSets.sum()).as("sets of voters").isGreaterThan(observers > 0 ? 3 * count / 2 : -1);
             assertThat(scenarios).containsAll(expected(voters, observers));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 0", "3, 1", "5, 1"})
+    @Seeded(40)
+    void oneSurvivorKeepsItsTopicsWhicheverDisksAreEmptied(int voters, int kraftVersion, Seeds seeds) {
+        seeds.forEach(seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            ControllerSimulation simulation = new ControllerSimulation(seed, voters, 0, kraftVersion);
+            simulation.keepVoters();
+            simulation.heal();
+            simulation.resumeFaults();
+            int survivor = 1 + random.nextInt(voters);
+            for (int step = 1; step < STEPS; step++) {
+                simulation.step();
+                if (step % (STEPS / 3) == STEPS / 6) {
+                    simulation.formatAgain(IntStream.rangeClosed(1, voters)
+                            .filter(id -> id != survivor && random.nextInt(3) > 0)
+                            .boxed()
+                            .toList());
+                }
+            }
+            simulation.heal();
+        });
     }
 
     /** Raising {@code kraft.version} to 1 makes the first voter dynamic. Only then can others join. */

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.controller.raft.Forgotten;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a node does not start, and changes nothing, when its metadata log has lost its end. A broker that can copy
+ * Tests that a node does not start, and changes nothing, when its metadata log has lost its end. A node that can copy
  * the lost records from the controllers does start.
  *
  * <p>Other files reveal the loss. {@code Traces} holds the evidence from two kinds of files: the offsets in markers of
@@ -127,14 +127,16 @@ final class LostEndTest {
     }
 
     @Test
-    void theErrorSaysHowToCopyALostLogFromTheOtherControllers() throws IOException {
+    void oneOfSeveralControllersRemembersItsLossOverRestarts() throws IOException {
         harness.disk.delete(LOG);
         harness.others = MetadataCheck.Others.FELLOW_CONTROLLERS;
-        assertThatThrownBy(this::check)
-                .hasMessageContaining(MetadataCheck.ACCEPTED_END_KEY + "=0 for one start: this node then copies");
+        check();
+        harness.traces = MetadataCheck.Traces.NONE;
+        harness.disk = harness.disk.afterPowerLoss();
+        check();
 
-        harness.acceptedEnd = OptionalLong.of(0);
-        assertThatCode(this::check).doesNotThrowAnyException();
+        assertThat(new CatchingUpFile(harness.disk, new MetadataFolder(Harness.FOLDER)).read())
+                .contains(new Forgotten(1, false));
     }
 
     private void check() throws IOException {

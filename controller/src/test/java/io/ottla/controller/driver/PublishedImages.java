@@ -78,6 +78,30 @@ final class PublishedImages {
         happened(Scenario.A_VOTER_LOSES_ITS_DISK);
     }
 
+    /** Tells if the node has published an image from its present disk. */
+    boolean hasImage(int node) {
+        return last.containsKey(node);
+    }
+
+    /** Allows other images than the earlier ones, since a second cluster is founded. */
+    void forgetAll() {
+        byOffset.clear();
+        acknowledged.clear();
+    }
+
+    /** If most voters have lost their disks, forgets what none of the remaining ones has published. */
+    void forgetWhatIsLost() {
+        Set<Integer> ids = voterIds();
+        if (2 * ids.stream().filter(this::hasImage).count() >= ids.size()) {
+            return;
+        }
+        long kept =
+                ids.stream().mapToLong(id -> last.getOrDefault(id, -1L)).max().orElseThrow();
+        byOffset.tailMap(kept, false).clear();
+        acknowledged.values().removeIf(offset -> offset > kept);
+        last.replaceAll((node, offset) -> Math.min(offset, kept));
+    }
+
     void sent(int node, RaftMessage message) {
         if (message instanceof RaftMessage.Fetch fetch) {
             onDisk.computeIfAbsent(fetch.epoch(), any -> new HashMap<>())

@@ -44,7 +44,7 @@ import java.util.TreeSet;
  * works only while the simulation calls {@link #run}.
  */
 final class SimulatedController implements QuorumNetwork {
-    private static final Path FOLDER = Path.of("/data");
+    private static final Path FOLDER = SimulatedFolders.FOLDER;
     private static final String CLUSTER_ID = "a-cluster";
     private static final List<HostAndPort> BOOTSTRAP_SERVERS =
             List.of(new HostAndPort(nameOf(1), 9093), new HostAndPort(nameOf(2), 9093));
@@ -66,6 +66,7 @@ final class SimulatedController implements QuorumNetwork {
     private final int id;
     private Uuid directory;
     private final List<ControllerSettings.Voter> staticVoters;
+    private final VoterSet founders;
     private final Random random;
     /** Shared by all nodes of the simulation. */
     private final PublishedImages published;
@@ -120,19 +121,13 @@ final class SimulatedController implements QuorumNetwork {
         this.random = random;
         this.published = published;
         this.segmentBytes = random.nextBoolean() ? 2_048 : 50_000;
-        this.disk = new SimulatedDisk(random.nextLong());
-        MetadataFolder folder = new MetadataFolder(FOLDER);
-        disk.createFolders(folder.log());
+        this.founders = quorum.kraftVersion() > 0 ? quorum.voters() : VoterSet.EMPTY;
         boolean isFirstVoter = quorum.voters().ids().contains(id);
-        if (isFirstVoter || random.nextBoolean()) {
-            // An observer need not know the first voters.
-            boolean namesVoters = quorum.kraftVersion() > 0 && (isFirstVoter || random.nextBoolean());
-            new ClusterFormat(disk, folder)
-                    .write(namesVoters ? quorum.voters() : VoterSet.EMPTY, FeaturePolicy.CURRENT, 0);
-        }
-        disk.forceDirectory(folder.log());
-        disk.forceDirectory(FOLDER);
-        disk.forceDirectory(FOLDER.getParent());
+        // An observer need not know the first voters.
+        VoterSet known = isFirstVoter || random.nextBoolean() ? founders : VoterSet.EMPTY;
+        this.disk = isFirstVoter || random.nextBoolean()
+                ? SimulatedFolders.formatted(random.nextLong(), known)
+                : SimulatedFolders.empty(random.nextLong());
     }
 
     static VoterSet voters(Collection<Integer> ids) {
@@ -199,7 +194,7 @@ final class SimulatedController implements QuorumNetwork {
 
     /** Tells if a file on the node's disk says that the node was a voter. */
     boolean remembersItsVote() throws IOException {
-        return disk.exists(new MetadataFolder(FOLDER).hadVote());
+        return disk.exists(SimulatedFolders.METADATA.hadVote());
     }
 
     /** Changes the clock, as an operator may do at any time. */
@@ -214,6 +209,10 @@ final class SimulatedController implements QuorumNetwork {
     }
 
     void start(long trueMs) throws IOException {
+        start(trueMs, OptionalLong.empty());
+    }
+
+    void start(long trueMs, OptionalLong acceptedEnd) throws IOException {
         nowMs = trueMs + clockErrorMs;
         disk.setTime(nowMs);
         starts++;
@@ -227,7 +226,7 @@ final class SimulatedController implements QuorumNetwork {
         foundLeader = Optional.empty();
         unsent.clear();
         MetadataCheck.run(
-                disk, FOLDER, MetadataCheck.Traces.NONE, MetadataCheck.Others.FELLOW_CONTROLLERS, OptionalLong.empty());
+                disk, FOLDER, MetadataCheck.Traces.NONE, MetadataCheck.Others.FELLOW_CONTROLLERS, acceptedEnd);
         DecisionRules rules =
                 new DecisionRules(id, 1, (short) 1, new FakeConfigRules(), FeaturePolicy.CURRENT, TokenRules.DISABLED);
         ControllerSettings settings = new ControllerSettings(
@@ -293,18 +292,22 @@ final class SimulatedController implements QuorumNetwork {
     /** Gives the node an empty disk. The node then has to replace its old entry among the voters. */
     void replaceDisk() throws IOException {
         loop = Optional.empty();
-        disk = new SimulatedDisk(random.nextLong());
-        disk.createFolders(FOLDER);
-        if (!staticVoters.isEmpty()) {
-            // A static voter starts only in a formatted folder.
-            MetadataFolder folder = new MetadataFolder(FOLDER);
-            disk.createFolders(folder.log());
-            new ClusterFormat(disk, folder).write(VoterSet.EMPTY, FeaturePolicy.CURRENT, 0);
-        }
-        disk.forceDirectory(FOLDER.getParent());
+        disk = SimulatedFolders.empty(random.nextLong());
         directory = new Uuid(id, random.nextLong());
         joinsAsVoter = true;
         published.forget(id);
+    }
+
+    /** Repeats the founding format on an empty disk. Only dynamic voters get their old directory id by it. */
+    void formatAgain() throws IOException {
+        loop = Optional.empty();
+        disk = SimulatedFolders.formatted(random.nextLong(), founders);
+        directory = staticVoters.isEmpty() ? directory(id) : new Uuid(id, random.nextLong());
+        published.forget(id);
+    }
+
+    SimulatedDisk disk() {
+        return disk;
     }
 
     void stop() throws IOException {

@@ -46,7 +46,8 @@ class LeaderAddressTest {
                 Reference.CLUSTER,
                 Reference.key(self),
                 Reference.LISTENER,
-                new QuorumInfo(OptionalInt.of(leader), 8, OptionalLong.of(100), replicas(2, 3), List.of(), leaving));
+                new QuorumInfo(
+                        OptionalInt.of(leader), 8, OptionalLong.of(100), replicas(2, 3), List.of(), leaving, false));
     }
 
     private static RaftMessage.Fetch fetch(int replica, int epoch) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.OffsetAndEpoch;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -54,6 +55,34 @@ final class CommittedLog {
         assertThat(copies)
                 .as("the copies of offset %d on the disks of the voters %s", highWatermark - 1, voters.ids())
                 .isGreaterThanOrEqualTo(voters.majority());
+    }
+
+    /** Forgets the epochs that no voter knows any more. If most disks are lost, so are the records that only they had. */
+    void diskLost(VoterSet voters) {
+        happened(Scenario.A_VOTER_LOSES_ITS_DISK);
+        List<SimulatedMember> left =
+                members.stream().filter(member -> !member.hasNewId()).toList();
+        int lastEpoch = left.stream().mapToInt(SimulatedMember::epoch).max().orElse(0);
+        votes.keySet().removeIf(vote -> vote.epoch() > lastEpoch);
+        if (members.stream().filter(member -> !member.remembers()).count() < voters.majority()) {
+            return;
+        }
+        happened(Scenario.MOST_VOTERS_LOSE_THEIR_DISKS);
+        leaders.keySet().removeIf(epoch -> epoch > lastEpoch);
+        written.keySet().removeIf(place -> place.epoch() > lastEpoch);
+        List<SimulatedMember.Entry> best = left.stream()
+                .map(SimulatedMember::syncedLog)
+                .filter(log -> !log.isEmpty())
+                .max(Comparator.comparingInt((List<SimulatedMember.Entry> log) ->
+                                log.getLast().epoch())
+                        .thenComparingInt(List::size))
+                .orElse(List.of());
+        int kept = 0;
+        while (kept < Math.min(best.size(), entries.size()) && best.get(kept).equals(entries.get(kept))) {
+            kept++;
+        }
+        entries.subList(kept, entries.size()).clear();
+        committedIn.subList(kept, committedIn.size()).clear();
     }
 
     void happened(Scenario scenario) {

@@ -74,8 +74,8 @@ final class QuorumArithmeticTest {
     }
 
     @Test
-    void aLowerOffsetDoesNotReplaceAHigherOne() {
-        assertThat(Progress.NONE.with(0, 5).with(0, 3).majority(voters(1))).hasValue(5);
+    void recordsThatAVoterHasLostNoLongerCount() {
+        assertThat(Progress.NONE.with(0, 5).with(0, 3).majority(voters(1))).hasValue(3);
     }
 
     /**

@@ -49,7 +49,6 @@ final class QuorumSimulation {
     private final boolean hasNewVoters;
     private boolean isCalm;
     private boolean isDiskSlow;
-    private boolean hasNewDisk;
 
     /** @param observers how many members begin without a vote; if there are any, voters are added and removed */
     QuorumSimulation(long seed, int voters, int observers) {
@@ -120,7 +119,7 @@ final class QuorumSimulation {
                 }
             }
             case 14, 25, 26, 27 -> changeVoter();
-            case 28 -> replaceDisk();
+            case 28 -> replaceDisks();
             case 15, 16, 17, 18, 19, 20 -> writeSeveral();
             case 21 -> restartLeader();
             case 29 -> reportEnd();
@@ -163,15 +162,24 @@ final class QuorumSimulation {
         return leader.changeVoter(id, nowMs);
     }
 
-    /**
-     * Gives a voter an empty disk. This happens at most once, and only if the other voters have a majority without it.
-     */
-    private void replaceDisk() {
-        if (members.size() > 2 && !hasNewVoters && !hasNewDisk && random.nextInt(4) == 0) {
-            hasNewDisk = true;
-            SimulatedMember member = any();
-            member.replaceDisk();
-            committed.happened(Scenario.A_VOTER_LOSES_ITS_DISK);
+    /** Gives empty disks to any set of voters. Most of them are formatted with their old directory ids. */
+    private void replaceDisks() {
+        if (!hasNewVoters && random.nextInt(6) == 0) {
+            int ofFour = 1 + random.nextInt(3);
+            for (SimulatedMember member : members) {
+                if (random.nextInt(4) < ofFour) {
+                    replaceDisk(member, random.nextInt(8) > 0);
+                }
+            }
+        }
+    }
+
+    private void replaceDisk(SimulatedMember member, boolean keepsId) {
+        member.replaceDisk(keepsId);
+        // No connection lasts as long as the replacement.
+        network.removeIf(delivery -> delivery.from() == member.id() || delivery.to() == member.id());
+        committed.diskLost(firstVoters);
+        if (random.nextBoolean()) {
             send(member, member.start(nowMs));
         }
     }
@@ -353,6 +361,7 @@ final class QuorumSimulation {
         isCalm = true;
         cut.clear();
         paused.clear();
+        members.stream().filter(SimulatedMember::hasNewId).forEach(member -> replaceDisk(member, true));
         members.stream().filter(member -> !member.isUp()).forEach(member -> send(member, member.start(nowMs)));
         long limitMs = nowMs + 60_000;
         long value = 0;

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * <ul>
  *   <li>An epoch never has two leaders.
  *   <li>Members agree on all committed records.
- *   <li>A new leader has all committed records.
+ *   <li>A new leader has all committed records. If most voters lose their disks, it has those of the best log left.
  *   <li>Within a minute after the faults, the quorum commits again, and all members know the current voters.
  * </ul>
  */
@@ -53,7 +53,8 @@ final class QuorumSimulationTest {
             // other.
             expected.add(Scenario.A_SNAPSHOT_IS_DELETED_WHILE_IT_IS_FETCHED);
         }
-        if (voters > 2 && observers == 0) {
+        if (observers == 0) {
+            expected.add(Scenario.MOST_VOTERS_LOSE_THEIR_DISKS);
             expected.add(Scenario.A_VOTER_LOSES_ITS_DISK);
         }
         if (observers > 0) {

@@ -8,6 +8,8 @@ public enum Scenario {
     A_LEADER_DIES_BEFORE_OTHERS_HAVE_ITS_RECORDS,
     /** The voter comes back under its old id, but remembers neither records nor votes. */
     A_VOTER_LOSES_ITS_DISK,
+    /** Committed records may be gone. Those in the best of the remaining logs must stay. */
+    MOST_VOTERS_LOSE_THEIR_DISKS,
     /** For a time, some voters may use the old set of voters, and some the new one. */
     A_LEADER_DIES_WHILE_VOTERS_CHANGE,
     A_SNAPSHOT_IS_DELETED_WHILE_IT_IS_FETCHED,

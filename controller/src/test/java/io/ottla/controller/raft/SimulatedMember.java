@@ -22,10 +22,12 @@ final class SimulatedMember {
 
     private ReplicaKey self;
 
-    /** The node's identity before {@link #replaceDisk}. {@link #lostLog} is the log on the lost disk. */
-    private ReplicaKey lostSelf = new ReplicaKey(-1, Uuid.ZERO);
+    /** The logs on the disks that the node has lost as a voter. */
+    private final List<List<Entry>> lostLogs = new ArrayList<>();
 
-    private List<Entry> lostLog = List.of();
+    /** True from the first start on an empty disk until the node has caught up. */
+    private boolean mayHaveForgotten = true;
+
     private final VoterSet firstVoters;
     private final RaftTimeouts timeouts;
     private final Random random;
@@ -49,6 +51,7 @@ final class SimulatedMember {
     private boolean isElected;
     private long deadlineMs;
     private long highWatermark;
+    private long storedHighWatermark;
 
     SimulatedMember(int id, VoterSet voters, RaftTimeouts timeouts, Random random, CommittedLog committed) {
         this.self = new ReplicaKey(id, new Uuid(id, id));
@@ -126,7 +129,8 @@ final class SimulatedMember {
         view = view.trimmed(snapshot, logStart);
         core = Optional.of(new RaftCore(self, voters(), election, view, timeouts, random));
         highWatermark = 0;
-        return step(new RaftInput.Start(), nowMs);
+        Optional<Forgotten> forgotten = mayHaveForgotten ? Optional.of(Forgotten.MAYBE_NEW) : Optional.empty();
+        return step(new RaftInput.Start(storedHighWatermark, forgotten, nowMs), nowMs);
     }
 
     private VoterHistory voters() {
@@ -144,12 +148,33 @@ final class SimulatedMember {
         return offset == 0 ? 0 : log.get(offset - 1).epoch();
     }
 
-    /** Gives the node an empty disk, and with it another identity. */
-    void replaceDisk() {
+    boolean hasNewId() {
+        return !self.directoryId().equals(new Uuid(id(), id()));
+    }
+
+    /** Tells if the node is a voter that has all that it ever confirmed. */
+    boolean remembers() {
+        return !mayHaveForgotten && !hasNewId();
+    }
+
+    int epoch() {
+        return election.epoch();
+    }
+
+    List<Entry> syncedLog() {
+        return log.subList(0, syncedEnd);
+    }
+
+    /** Gives the node an empty disk, with the directory id of the founding or with another. */
+    void replaceDisk(boolean keepsId) {
         kill(true);
-        lostSelf = self;
-        lostLog = List.copyOf(log);
-        self = new ReplicaKey(self.id(), new Uuid(self.id(), -1));
+        if (!hasNewId()) {
+            lostLogs.add(List.copyOf(log));
+        }
+        self = new ReplicaKey(id(), new Uuid(id(), keepsId ? id() : -1));
+        mayHaveForgotten = true;
+        storedHighWatermark = 0;
+        highWatermark = 0;
         log.clear();
         snapshot = OffsetAndEpoch.NOTHING;
         logStart = 0;
@@ -181,7 +206,7 @@ final class SimulatedMember {
      */
     boolean isCopy(long offset, Entry entry, VoterSet voters) {
         return (voters.isVoter(self) && has(log.subList(0, syncedEnd), offset, entry))
-                || (voters.isVoter(lostSelf) && has(lostLog, offset, entry));
+                || lostLogs.stream().anyMatch(lost -> has(lost, offset, entry));
     }
 
     private static boolean has(List<Entry> disk, long offset, Entry entry) {
@@ -237,7 +262,19 @@ final class SimulatedMember {
 
     /** Passes an event to the core, and does what the core asks for. Returns the messages to send. */
     List<Envelope> step(RaftInput input, long nowMs) {
-        Ready ready = core.orElseThrow().step(input, nowMs);
+        Ready ready;
+        try {
+            ready = core.orElseThrow().step(input, nowMs);
+        } catch (OtherHistoryException stop) {
+            // A node without a vote may be ahead of all voters that are left.
+            if (!hasNewId() || !committed.scenarios().contains(Scenario.MOST_VOTERS_LOSE_THEIR_DISKS)) {
+                throw stop;
+            }
+            replaceDisk(false);
+            return List.of();
+        }
+        mayHaveForgotten = core.orElseThrow().mayHaveForgotten();
+        storedHighWatermark = core.orElseThrow().committedOffset();
         deadlineMs = ready.deadlineMs();
         ready.electionState().ifPresent(state -> election = state);
         ready.truncateTo().ifPresent(end -> truncate((int) end));

@@ -1,0 +1,91 @@
+package io.ottla.controller.driver;
+
+import io.ottla.controller.raft.Abstention;
+import io.ottla.controller.raft.OtherHistoryException;
+import io.ottla.controller.raft.RaftCore;
+import io.ottla.controller.raft.Role;
+import io.ottla.controller.raft.Voter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the operator why the quorum stands still, and how to go on. Owned by the controller's thread. */
+final class QuorumAdvice {
+    private static final Logger LOG = LoggerFactory.getLogger(QuorumAdvice.class);
+
+    /** A usual start or election is over after this time. */
+    private static final long PATIENCE_MS = 10_000;
+
+    private long dueMs = PATIENCE_MS;
+    private Optional<String> last = Optional.empty();
+
+    /** Logs each piece of advice once, when the node has had no leader for a while. */
+    void giveIfDue(RaftCore core, QuorumHistory.State quorum, long logEndOffset, long steadyMs) {
+        Role role = core.role();
+        if (role instanceof Role.Leader || (role instanceof Role.Follower follower && follower.hasFetched())) {
+            dueMs = steadyMs + PATIENCE_MS;
+            last = Optional.empty();
+        } else if (steadyMs >= dueMs && quorum.voters().isVoter(core.self())) {
+            dueMs = steadyMs + PATIENCE_MS;
+            String advice = core.abstention()
+                    .map(why -> forEmptyVoter(why, logEndOffset))
+                    .orElseGet(() -> forSurvivor(quorum));
+            if (!last.equals(Optional.of(advice))) {
+                LOG.warn("The metadata quorum has no leader. {}", advice);
+                last = Optional.of(advice);
+            }
+        }
+    }
+
+    static String forEmptyVoter(Abstention why, long logEndOffset) {
+        String accept = "start this node once with " + MetadataCheck.ACCEPTED_END_KEY + "=" + logEndOffset;
+        if (why.absent().isEmpty()) {
+            return "This controller has lost its metadata, and finds no other that has it. Start the other controllers,"
+                    + " or restore the folder of one from a copy. To go on without the lost topics, " + accept;
+        }
+        if (why.seemsNew()) {
+            return "This controller's folder is new, and it waits for the voters " + why.absent()
+                    + ", which may have the cluster's metadata. After " + Abstention.FOUNDING_PATIENCE_MS / 1_000
+                    + " s, a majority of empty voters founds a new cluster without them. If the cluster is not new,"
+                    + " start them now, or stop this node";
+        }
+        return "This controller's folder was empty or damaged, so it votes only when it has heard the voters "
+                + why.absent() + ". Start them, on newly formatted folders if theirs are lost. To give up the metadata"
+                + " that only they have, " + accept;
+    }
+
+    static String forSurvivor(QuorumHistory.State quorum) {
+        String advice = "Start the other voters of " + quorum.voters().ids()
+                + ". If their folders are lost, first run 'ottla format' there with this cluster's id";
+        return quorum.kraftVersion() == 0
+                ? advice
+                : quorum.voters().all().stream()
+                        .flatMap(voter -> voter.endpoints().stream().limit(1).map(address -> entry(voter, address)))
+                        .collect(Collectors.joining(",", advice + " and --initial-controllers ", ""));
+    }
+
+    private static String entry(Voter voter, Voter.Endpoint address) {
+        String host = address.host().contains(":") ? "[" + address.host() + "]" : address.host();
+        return voter.key().id() + "@" + host + ":" + address.port() + ":"
+                + voter.key().directoryId();
+    }
+
+    /** The error that stops a node whose leader has another history. */
+    static IOException stop(OtherHistoryException cause, boolean isVoter, Path logFolder) {
+        String steps = isVoter
+                ? "To keep this node's metadata, stop the other controllers, replace their metadata folders with"
+                        + " newly formatted ones, and start all. To keep theirs, move "
+                : "Start it again: it then gives up the last records, if it can. If it stops again, restore the"
+                        + " controllers' folders. To take their metadata as it is, move ";
+        return new IOException(
+                "This node and the active controller have different histories: " + cause.getMessage()
+                        + ". Most controllers have lost their folders, or got old copies. This node stops, and keeps its logs"
+                        + " as they are. " + steps + logFolder
+                        + " out of the data folder, and start this node again. The"
+                        + " logs of topics that they lack then get names that end in -stray",
+                cause);
+    }
+}

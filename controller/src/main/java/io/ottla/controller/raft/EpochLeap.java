@@ -1,0 +1,27 @@
+package io.ottla.controller.raft;
+
+/**
+ * Chooses an epoch that no lost or absent voter has used. Raft takes two records with the same offset and epoch for the
+ * same record. So voters that go on without knowing all earlier epochs leap far ahead, and a node with other records
+ * notices the difference at its first fetch.
+ *
+ * <p>The epoch comes from the time of day, since an earlier leap may be forgotten, too. The gap that it leaves in the
+ * log tells the next leader that decisions may be missing.
+ */
+final class EpochLeap {
+    /** The least size of a leap. Failed elections leave far smaller gaps. */
+    static final int EPOCHS_MIN = 100_000;
+
+    /** On average, elections are much rarer than this. */
+    private static final long MS_PER_EPOCH = 5_000;
+
+    /** Leaves room for elections, whatever the clock shows. */
+    private static final int BY_CLOCK_MAX = Integer.MAX_VALUE / 2;
+
+    private EpochLeap() {}
+
+    /** Returns the epoch to leap to, given the last epoch in the best known log. */
+    static int after(int lastEpoch, long timeOfDayMs) {
+        return Math.max(lastEpoch + EPOCHS_MIN, Math.clamp(timeOfDayMs / MS_PER_EPOCH, 0, BY_CLOCK_MAX));
+    }
+}
