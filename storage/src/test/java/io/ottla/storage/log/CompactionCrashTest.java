@@ -10,17 +10,17 @@ import org.junit.jupiter.api.Test;
  */
 class CompactionCrashTest {
     /** Scenarios of 45 steps. After its restart, the process dies again in one of the next 60 disk operations. */
-    private static final CrashEverywhere CRASHES = new CrashEverywhere(CompactionCrashScenario::new, 45, 60);
+    private static final CrashEverywhere CRASHES = new CrashEverywhere(CompactionScenario::new, 45, 60);
 
     @Test
     @Seeded(3)
     void aPowerFailureLosesNoFlushedRecord(Seeds seeds) {
-        CRASHES.checkAfter(seeds, CrashEverywhere.Scenario::startAfterPowerLoss);
+        CRASHES.checkAfter(seeds, CrashScenario::startAfterPowerLoss);
     }
 
     @Test
     @Seeded(3)
     void aKillLosesNoWrittenRecord(Seeds seeds) {
-        CRASHES.checkAfter(seeds, CrashEverywhere.Scenario::startAfterKill);
+        CRASHES.checkAfter(seeds, CrashScenario::startAfterKill);
     }
 }

@@ -16,36 +16,20 @@ import io.ottla.testkit.Seeds;
  */
 record CrashEverywhere(Scenarios scenarios, int steps, int secondCrashWithin) {
 
-    /**
-     * Writes data to a disk. A start after a kill checks that all written data is there. A start after a power loss
-     * checks only the flushed data.
-     */
-    interface Scenario {
-        void run(int steps) throws Exception;
-
-        void goOn(int steps) throws Exception;
-
-        SimulatedDisk disk();
-
-        void startAfterPowerLoss() throws Exception;
-
-        void startAfterKill() throws Exception;
-    }
-
     interface Scenarios {
-        Scenario on(long seed, SimulatedDisk disk) throws Exception;
+        CrashScenario on(long seed, SimulatedDisk disk) throws Exception;
     }
 
-    /** Restarts a scenario after a crash, for example by {@link Scenario#startAfterKill}. */
+    /** Restarts a scenario after a crash, for example by {@link CrashScenario#startAfterKill}. */
     interface NextStart {
-        void of(Scenario scenario) throws Exception;
+        void of(CrashScenario scenario) throws Exception;
     }
 
     void checkAfter(Seeds seeds, NextStart nextStart) {
         seeds.forEach(seed -> {
-            Scenario whole = scenarios.on(seed, new SimulatedDisk(seed));
+            CrashScenario whole = scenarios.on(seed, new SimulatedDisk(seed));
             whole.run(steps);
-            long operations = whole.disk().operations();
+            long operations = whole.disk.operations();
             for (long operation = 1; operation <= operations; operation++) {
                 try {
                     crash(seed, operation, nextStart);
@@ -60,11 +44,11 @@ record CrashEverywhere(Scenarios scenarios, int steps, int secondCrashWithin) {
     void crash(long seed, long operation, NextStart nextStart) throws Exception {
         SimulatedDisk disk = new SimulatedDisk(seed);
         disk.crashIn(operation);
-        Scenario scenario = scenarios.on(seed, disk);
+        CrashScenario scenario = scenarios.on(seed, disk);
         assertThatThrownBy(() -> scenario.run(steps)).isInstanceOf(SimulatedCrash.class);
         nextStart.of(scenario);
         // The second crash hits the files that the restart has repaired.
-        scenario.disk().crashIn(scenario.disk().operations() + 1 + operation % secondCrashWithin);
+        scenario.disk.crashIn(scenario.disk.operations() + 1 + operation % secondCrashWithin);
         try {
             scenario.goOn(steps / 2);
         } catch (SimulatedCrash expected) {

@@ -1,7 +1,5 @@
 package io.ottla.storage.log;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.FoundLogs;
 import io.ottla.storage.dirs.FoundPartition;
@@ -10,83 +8,81 @@ import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.dirs.OpenRequest;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.FilePool;
-import io.ottla.wire.batch.BatchBuilder;
-import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.io.Uuid;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 
-/**
- * For {@link CrashTest}: the storage of a small broker with one partition. Takes random steps, and knows which records
- * a crash must not lose.
- */
-final class CrashScenario implements CrashEverywhere.Scenario {
-    private static final Path DIR = Path.of("/data").toAbsolutePath();
+/** The storage of a small broker with one partition, which starts, stops and crashes. A subclass takes the random steps, and knows what a crash must not lose. */
+abstract class CrashScenario {
+    static final Path DIR = Path.of("/data").toAbsolutePath();
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
-    private static final long PRODUCER = 7;
-    private static final LogConfig CONFIG = LogConfig.of(Map.of(
-            "segment.bytes", "1200",
-            "index.interval.bytes", "200",
-            "retention.bytes", "4000",
-            "file.delete.delay.ms", "50"));
 
-    private final Random random;
-    /** The records of the log, by offset. */
-    private final TreeMap<Long, String> written = new TreeMap<>();
-    /** The records that must survive a power failure. */
-    private final TreeMap<Long, String> durable = new TreeMap<>();
-    /** All values that were ever written at an offset. */
-    private final Map<Long, Set<String>> ever = new HashMap<>();
+    final Random random;
+    SimulatedDisk disk;
+    PartitionLog log;
+    long nowMs = 1_000_000;
 
-    /** Offsets whose records were lost in a power failure, while later records survived in the next segment. */
-    private final Set<Long> holes = new HashSet<>();
-
-    private SimulatedDisk disk;
+    private final LogConfig config;
     private LogDirs dirs;
-    private PartitionLog log;
     private PendingDeletions deletions;
-    private long nowMs = 1_000_000;
-    private int epoch;
-    private int sequence;
-    /** The highest offset at which the log may start after a crash. */
-    private long startMax;
 
-    CrashScenario(long seed, SimulatedDisk disk) {
+    CrashScenario(long seed, SimulatedDisk disk, LogConfig config) {
         this.random = new Random(seed);
         this.disk = disk;
+        this.config = config;
     }
 
-    @Override
-    public SimulatedDisk disk() {
-        return disk;
-    }
+    abstract void step() throws Exception;
+
+    /** Notes that all written records must now survive a power failure. */
+    abstract void allIsDurable();
+
+    /** Checks that all flushed records are there, and goes on with those that it finds. */
+    abstract void checkAfterPowerLoss() throws Exception;
+
+    /** Checks that all written records are there, and goes on with those that it finds. */
+    abstract void checkAfterKill() throws Exception;
 
     /** Starts, and takes this number of steps. */
-    @Override
-    public void run(int steps) throws Exception {
+    void run(int steps) throws Exception {
         start();
         goOn(steps);
     }
 
     /** Takes this number of further steps. */
-    @Override
-    public void goOn(int steps) throws Exception {
+    void goOn(int steps) throws Exception {
         for (int i = 0; i < steps; i++) {
+            nowMs += 10;
             step();
         }
+    }
+
+    void startAfterPowerLoss() throws Exception {
+        disk = disk.afterPowerLoss();
+        start();
+        checkAfterPowerLoss();
+    }
+
+    void startAfterKill() throws Exception {
+        disk = disk.afterKill();
+        start();
+        checkAfterKill();
+    }
+
+    /** Stops cleanly, and starts again. */
+    void restart() throws Exception {
+        log.close();
+        allIsDurable();
+        checkpoint();
+        dirs.markCleanShutdown(5, Set.of());
+        dirs.close();
+        start();
     }
 
     private void start() throws Exception {
@@ -95,8 +91,8 @@ final class CrashScenario implements CrashEverywhere.Scenario {
         dirs.leftovers(nowMs).forEach(left -> deletions.add(left.logDir(), left.files(), nowMs, 0));
         List<FoundPartition> found = FoundLogs.in(dirs);
         RecoveredLog recovered = found.isEmpty()
-                ? dirs.create(PARTITION, new Uuid(3, 4), CONFIG, ProducerSettings.DEFAULTS, false, nowMs)
-                : found.getFirst().recover(disk, CONFIG, ProducerSettings.DEFAULTS, nowMs);
+                ? dirs.create(PARTITION, new Uuid(3, 4), config, ProducerSettings.DEFAULTS, false, nowMs)
+                : found.getFirst().recover(disk, config, ProducerSettings.DEFAULTS, nowMs);
         if (!found.isEmpty()) {
             dirs.note(
                     OffsetCheckpoint.RECOVERY_POINT,
@@ -107,213 +103,26 @@ final class CrashScenario implements CrashEverywhere.Scenario {
             dirs.write(OffsetCheckpoint.RECOVERY_POINT, dirs.online().getFirst());
             dirs.write(OffsetCheckpoint.LOG_START_OFFSET, dirs.online().getFirst());
         }
-        log = new PartitionLog(recovered, CONFIG, new LogEnvironment(new FilePool(disk, 6), deletions, new Random(1)));
+        log = new PartitionLog(recovered, config, new LogEnvironment(new FilePool(disk, 6), deletions, new Random(1)));
     }
 
-    private void step() throws Exception {
-        nowMs += 10;
-        switch (random.nextInt(12)) {
-            case 0, 1, 2, 3, 4 -> append();
-            case 5, 6 -> flush();
-            case 7 -> truncate();
-            case 8 -> retention();
-            case 9 -> checkpoint();
-            case 10 -> deletions.takeDue(nowMs).forEach(deletion -> deletion.run(disk));
-            default -> {
-                if (random.nextInt(3) == 0) {
-                    stop();
-                    start();
-                }
-            }
-        }
-    }
-
-    private void append() {
-        epoch += random.nextInt(10) == 0 ? 1 : 0;
-        TreeMap<Long, String> staged = new TreeMap<>();
-        long end = log.logEndOffset();
-        for (int i = random.nextInt(4); i >= 0; i--) {
-            int records = 1 + random.nextInt(3);
-            BatchBuilder batch = new BatchBuilder().producer(PRODUCER, (short) 0, sequence);
-            long first = end + staged.size();
-            for (int j = 0; j < records; j++) {
-                String value = epoch + " " + sequence + " " + "x".repeat(random.nextInt(80));
-                batch.append(nowMs, null, value.getBytes(StandardCharsets.UTF_8));
-                staged.put(first + j, value);
-                holes.remove(first + j);
-                ever.computeIfAbsent(first + j, offset -> new HashSet<>()).add(value);
-                sequence++;
-            }
-            StageResult result = log.stage(batch.build(), AppendOrigin.CLIENT, epoch, nowMs);
-            assertThat(result).isInstanceOf(StageResult.Appended.class);
-        }
-        log.write();
-        written.putAll(staged);
-    }
-
-    private void flush() {
+    void flush() {
         log.flush();
-        durable.clear();
-        durable.putAll(written);
+        allIsDurable();
     }
 
-    private void truncate() {
-        if (written.isEmpty() || random.nextInt(3) > 0) {
-            return;
-        }
-        long to = Math.max(log.logStartOffset(), log.logEndOffset() - random.nextInt(25));
-        to = batchStart(to);
-        durable.tailMap(to, true).clear();
-        written.tailMap(to, true).clear();
-        log.truncateTo(to, nowMs);
-        sequence = written.isEmpty() ? 0 : sequenceOf(written.lastEntry().getValue()) + 1;
-        if (written.isEmpty()) {
-            // The next batch has sequence 0. The log would refuse it if it still knew the producer's last sequence.
-            startMax = Math.max(startMax, to);
-            log.truncateFullyAndStartAt(to, nowMs);
-        }
-        checkpoint();
+    void deleteDueFiles() {
+        deletions.takeDue(nowMs).forEach(deletion -> deletion.run(disk));
     }
 
-    private long batchStart(long offset) {
-        if (offset >= log.logEndOffset()) {
-            return offset;
-        }
-        List<BatchRecord> records = records(offset, 1);
-        return records.isEmpty() ? offset : records.getFirst().offset();
-    }
-
-    private void retention() {
-        log.updateHighWatermark(log.logEndOffset());
-        if (random.nextBoolean()) {
-            long to = Math.min(log.logEndOffset(), log.logStartOffset() + random.nextInt(8));
-            forgetBelow(to);
-            log.advanceLogStartOffset(to);
-        }
-        if (random.nextInt(3) == 0) {
-            // The segments before the log's start remain until the next retention.
-            return;
-        }
-        // If a crash interrupts retention, the log may start at any offset up to its present end.
-        startMax = Math.max(startMax, log.logEndOffset());
-        log.applyRetention(nowMs);
-        forgetBelow(log.logStartOffset());
-    }
-
-    private void forgetBelow(long offset) {
-        startMax = Math.max(startMax, offset);
-        written.headMap(offset, false).clear();
-        durable.headMap(offset, false).clear();
-    }
-
-    private void checkpoint() {
+    void checkpoint() {
         LogDir dir = dirs.online().getFirst();
         dir.write(OffsetCheckpoint.RECOVERY_POINT, Map.of(PARTITION, log.recoveryPoint()));
         dir.write(OffsetCheckpoint.LOG_START_OFFSET, Map.of(PARTITION, log.logStartOffset()));
-    }
-
-    private void stop() {
-        log.close();
-        durable.clear();
-        durable.putAll(written);
-        checkpoint();
-        dirs.markCleanShutdown(5, Set.of());
-        dirs.close();
-    }
-
-    /** Restarts after a power failure and checks the log. The scenario can then go on. */
-    @Override
-    public void startAfterPowerLoss() throws Exception {
-        disk = disk.afterPowerLoss();
-        start();
-        check(durable);
-        adopt();
-    }
-
-    /** Restarts after a kill and checks the log. The scenario can then go on. */
-    @Override
-    public void startAfterKill() throws Exception {
-        disk = disk.afterKill();
-        start();
-        check(written);
-        adopt();
-    }
-
-    private void check(NavigableMap<Long, String> kept) {
-        Map<Long, String> found = readAll();
-        assertThat(log.logStartOffset()).isLessThanOrEqualTo(startMax);
-        kept.tailMap(log.logStartOffset(), true)
-                .forEach((offset, value) -> assertThat(found).containsEntry(offset, value));
-        long keptEnd = kept.isEmpty() ? log.logStartOffset() : kept.lastKey() + 1;
-        for (long offset = log.logStartOffset(); offset < keptEnd; offset++) {
-            assertThat(found.containsKey(offset) || holes.contains(offset))
-                    .as("a record at offset %s", offset)
-                    .isTrue();
+        if (log.compactor().cleanedOffset().isPresent()) {
+            dir.write(
+                    OffsetCheckpoint.CLEANER,
+                    Map.of(PARTITION, log.compactor().cleanedOffset().getAsLong()));
         }
-        found.forEach((offset, value) -> {
-            assertThat(ever.getOrDefault(offset, Set.of())).contains(value);
-            assertThat(log.epochs().at(offset)).hasValue(epochOf(value));
-        });
-        found.forEach((offset, value) -> {
-            List<BatchRecord> read = records(offset, 1);
-            assertThat(read.getLast().offset()).isGreaterThanOrEqualTo(offset);
-        });
-    }
-
-    /** Continues with the records that were found. */
-    private void adopt() {
-        written.clear();
-        written.putAll(readAll());
-        durable.keySet().retainAll(written.keySet());
-        for (long offset = log.logStartOffset(); offset < log.logEndOffset(); offset++) {
-            if (!written.containsKey(offset)) {
-                holes.add(offset);
-            }
-        }
-        if (!written.isEmpty()) {
-            String last = written.lastEntry().getValue();
-            sequence = sequenceOf(last) + 1;
-            epoch = Math.max(epoch, epochOf(last));
-            assertThat(log.producers().producer(PRODUCER))
-                    .hasValueSatisfying(
-                            producer -> assertThat(producer.lastSequence()).isEqualTo(sequence - 1));
-        } else {
-            startMax = Math.max(startMax, log.logEndOffset());
-            log.truncateFullyAndStartAt(log.logEndOffset(), nowMs);
-            sequence = 0;
-        }
-    }
-
-    private Map<Long, String> readAll() {
-        Map<Long, String> found = new TreeMap<>();
-        long next = log.logStartOffset();
-        while (next < log.logEndOffset()) {
-            List<BatchRecord> records = records(next, 500);
-            if (records.isEmpty()) {
-                break;
-            }
-            for (BatchRecord record : records) {
-                if (record.offset() >= log.logStartOffset()) {
-                    found.put(record.offset(), LogTestBed.text(record.value()));
-                }
-            }
-            next = records.getLast().offset() + 1;
-        }
-        return found;
-    }
-
-    private List<BatchRecord> records(long offset, int maxBytes) {
-        LogSlice slice = (LogSlice) log.read(offset, maxBytes, AtLeast.ONE_BATCH, log.logEndOffset());
-        ByteBuffer bytes = LogTestBed.bytes(slice);
-        slice.release();
-        return LogTestBed.records(bytes);
-    }
-
-    private static int epochOf(String value) {
-        return Integer.parseInt(value.split(" ", -1)[0]);
-    }
-
-    private static int sequenceOf(String value) {
-        return Integer.parseInt(value.split(" ", -1)[1]);
     }
 }

@@ -10,18 +10,18 @@ import org.junit.jupiter.api.Test;
  */
 class CrashTest {
     /** Scenarios of 40 steps. After each restart, a second crash follows within 40 disk operations. */
-    private static final CrashEverywhere CRASHES = new CrashEverywhere(CrashScenario::new, 40, 40);
+    private static final CrashEverywhere CRASHES = new CrashEverywhere(TruncationScenario::new, 40, 40);
 
     @Test
     @Seeded(36)
     void aPowerFailureLosesNoFlushedRecord(Seeds seeds) {
-        CRASHES.checkAfter(seeds, CrashEverywhere.Scenario::startAfterPowerLoss);
+        CRASHES.checkAfter(seeds, CrashScenario::startAfterPowerLoss);
     }
 
     @Test
     @Seeded(36)
     void aKillLosesNoWrittenRecord(Seeds seeds) {
-        CRASHES.checkAfter(seeds, CrashEverywhere.Scenario::startAfterKill);
+        CRASHES.checkAfter(seeds, CrashScenario::startAfterKill);
     }
 
     /**
@@ -30,6 +30,6 @@ class CrashTest {
      */
     @Test
     void keepsRecordsThatFollowADeletionOfAllOthers() throws Exception {
-        new CrashEverywhere(CrashScenario::new, 50, 60).crash(118, 161, CrashEverywhere.Scenario::startAfterPowerLoss);
+        new CrashEverywhere(TruncationScenario::new, 50, 60).crash(118, 161, CrashScenario::startAfterPowerLoss);
     }
 }

@@ -2,43 +2,28 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.TopicPartition;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
-import io.ottla.storage.dirs.FoundLogs;
-import io.ottla.storage.dirs.FoundPartition;
-import io.ottla.storage.dirs.LogDir;
-import io.ottla.storage.dirs.LogDirs;
-import io.ottla.storage.dirs.OffsetCheckpoint;
-import io.ottla.storage.dirs.OpenRequest;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.producer.AppendOrigin;
-import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.producer.Verification;
-import io.ottla.storage.segment.FilePool;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.RecordBatch;
-import io.ottla.wire.io.Uuid;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Runs random steps on a data folder with one compacted partition. After a crash, it checks that each key still
  * has its last value.
  */
-final class CompactionCrashScenario implements CrashEverywhere.Scenario {
-    private static final Path DIR = Path.of("/data").toAbsolutePath();
-    private static final TopicPartition PARTITION = new TopicPartition("t", 0);
+final class CompactionScenario extends CrashScenario {
     private static final long PRODUCER = 7;
     private static final long TRANSACTIONAL_PRODUCER = 8;
     private static final LogConfig CONFIG = LogConfig.of(Map.of(
@@ -52,7 +37,6 @@ final class CompactionCrashScenario implements CrashEverywhere.Scenario {
     /** @param value null for a tombstone */
     private record Written(long offset, String value) {}
 
-    private final Random random;
     /** The last written value of each key, with its offset. It must survive a kill of the process. */
     private final TreeMap<String, Written> written = new TreeMap<>();
     /** The last flushed value of each key, with its offset. It must survive a power failure. */
@@ -62,73 +46,28 @@ final class CompactionCrashScenario implements CrashEverywhere.Scenario {
     /** All values that were ever written, by key and offset. */
     private final Map<String, Map<Long, List<String>>> ever = new HashMap<>();
 
-    private SimulatedDisk disk;
-    private LogDirs dirs;
-    private PartitionLog log;
-    private PendingDeletions deletions;
-    private long nowMs = 1_000_000;
     private int sequence;
     private int values;
     /** True if there may be a transaction whose end was not written. */
     private boolean mayBeOpen;
 
-    CompactionCrashScenario(long seed, SimulatedDisk disk) {
-        this.random = new Random(seed);
-        this.disk = disk;
+    CompactionScenario(long seed, SimulatedDisk disk) {
+        super(seed, disk, CONFIG);
     }
 
     @Override
-    public SimulatedDisk disk() {
-        return disk;
-    }
-
-    @Override
-    public void run(int steps) throws Exception {
-        start();
-        goOn(steps);
-    }
-
-    @Override
-    public void goOn(int steps) throws Exception {
-        for (int i = 0; i < steps; i++) {
-            step();
-        }
-    }
-
-    private void start() throws Exception {
-        dirs = LogDirs.open(disk, new OpenRequest(List.of(DIR), DIR, 1, Optional.empty(), "c", () -> new Uuid(1, 2)));
-        deletions = new PendingDeletions();
-        List<FoundPartition> found = FoundLogs.in(dirs);
-        RecoveredLog recovered = found.isEmpty()
-                ? dirs.create(PARTITION, new Uuid(3, 4), CONFIG, ProducerSettings.DEFAULTS, false, nowMs)
-                : found.getFirst().recover(disk, CONFIG, ProducerSettings.DEFAULTS, nowMs);
-        if (!found.isEmpty()) {
-            dirs.note(
-                    OffsetCheckpoint.RECOVERY_POINT,
-                    Map.of(PARTITION, recovered.checkpoint().recoveryPoint()));
-            dirs.note(
-                    OffsetCheckpoint.LOG_START_OFFSET,
-                    Map.of(PARTITION, recovered.checkpoint().logStartOffset()));
-            dirs.write(OffsetCheckpoint.RECOVERY_POINT, dirs.online().getFirst());
-            dirs.write(OffsetCheckpoint.LOG_START_OFFSET, dirs.online().getFirst());
-        }
-        log = new PartitionLog(recovered, CONFIG, new LogEnvironment(new FilePool(disk, 6), deletions, new Random(1)));
-    }
-
-    private void step() throws Exception {
-        nowMs += 10;
+    void step() throws Exception {
         switch (random.nextInt(15)) {
             case 0, 1, 2, 3, 4 -> append();
             case 5, 6 -> flush();
             case 7, 8 -> compact();
             case 9 -> checkpoint();
-            case 10 -> deletions.takeDue(nowMs).forEach(deletion -> deletion.run(disk));
+            case 10 -> deleteDueFiles();
             case 11, 12 -> appendInTransaction();
             case 13 -> endTransaction(random.nextInt(3) > 0);
             default -> {
                 if (random.nextInt(3) == 0) {
-                    stop();
-                    start();
+                    restart();
                 }
             }
         }
@@ -201,8 +140,8 @@ final class CompactionCrashScenario implements CrashEverywhere.Scenario {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private void flush() {
-        log.flush();
+    @Override
+    void allIsDurable() {
         durable.clear();
         durable.putAll(written);
     }
@@ -222,38 +161,14 @@ final class CompactionCrashScenario implements CrashEverywhere.Scenario {
         }
     }
 
-    private void checkpoint() {
-        LogDir dir = dirs.online().getFirst();
-        dir.write(OffsetCheckpoint.RECOVERY_POINT, Map.of(PARTITION, log.recoveryPoint()));
-        dir.write(OffsetCheckpoint.LOG_START_OFFSET, Map.of(PARTITION, log.logStartOffset()));
-        if (log.compactor().cleanedOffset().isPresent()) {
-            dir.write(
-                    OffsetCheckpoint.CLEANER,
-                    Map.of(PARTITION, log.compactor().cleanedOffset().getAsLong()));
-        }
-    }
-
-    private void stop() {
-        log.close();
-        durable.clear();
-        durable.putAll(written);
-        checkpoint();
-        dirs.markCleanShutdown(5, Set.of());
-        dirs.close();
-    }
-
     @Override
-    public void startAfterPowerLoss() throws Exception {
-        disk = disk.afterPowerLoss();
-        start();
+    void checkAfterPowerLoss() throws Exception {
         check(durable);
         adopt();
     }
 
     @Override
-    public void startAfterKill() throws Exception {
-        disk = disk.afterKill();
-        start();
+    void checkAfterKill() throws Exception {
         if (!mayBeOpen) {
             assertThat(log.producers().firstUndecidedOffset())
                     .as("the transaction has ended")
