@@ -5,7 +5,6 @@ import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.transaction.TransactionCommand.EndTransaction;
 import io.ottla.broker.coordinator.transaction.state.ProducerIdAndEpoch;
 import io.ottla.broker.coordinator.transaction.state.Transaction;
-import io.ottla.broker.coordinator.transaction.state.TransactionBook;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
@@ -16,21 +15,13 @@ import java.util.List;
  * Used by {@link TransactionMachine}; changes no state itself.
  */
 final class EndKeepingEpoch {
-    private final TransactionBook book;
     private final Completion completion;
 
-    EndKeepingEpoch(TransactionBook book, Completion completion) {
-        this.book = book;
+    EndKeepingEpoch(Completion completion) {
         this.completion = completion;
     }
 
-    CoordinatorDecision<TransactionEvent, TransactionAnswer> decide(EndTransaction request, long nowMs) {
-        return book.find(request.transactionalId())
-                .map(transaction -> decide(transaction, request, nowMs))
-                .orElseGet(() -> CoordinatorDecision.reject(ErrorCode.INVALID_PRODUCER_ID_MAPPING));
-    }
-
-    private CoordinatorDecision<TransactionEvent, TransactionAnswer> decide(
+    CoordinatorDecision<TransactionEvent, TransactionAnswer> decide(
             Transaction transaction, EndTransaction request, long nowMs) {
         if (request.producer().producerId() != transaction.producerId()) {
             return CoordinatorDecision.reject(ErrorCode.INVALID_PRODUCER_ID_MAPPING);

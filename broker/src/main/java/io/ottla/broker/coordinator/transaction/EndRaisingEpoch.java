@@ -4,7 +4,6 @@ import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.transaction.TransactionCommand.EndTransaction;
 import io.ottla.broker.coordinator.transaction.state.Transaction;
-import io.ottla.broker.coordinator.transaction.state.TransactionBook;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
 import io.ottla.broker.coordinator.transaction.state.TransactionState;
 import io.ottla.wire.api.ErrorCode;
@@ -33,21 +32,13 @@ import java.util.OptionalLong;
 final class EndRaisingEpoch {
     private static final short LAST_EPOCH_OF_PRODUCERS = Short.MAX_VALUE - 1;
 
-    private final TransactionBook book;
     private final Completion completion;
 
-    EndRaisingEpoch(TransactionBook book, Completion completion) {
-        this.book = book;
+    EndRaisingEpoch(Completion completion) {
         this.completion = completion;
     }
 
-    CoordinatorDecision<TransactionEvent, TransactionAnswer> decide(EndTransaction request, long nowMs) {
-        return book.find(request.transactionalId())
-                .map(transaction -> decide(transaction, request, nowMs))
-                .orElseGet(() -> CoordinatorDecision.reject(ErrorCode.INVALID_PRODUCER_ID_MAPPING));
-    }
-
-    private CoordinatorDecision<TransactionEvent, TransactionAnswer> decide(
+    CoordinatorDecision<TransactionEvent, TransactionAnswer> decide(
             Transaction transaction, EndTransaction request, long nowMs) {
         if (transaction.state().isPreparing()) {
             // This check comes first, because the client may already use its next producer id. The checks below know

@@ -11,6 +11,7 @@ import io.ottla.broker.coordinator.transaction.state.TransactionBook;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
 import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
 import io.ottla.broker.metrics.MetricName;
+import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +38,8 @@ final class TransactionMachine implements CoordinatorMachine<TransactionCommand,
         this.completion = new Completion(book, settings, waiting);
         this.initialisation = new ProducerInitialisation(book, settings, completion);
         this.admission = new PartitionAdmission(book, waiting);
-        this.endKeepingEpoch = new EndKeepingEpoch(book, completion);
-        this.endRaisingEpoch = new EndRaisingEpoch(book, completion);
+        this.endKeepingEpoch = new EndKeepingEpoch(completion);
+        this.endRaisingEpoch = new EndRaisingEpoch(completion);
         this.overdue = new Overdue(book, settings, completion);
         this.expiry = new IdExpiry(book, settings);
         this.descriptions = new TransactionDescriptions(book);
@@ -60,9 +61,11 @@ final class TransactionMachine implements CoordinatorMachine<TransactionCommand,
     }
 
     private CoordinatorDecision<TransactionEvent, TransactionAnswer> end(EndTransaction request, long nowMs) {
-        return TransactionVersion.hasEpochPerTransaction(request.clientVersion())
-                ? endRaisingEpoch.decide(request, nowMs)
-                : endKeepingEpoch.decide(request, nowMs);
+        return book.find(request.transactionalId())
+                .map(transaction -> TransactionVersion.hasEpochPerTransaction(request.clientVersion())
+                        ? endRaisingEpoch.decide(transaction, request, nowMs)
+                        : endKeepingEpoch.decide(transaction, request, nowMs))
+                .orElseGet(() -> CoordinatorDecision.reject(ErrorCode.INVALID_PRODUCER_ID_MAPPING));
     }
 
     private CoordinatorDecision<TransactionEvent, TransactionAnswer> changeVersion(short version) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Collects the members, committed offsets and lags of groups, which the console shows. Each broker answers for the
@@ -159,16 +160,11 @@ final class GroupCensus {
                     ApiKey.DESCRIBE_GROUPS,
                     new DescribeGroupsRequest().groups(classic),
                     DescribeGroupsResponse::read);
-            answer.groups().forEach(group -> noteRefusal(group.groupId(), group.errorCode()));
-            answer.groups()
-                    .forEach(group -> members.put(
-                            group.groupId(),
-                            Refusal.isForbidden(group.errorCode())
-                                    ? null
-                                    : group.members().stream()
-                                            .map(member -> new Snapshot.Member(
-                                                    member.memberId(), member.clientId(), member.clientHost()))
-                                            .toList()));
+            for (var group : answer.groups()) {
+                Stream<Snapshot.Member> named = group.members().stream()
+                        .map(member -> new Snapshot.Member(member.memberId(), member.clientId(), member.clientHost()));
+                members.put(group.groupId(), unlessRefused(group.groupId(), group.errorCode(), named));
+            }
         }
         if (!ofConsumers.isEmpty()) {
             ConsumerGroupDescribeResponse answer = client.ask(
@@ -176,25 +172,22 @@ final class GroupCensus {
                     ApiKey.CONSUMER_GROUP_DESCRIBE,
                     new ConsumerGroupDescribeRequest().groupIds(ofConsumers),
                     ConsumerGroupDescribeResponse::read);
-            answer.groups().forEach(group -> noteRefusal(group.groupId(), group.errorCode()));
             // The brokers name the members only to users who may describe all topics that the members read.
-            answer.groups()
-                    .forEach(group -> members.put(
-                            group.groupId(),
-                            Refusal.isForbidden(group.errorCode())
-                                    ? null
-                                    : group.members().stream()
-                                            .map(member -> new Snapshot.Member(
-                                                    member.memberId(), member.clientId(), member.clientHost()))
-                                            .toList()));
+            for (var group : answer.groups()) {
+                Stream<Snapshot.Member> named = group.members().stream()
+                        .map(member -> new Snapshot.Member(member.memberId(), member.clientId(), member.clientHost()));
+                members.put(group.groupId(), unlessRefused(group.groupId(), group.errorCode(), named));
+            }
         }
         return members;
     }
 
-    private void noteRefusal(String group, short errorCode) {
+    /** Returns null if the user may not know the members. Notes a group that the user may not describe at all. */
+    private List<Snapshot.Member> unlessRefused(String group, short errorCode, Stream<Snapshot.Member> members) {
         if (errorCode == ErrorCode.GROUP_AUTHORIZATION_FAILED.code()) {
             refused.add(group);
         }
+        return Refusal.isForbidden(errorCode) ? null : members.toList();
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.ottla.broker.security.oauth;
 
 import io.ottla.storage.json.Json.InvalidJsonException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
@@ -137,15 +136,11 @@ final class JwtKeySource {
         connection.setUseCaches(false);
         try (TimeLimit limit = new TimeLimit(connection, limitMs, BACKGROUND);
                 InputStream in = connection.getInputStream()) {
-            ByteArrayOutputStream all = new ByteArrayOutputStream();
-            byte[] part = new byte[8192];
-            for (int count = in.read(part); count >= 0; count = in.read(part)) {
-                all.write(part, 0, count);
-                if (all.size() > BYTES_MAX || limit.isOver()) {
-                    throw new IOException("the answer takes more than " + BYTES_MAX + " bytes or " + limitMs + " ms");
-                }
+            byte[] all = limit.read(in, BYTES_MAX);
+            if (all.length > BYTES_MAX) {
+                throw new IOException("the answer has more than " + BYTES_MAX + " bytes");
             }
-            return all.toByteArray();
+            return all;
         }
     }
 }

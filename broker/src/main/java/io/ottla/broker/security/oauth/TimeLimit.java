@@ -1,6 +1,10 @@
 package io.ottla.broker.security.oauth;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URLConnection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -11,6 +15,8 @@ import java.util.concurrent.TimeUnit;
  * and then would never exceed them.
  */
 public final class TimeLimit implements AutoCloseable {
+    private static final int PART_BYTES = 8192;
+
     private final CompletableFuture<Void> end;
     private volatile boolean isOver;
 
@@ -33,6 +39,21 @@ public final class TimeLimit implements AutoCloseable {
 
     public boolean isOver() {
         return isOver;
+    }
+
+    /** Reads the body, but stops soon after {@code bytesMax} bytes. The caller refuses a longer body. */
+    byte[] read(InputStream body, int bytesMax) throws IOException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        byte[] part = new byte[PART_BYTES];
+        int count = body.read(part);
+        while (count >= 0 && all.size() <= bytesMax) {
+            all.write(part, 0, count);
+            if (isOver) {
+                throw new SocketTimeoutException("the answer takes too long");
+            }
+            count = body.read(part);
+        }
+        return all.toByteArray();
     }
 
     /** Removes the limit. The connection stays open. */

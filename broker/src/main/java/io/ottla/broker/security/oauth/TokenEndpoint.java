@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ottla.broker.security.oauth.OwnTokenSettings.Client;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.Json.InvalidJsonException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -23,7 +22,6 @@ import java.util.Set;
  */
 final class TokenEndpoint implements TokenSource.Issuer {
     private static final String NO_ANSWER = "no answer in time";
-    private static final int PART_BYTES = 8192;
 
     /** The error codes of RFC 6749 that concern the id and the secret. */
     private static final Set<Object> WRONG_CLIENT = Set.of("invalid_client", "unauthorized_client", "invalid_grant");
@@ -100,28 +98,13 @@ final class TokenEndpoint implements TokenSource.Issuer {
         int status = connection.getResponseCode();
         InputStream body =
                 status < HttpURLConnection.HTTP_BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream();
-        return new Answer(status, body == null ? new byte[0] : read(body, limit));
+        return new Answer(status, body == null ? new byte[0] : limit.read(body, BYTES_MAX));
     }
 
     private String login(boolean isEncoded) {
         return isEncoded
                 ? URLEncoder.encode(client.id(), UTF_8) + ":" + URLEncoder.encode(client.secret(), UTF_8)
                 : client.id() + ":" + client.secret();
-    }
-
-    /** Reads the body, but stops soon after {@code BYTES_MAX} bytes. The caller refuses a longer body. */
-    private static byte[] read(InputStream body, TimeLimit limit) throws IOException {
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        byte[] part = new byte[PART_BYTES];
-        int count = body.read(part);
-        while (count >= 0 && all.size() <= BYTES_MAX) {
-            all.write(part, 0, count);
-            if (limit.isOver()) {
-                throw new SocketTimeoutException();
-            }
-            count = body.read(part);
-        }
-        return all.toByteArray();
     }
 
     private OwnToken token(Answer answer) throws NoTokenException {
