@@ -9,12 +9,15 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests file operations on a real disk. */
@@ -39,6 +42,17 @@ class FileDiskTest {
         assertThat(disk.stat(file).kind()).isEqualTo(Disk.Kind.FILE);
         assertThat(disk.stat(folder).kind()).isEqualTo(Disk.Kind.FOLDER);
         assertThat(disk.exists(folder.resolve("none"))).isFalse();
+    }
+
+    @Test
+    void aCopyHasAnotherCacheId() throws IOException {
+        Files.writeString(file, "content");
+        Path copy = Files.copy(file, folder.resolve("copy"), StandardCopyOption.COPY_ATTRIBUTES);
+        Optional<String> id = disk.cacheId(file);
+
+        assertThat(id.isPresent()).isEqualTo(OS.LINUX.isCurrentOs());
+        assertThat(disk.cacheId(file)).isEqualTo(id);
+        assertThat(disk.cacheId(copy).stream()).doesNotContain(id.orElse(""));
     }
 
     @Test

@@ -248,8 +248,8 @@ final class StartupRecovery {
     private void notOpened(Unopened log) {
         unrecovered.add(log.known().found());
         owner.openingFailed(log.known().found().partition());
+        log.known().expected().ifPresent(expected -> trust.notOpened());
         if (log.again()) {
-            log.known().expected().ifPresent(expected -> trust.postponed());
             keeper.later(PAUSE_MS, () -> recoverAgain(log.known()));
         } else {
             owner.reportFailed(

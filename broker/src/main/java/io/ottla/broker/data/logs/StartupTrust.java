@@ -46,7 +46,7 @@ final class StartupTrust {
         this.ledgers = ledgers;
     }
 
-    /** Marks the logs that the start has not found. Called before any log is recovered. */
+    /** Begins the ledgers, and marks the logs that the start has not found. Called before any log is recovered. */
     void begin(ClusterView view) {
         if (!ledgers.areKept()) {
             return;
@@ -125,8 +125,8 @@ final class StartupTrust {
         }
     }
 
-    /** Called for a log whose recovery is put off. It may find a loss after the broker has registered. */
-    void postponed() {
+    /** Called for a log that could not be recovered. Its replica must not be elected for its clean stop. */
+    void notOpened() {
         ledgers.doubtCleanStop();
     }
 

@@ -7,6 +7,7 @@ import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.logs.HousekeepingIntervals;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.shard.Shard;
@@ -60,6 +61,9 @@ public final class SimulatedBroker {
     public static final int OPEN_FILES = 64;
     /** The data folders. */
     public static final List<Path> DIRS = List.of(Path.of("/data/a"), Path.of("/data/b"));
+
+    /** A broker with this setting belongs to a cluster, and keeps ledgers. */
+    static final String CONTROLLERS = "controller.quorum.bootstrap.servers";
 
     private static final int SETTLE_ROUNDS_MAX = 10_000;
 
@@ -135,6 +139,9 @@ public final class SimulatedBroker {
                 threads,
                 new HousekeepingIntervals(300_000, 1_000, Long.parseLong(recoveryPointMs), 60_000, 5_000, 600_000),
                 new CleanerSettings(true, 1, 1 << 20, 0.9, 20_000, 1e9, 15_000));
+        if (setup.configs().containsKey(CONTROLLERS)) {
+            service.ledgers().keep(new MetricsRegistry());
+        }
         this.opened = service.start(published, past.topics(), past::deletedTopics);
         settle();
     }

@@ -2,8 +2,10 @@ package io.ottla.broker.data.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -220,6 +222,34 @@ class InSyncReplicasTest {
         leader.changed(0, 5, 1, 2, 3);
         leader.replication.answered(change, new InSyncAnswer.Applied(0, 1, ReplicaList.of(1, 2)));
         assertThat(leader.replication.counted()).isEqualTo(ReplicaList.of(1, 2, 3));
+    }
+
+    @Test
+    void aReplicaThatReturnsFromALostFolderIsNotAwaited() {
+        Leader leader = new Leader(20, 10, 1, 2);
+        leader.fetched(3, 20);
+        PartitionChangeRecord lost = new PartitionChangeRecord()
+                .directories(List.of(DirectoryIds.UNASSIGNED, DirectoryIds.UNASSIGNED, DirectoryIds.LOST));
+        leader.replication.changed(
+                Leader.registration(0, 0, ReplicaList.of(1, 2, 3), ReplicaList.of(1, 2))
+                        .merge(lost),
+                20,
+                leader.nowMs);
+        leader.changed(0, 2, 1, 2);
+
+        leader.fetched(3, 0);
+        leader.fetched(2, 20);
+
+        assertThat(leader.highWatermark).isEqualTo(20);
+    }
+
+    @Test
+    void aDeletionOfRecordsDoesNotWaitForAnOfflineReplica() {
+        Leader leader = new Leader(20, 20, 1, 2);
+        leader.offline.add(3);
+        leader.replication.noteLogStart(new FollowerId(2, 20), 7);
+
+        assertThat(leader.replication.lowWatermark(7)).isEqualTo(7);
     }
 
     @Test

@@ -1,0 +1,97 @@
+package io.ottla.storage.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.storage.disk.sim.SimulatedCrash;
+import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.producer.ProducerSettings;
+import io.ottla.storage.segment.SegmentFileName;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Segments that a log removes on purpose never count as lost, at whichever disk operation the broker ends. */
+class SegmentListTest {
+    enum Removal {
+        RETENTION,
+        COMPACTION,
+        TRUNCATION,
+        RESTART
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCrashInARemovalLeavesNoDamage(Removal removal) {
+        boolean hasCrashed = true;
+        for (int step = 0; hasCrashed; step++) {
+            LogTestBed bed = withFourSegments(step);
+            SimulatedDisk disk = bed.simulatedDisk();
+            disk.crashIn(disk.operations() + step / 2);
+            hasCrashed = crashes(removal, bed);
+            bed.disk = step % 2 == 0 ? disk.afterKill() : disk.afterPowerLoss();
+
+            assertThat(damageOf(bed)).as("step %d", step).isEmpty();
+        }
+    }
+
+    @Test
+    void aCompactedSegmentIsListed() throws IOException {
+        LogTestBed bed = withFourSegments(1);
+        bed.compact();
+        bed.disk = bed.simulatedDisk().afterKill();
+        bed.disk.delete(bed.folder.resolve(SegmentFileName.of(0, SegmentFileName.Kind.LOG)));
+
+        assertThat(damageOf(bed)).containsExactly(new OffsetRange(0, 3));
+    }
+
+    private static LogTestBed withFourSegments(long seed) {
+        LogTestBed bed =
+                LogTestBed.simulated(seed).with("cleanup.policy", "compact").open();
+        bed.log.health().watch(() -> {});
+        for (int i = 0; i < 4; i++) {
+            bed.log.roll(bed.nowMs);
+            bed.append(bed.keyed("key", "value"));
+        }
+        bed.log.updateHighWatermark(4);
+        bed.log.flush();
+        return bed;
+    }
+
+    private static boolean crashes(Removal removal, LogTestBed bed) {
+        try {
+            switch (removal) {
+                case RETENTION -> {
+                    bed.log.advanceLogStartOffset(2);
+                    bed.log.applyRetention(bed.nowMs);
+                }
+                case COMPACTION -> bed.compact();
+                case TRUNCATION -> bed.log.truncateTo(1, bed.nowMs);
+                case RESTART -> bed.log.truncateFullyAndStartAt(9, bed.nowMs);
+            }
+            bed.log.write();
+            assertThat(bed.log.segmentCount()).isLessThan(4);
+            return false;
+        } catch (SimulatedCrash crash) {
+            return true;
+        }
+    }
+
+    private static List<OffsetRange> damageOf(LogTestBed bed) {
+        LogCheckpoint checkpoint = LogCheckpoint.NONE.withRecoveryPoint(4);
+        RecoveryRequest request = new RecoveryRequest(
+                LogTestBed.PARTITION,
+                bed.folder,
+                bed.config(),
+                ProducerSettings.DEFAULTS,
+                checkpoint,
+                false,
+                bed.nowMs);
+        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, ExpectedLog.Evidence.SEGMENT_LIST);
+        return LogRecovery.recover(bed.disk, request, Optional.of(expected))
+                .health()
+                .damage();
+    }
+}
