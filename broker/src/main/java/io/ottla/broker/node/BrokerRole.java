@@ -26,6 +26,7 @@ final class BrokerRole {
     private final ReplicationWiring replication;
     private final TrafficWiring traffic;
     private final RepairWiring repair;
+    private final StallWiring stalls;
 
     /** The parts get each image in this order. The network comes last, since it lets clients in. */
     private final List<BrokerPart> parts;
@@ -44,7 +45,8 @@ final class BrokerRole {
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
         repair = new RepairWiring(node, network, service, replication, membership::epoch);
-        parts = List.of(partitions, groups, transactions, membership, traffic, replication, repair, network);
+        stalls = new StallWiring(node, network, membership, partitions);
+        parts = List.of(partitions, groups, transactions, membership, stalls, traffic, replication, repair, network);
     }
 
     /**
@@ -88,6 +90,10 @@ final class BrokerRole {
     /** Empty if no other node can join this one. Called after {@link #serve}. */
     Optional<Repairs> repairs() {
         return repair.repairs();
+    }
+
+    StallWiring stalls() {
+        return stalls;
     }
 
     NetworkWiring network() {

@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.config.HeartbeatSettings;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.membership.DirectoryReports;
 import io.ottla.broker.control.membership.Introduction;
@@ -11,6 +12,7 @@ import io.ottla.broker.data.logs.OfflineDirs;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.Shards;
 import io.ottla.controller.Controller;
 import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
@@ -42,6 +44,8 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
 
     /** Reports in which data folders replicas lie. Set before {@link #membership}. */
     private DirectoryReports directoryReports;
+
+    private Shard owner;
 
     MembershipWiring(Node node, NetworkWiring network, RegisteredDirs registered) {
         this.node = node;
@@ -93,13 +97,16 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
             node.progress().awaitPatiently(partitions.opened(), "getting the cluster's metadata and opening the logs");
         }
         Shard shard = network.shards().all().getFirst();
+        owner = StallWiring.isNeeded(settings) ? startOwnShard() : shard;
+        HeartbeatSettings heartbeats = HeartbeatSettings.of(settings);
+        Introduction introduction = introduction(partitions.service());
         Membership member = new Membership(
-                shard,
+                owner,
                 cluster.controller(),
                 cluster.commands(),
-                introduction(partitions.service()),
+                heartbeats.wantsShortSession() ? introduction.withShortSession() : introduction,
                 partitions.service()::cordonedDirs,
-                settings.controller().brokerHeartbeatIntervalMs());
+                heartbeats.intervalMs());
         directoryReports = new DirectoryReports(shard, cluster.commands(), node.id(), this::epoch);
         membership.complete(member);
         cluster.controller().addListener((before, after, delta) -> member.clusterChanged(after, delta));
@@ -122,6 +129,18 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
         return folders;
     }
 
+    /** Starts a shard without partitions. No I/O loop takes its turns, so it never waits for a disk. */
+    private Shard startOwnShard() {
+        Shards own = node.threads().startShards("membership", 1);
+        node.parts().add("The heartbeats", own::close);
+        return own.all().getFirst();
+    }
+
+    /** The shard that owns the membership. Called after {@link #join}. */
+    Shard owner() {
+        return owner;
+    }
+
     private Introduction introduction(PartitionService partitions) {
         return new Introduction(
                 node.id(),
@@ -135,7 +154,7 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
 
     void leaveIfOthersAreActive(ControllerAccess cluster) throws InterruptedException, ExecutionException {
         NodesImage nodes = cluster.controller().image().nodes();
-        if (nodes.allBrokers().stream().anyMatch(other -> other.id() != node.id() && nodes.isActive(other.id()))) {
+        if (nodes.hasActiveBesides(node.id())) {
             leave(cluster);
         }
     }

@@ -81,6 +81,10 @@ final class NetworkWiring implements BrokerPart {
         server.accept();
     }
 
+    void refuseRequests(Optional<String> reason) {
+        server.refuseRequests(reason);
+    }
+
     void drain() throws InterruptedException {
         server.drain(DRAIN_PATIENCE);
     }

@@ -77,7 +77,7 @@ public final class NodeStart {
     }
 
     public static RunningBroker start(Settings settings, Consumer<Throwable> onFatal) {
-        return new NodeStart(settings, new RealMachine(onFatal), onFatal).start();
+        return new NodeStart(settings, new RealMachine(StallWiring.isNeeded(settings), onFatal), onFatal).start();
     }
 
     /** Returns when the node serves clients. A failed start stops all that it has started. */
@@ -210,6 +210,7 @@ public final class NodeStart {
                     member::isFenced,
                     () -> node.clockMs().getAsLong() - member.heardMs(),
                     settings.controller().brokerSessionTimeoutMs());
+            asked.unless(broker.get().stalls()::trouble);
         } else {
             asked.votes(() -> controller.quorum().leaderId().isPresent());
         }

@@ -21,6 +21,7 @@ import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.io.Uuid;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -32,6 +33,7 @@ import java.util.function.Supplier;
 final class PartitionWiring implements BrokerPart, ImageListener {
     private final PartitionHost partitions;
     private final Metrics metrics;
+    private final Executor keeper;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private Supplier<Set<Uuid>> deletedTopics = Set::of;
     /**
@@ -44,6 +46,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         metrics = node.metrics();
         StorageSettings storage = node.settings().storage();
         RunningDiskThreads threads = node.threads().startDiskThreads(storage);
+        keeper = threads.keeper();
         LogEnvironments environments = new LogEnvironments(
                 dirs,
                 node.random(),
@@ -85,6 +88,11 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     /** Completes when all logs that were found at the start are open, or with the exception that prevented it. */
     CompletableFuture<Void> opened() {
         return opened;
+    }
+
+    /** The thread that owns the data folders. */
+    Executor keeper() {
+        return keeper;
     }
 
     PartitionService service() {

@@ -11,6 +11,7 @@ import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.controller.image.NodesImage;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.util.EnumSet;
@@ -25,12 +26,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Registers the broker with the controller, and then sends heartbeats. The heartbeats also report failed data folders,
- * and cordoned ones, which get no new replicas. Owned by a shard. Other threads may call the public methods.
+ * and cordoned ones, which get no new replicas. Owned by a shard. In a cluster, that shard has no partitions, so neither
+ * a disk nor clients delay a heartbeat. Other threads may call the public methods.
  *
  * <pre>
  *   UNKNOWN -> FENCED   the controller has registered it
  *   FENCED  -> ACTIVE   its logs are open, and the controller has seen that it reads the metadata log
- *   ACTIVE  -> FENCED   the controller has not heard from it for too long
+ *   ACTIVE  -> FENCED   the controller has not heard from it for too long, or a disk hangs ({@link HungDisks})
  *   FENCED  -> UNKNOWN  the controller has lost or replaced the registration; the broker registers again
  *   ACTIVE  -> UNKNOWN  the controller has lost or replaced the registration; the broker registers again
  *   any     -> LEAVING  the broker wants to stop; the controller moves its leaderships to others
@@ -43,6 +45,9 @@ public final class Membership {
 
     /** While the broker waits for the controller, the interval is this many times shorter. */
     private static final int FAST = 20;
+
+    /** The controller counts as silent when the answer to a heartbeat takes longer. */
+    private static final int ANSWER_MS = 2_000;
 
     /** After these refusals of its registration, a starting broker tries again. */
     private static final Set<ErrorCode> MAY_PASS = EnumSet.of(
@@ -82,12 +87,13 @@ public final class Membership {
 
     private Timers.Timer next;
     private boolean leaving;
+    private boolean isWithdrawn;
     private volatile boolean fenced = true;
     private volatile long heardMs;
 
     /**
      * @param cordonedLogDirs returns the ids of the data folders that get no new replicas
-     * @param intervalMs {@code broker.heartbeat.interval.ms}
+     * @param intervalMs the time between the answer to a heartbeat and the next heartbeat
      */
     public Membership(
             Shard owner,
@@ -234,6 +240,36 @@ public final class Membership {
         }
     }
 
+    /** Asks the controller to fence the broker, or to let it serve again. */
+    void wantFence(boolean isWanted) {
+        if (isWithdrawn != isWanted) {
+            isWithdrawn = isWanted;
+            beatNow();
+        }
+    }
+
+    private boolean wantsFence() {
+        return isWithdrawn || !ready.isDone();
+    }
+
+    Withdrawal.Standing standing(long nowMs) {
+        if (nowMs - heardMs > (long) intervalMs + ANSWER_MS) {
+            return Withdrawal.Standing.UNKNOWN;
+        }
+        return fenced ? Withdrawal.Standing.FENCED : Withdrawal.Standing.ACTIVE;
+    }
+
+    Withdrawal.Others others() {
+        NodesImage nodes = metadata.image().nodes();
+        int self = introduction.brokerId();
+        if (!nodes.hasActiveBesides(self)) {
+            return Withdrawal.Others.NONE;
+        }
+        boolean areAllActive =
+                nodes.allBrokers().stream().allMatch(other -> other.id() == self || nodes.isActive(other.id()));
+        return areAllActive ? Withdrawal.Others.ALL : Withdrawal.Others.SOME;
+    }
+
     private void beatNow() {
         if (epoch >= 0 && !isRegistering) {
             beat();
@@ -248,7 +284,7 @@ public final class Membership {
                 introduction.brokerId(),
                 epoch,
                 metadata.image().applied().offset(),
-                !ready.isDone(),
+                wantsFence(),
                 leaving,
                 List.copyOf(offlineLogDirs),
                 Optional.of(cordonedLogDirs.get()));
@@ -278,7 +314,7 @@ public final class Membership {
         if (!leaving && isRegisteredWithoutDirs()) {
             register();
         } else {
-            boolean isWaiting = leaving || (fenced && ready.isDone());
+            boolean isWaiting = leaving || (fenced && !wantsFence());
             callLater(turn, isWaiting ? FAST : NORMAL, this::beat);
         }
     }

@@ -3,11 +3,14 @@ package io.ottla.broker.data.partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.FlushTask;
 import io.ottla.storage.log.Shortage;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +38,9 @@ final class PartitionFlushes {
      */
     private final Set<Partition> pausing = new HashSet<>();
 
-    private int running;
+    /** The ends of the flushes that run. */
+    private final Map<FlushTask, CompletableFuture<Void>> running = new HashMap<>();
+
     private boolean stopped;
 
     PartitionFlushes(PartitionTable table, DiskWork threads) {
@@ -51,7 +56,7 @@ final class PartitionFlushes {
         if (!pausing.isEmpty() && pausing.contains(partition)) {
             return;
         }
-        if (stopped || (running < AT_A_TIME && waiting.isEmpty())) {
+        if (stopped || (running.size() < AT_A_TIME && waiting.isEmpty())) {
             begin(partition, turn);
         } else {
             waiting.add(partition);
@@ -61,6 +66,12 @@ final class PartitionFlushes {
     /** True if the last flush of a partition met a shortage, and is tried again after a pause. */
     boolean isPostponed(Partition partition) {
         return pausing.contains(partition);
+    }
+
+    /** Runs {@code task} when the flushes that run now have ended. */
+    void afterRunning(Runnable task) {
+        var unused = CompletableFuture.allOf(running.values().toArray(CompletableFuture<?>[]::new))
+                .thenRun(task);
     }
 
     /** Begins no more flushes in the background, and drops those that wait. Closing the logs flushes the rest. */
@@ -93,13 +104,13 @@ final class PartitionFlushes {
             partition.log().completeFlush(task);
             return;
         }
-        running++;
+        running.put(task, new CompletableFuture<>());
         threads.submit(
                 task::run, outcome -> table.shard().sendEvenIfFull(turn -> ended(partition, task, outcome, turn)));
     }
 
     private void ended(Partition partition, FlushTask task, Optional<Throwable> failure, ShardTurn turn) {
-        running--;
+        running.remove(task).complete(null);
         if (failure.isPresent()) {
             table.failures().failed(partition, failure.get(), turn);
         } else if (table.online(partition.name()) == partition) {
@@ -115,7 +126,7 @@ final class PartitionFlushes {
     }
 
     private void beginWaiting(ShardTurn turn) {
-        while (running < AT_A_TIME && !waiting.isEmpty()) {
+        while (running.size() < AT_A_TIME && !waiting.isEmpty()) {
             Iterator<Partition> first = waiting.iterator();
             Partition partition = first.next();
             first.remove();

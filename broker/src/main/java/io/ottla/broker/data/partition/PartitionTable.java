@@ -398,6 +398,11 @@ public final class PartitionTable {
         (partition.flushesBeforeAcks() ? awaitedFlushes : flushes).flushIfDue(partition, turn);
     }
 
+    /** Runs {@code task} when the running flushes that acknowledgements wait for have ended. */
+    public void afterAwaitedFlushes(Runnable task) {
+        awaitedFlushes.afterRunning(task);
+    }
+
     /** True if a full disk, for example, has postponed the flush of a partition. */
     public boolean isFlushPostponed(Partition partition) {
         return awaitedFlushes.isPostponed(partition) || flushes.isPostponed(partition);

@@ -5,6 +5,7 @@ import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.shard.Shards;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskCall;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,9 @@ import java.util.random.RandomGenerator;
 /** The computer that a node runs on. Any thread may use it. */
 public interface Machine {
     Disk disk();
+
+    /** The calls to {@link #disk} that have not returned yet. */
+    List<DiskCall> pendingDiskCalls();
 
     /** The time of day, in milliseconds since the epoch. */
     long nowMs();

@@ -14,7 +14,9 @@ import io.ottla.controller.QuorumNetwork;
 import io.ottla.controller.driver.ControllerStart;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskCall;
 import io.ottla.storage.disk.FileDisk;
+import io.ottla.storage.disk.WatchedDisk;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -31,19 +33,28 @@ import java.util.random.RandomGenerator;
 
 /** The computer that this JVM runs on, as one node uses it. */
 public final class RealMachine implements Machine, Threads {
-    private final Disk disk = new FileDisk();
+    private final Disk disk;
     private final RandomGenerator random = new SecureRandom();
     private final LongSupplier clockMs = System::currentTimeMillis;
     private final Consumer<Throwable> onFatal;
 
-    /** @param onFatal gets an exception that has ended a shard */
-    public RealMachine(Consumer<Throwable> onFatal) {
+    /**
+     * @param watchesDisk whether {@link #pendingDiskCalls} is needed
+     * @param onFatal gets an exception that has ended a shard
+     */
+    public RealMachine(boolean watchesDisk, Consumer<Throwable> onFatal) {
+        this.disk = watchesDisk ? new WatchedDisk(new FileDisk()) : new FileDisk();
         this.onFatal = onFatal;
     }
 
     @Override
     public Disk disk() {
         return disk;
+    }
+
+    @Override
+    public List<DiskCall> pendingDiskCalls() {
+        return disk instanceof WatchedDisk watched ? watched.pendingCalls() : List.of();
     }
 
     @Override

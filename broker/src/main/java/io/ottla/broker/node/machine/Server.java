@@ -8,6 +8,7 @@ import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.peer.PeerLoop;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Open listeners with their I/O loops. Used by the threads that start and stop a node. */
 public interface Server extends AutoCloseable {
@@ -22,6 +23,9 @@ public interface Server extends AutoCloseable {
 
     /** Begins to accept connections. */
     void accept();
+
+    /** While there is a reason, each request closes its connection, so clients turn to others. Called from any thread. */
+    void refuseRequests(Optional<String> reason);
 
     /** Changes the limits on connections. Called from any thread. */
     void limit(ServerSettings.Connections connections);

@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.Dispatcher;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.net.Answer;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.Exchange;
 import io.ottla.broker.net.ListenAddress;
@@ -37,6 +38,9 @@ final class SocketServer implements Server, RequestHandler {
     private final Metrics metrics;
     private final NetworkServer server;
     private volatile Dispatcher dispatcher;
+
+    /** The dispatcher, unless requests are refused. */
+    private volatile RequestHandler handler;
 
     SocketServer(List<ListenAddress> listeners, ServerSettings settings, Optional<Shards> shards, Metrics metrics)
             throws IOException {
@@ -71,6 +75,12 @@ final class SocketServer implements Server, RequestHandler {
     @Override
     public void serve(HandlerTable handlers, Authorizer authorizer, RequestQuota quota) {
         dispatcher = new Dispatcher(handlers, authorizer, quota, metrics);
+        handler = dispatcher;
+    }
+
+    @Override
+    public void refuseRequests(Optional<String> reason) {
+        handler = reason.isEmpty() ? dispatcher : exchange -> exchange.answer(new Answer.Close(reason.get()));
     }
 
     @Override
@@ -95,7 +105,7 @@ final class SocketServer implements Server, RequestHandler {
 
     @Override
     public void handle(Exchange exchange) {
-        dispatcher.handle(exchange);
+        handler.handle(exchange);
     }
 
     @Override

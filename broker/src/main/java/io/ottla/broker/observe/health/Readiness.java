@@ -6,8 +6,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Tells if a node is ready for work, or why it is not. A broker is ready while it lets clients in, is not fenced, and
- * hears from the active controller. A node without a broker is ready while it knows the active controller. Any thread
+ * Tells if a node is ready for work, or why it is not. A broker is ready while it lets clients in, is not fenced, hears
+ * from the active controller, and has no disk that hangs.
+ * A node without a broker is ready while it knows the active controller. Any thread
  * may call {@link #lacking}. The other methods are for the threads that start and stop the node.
  */
 public final class Readiness {
@@ -47,6 +48,12 @@ public final class Readiness {
      */
     public void votes(BooleanSupplier knowsLeader) {
         state = () -> knowsLeader.getAsBoolean() ? Optional.empty() : Optional.of("the controllers have no leader");
+    }
+
+    /** The node is also not ready while {@code trouble} gives a reason. That reason comes before others. */
+    public void unless(Supplier<Optional<String>> trouble) {
+        Supplier<Optional<String>> otherwise = state;
+        state = () -> trouble.get().or(otherwise);
     }
 
     /** The node has begun to stop. */

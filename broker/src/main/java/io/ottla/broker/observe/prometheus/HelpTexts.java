@@ -62,6 +62,8 @@ final class HelpTexts {
             entry("log_dir_online", "1 while the data folder is in use, 0 after it has failed"),
             entry("log_dir_free_bytes", "Free space on the volume of the data folder"),
             entry("log_dir_volume_bytes", "Size of the volume of the data folder"),
+            entry("disk_hanging", "1 while a disk does not answer and holds up the broker"),
+            entry("disk_hangs_total", "Times that a disk did not answer and held up the broker"),
             entry("build_info", "Always 1; the labels have the versions of Ottla and Java"),
             entry("process_cpu_us_total", "CPU time that the process has taken"),
             entry("process_start_time_ms", "Start of the process, in seconds since 1970"),

@@ -7,6 +7,7 @@ import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.wire.message.ProduceResponse;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +49,22 @@ class FlushBeforeAckTest {
                 .isZero();
         assertThat(second.isAnswered()).isTrue();
         assertThat(broker.partition("safe", 0).log().recoveryPoint()).isEqualTo(2);
+    }
+
+    @Test
+    void aProbeForAHangingDiskWaitsLikeTheProducer() {
+        Answered<ProduceResponse> unused = produce(-1, "a");
+        broker.turnShards();
+        AtomicBoolean hasPassed = new AtomicBoolean();
+
+        broker.service
+                .partitions()
+                .tableOf(broker.shards.all().getFirst())
+                .afterAwaitedFlushes(() -> hasPassed.set(true));
+
+        assertThat(hasPassed).isFalse();
+        broker.settle();
+        assertThat(hasPassed).isTrue();
     }
 
     @Test

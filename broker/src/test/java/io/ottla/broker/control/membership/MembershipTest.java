@@ -3,7 +3,9 @@ package io.ottla.broker.control.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.control.link.BrokerCommands;
+import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.LogLines;
+import io.ottla.broker.observe.health.Readiness;
 import io.ottla.broker.shard.Shard;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.Controller;
@@ -15,10 +17,12 @@ import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageBuilder;
+import io.ottla.storage.disk.DiskCall;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
 import io.ottla.wire.record.metadata.RegisterBrokerRecord;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,6 +135,35 @@ class MembershipTest {
         assertThat(joined).isDone();
     }
 
+    @Test
+    void aBrokerIsFencedAndNotReadyWhileItsDiskHangs() {
+        ImageBuilder images = new ImageBuilder(controller.image);
+        images.apply(new RegisterBrokerRecord().brokerId(2).brokerEpoch(7).fenced(false));
+        controller.image = images.image();
+        List<DiskCall> calls = new ArrayList<>(List.of(new DiskCall(Path.of("data"), 1, 1)));
+        List<Optional<String>> refusals = new ArrayList<>();
+        StallWatch watch = new StallWatch(() -> calls, List.of(new StallWatch.Work("writes", 500, never -> {})));
+        HungDisks disks = new HungDisks(watch, membership, refusals::add, new MetricsRegistry());
+        Readiness readiness = new Readiness(() -> "starting");
+        readiness.serves(membership::isFenced, () -> 0, 9_000);
+        readiness.unless(disks::trouble);
+        var unused = membership.join();
+        shard.send(disks::check);
+
+        for (int check = 0; check < 4; check++) {
+            pass(500);
+        }
+        assertThat(membership.isFenced()).isTrue();
+        assertThat(readiness.lacking())
+                .contains("the disk of data has not answered for over 500 ms, and holds up writes")
+                .isEqualTo(refusals.getLast());
+
+        calls.clear();
+        pass(500);
+        assertThat(readiness.lacking()).isEmpty();
+        assertThat(refusals.getLast()).isEmpty();
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"STALE_BROKER_EPOCH", "BROKER_ID_NOT_REGISTERED"})
     void aBrokerThatTheControllerDoesNotKnowRegistersAgain(ErrorCode error) {
@@ -212,6 +245,7 @@ class MembershipTest {
         private final List<BrokerHeartbeat> heartbeats = new ArrayList<>();
         private final List<RegisterBroker> registrations = new ArrayList<>();
         private final Queue<ErrorCode> refusals = new ArrayDeque<>();
+        private ClusterImage image = ClusterImage.empty("cluster");
 
         @Override
         @SuppressWarnings("unchecked")
@@ -229,7 +263,7 @@ class MembershipTest {
 
         @Override
         public ClusterImage image() {
-            return ClusterImage.empty("cluster");
+            return image;
         }
 
         @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.api.TransactionBroker;
+import io.ottla.broker.config.Settings;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.metrics.MetricName;
@@ -73,7 +74,12 @@ class MetricsPageTest {
     @Test
     void thePageListsAllMetrics() throws Exception {
         Map<MetricName, Sample> samples = new HashMap<>();
-        try (Ottla broker = Ottla.start()) {
+        Settings settings = Settings.builder()
+                .listen("localhost", 0)
+                .temporaryData()
+                .set("ottla.metrics.listener", "localhost:0")
+                .build();
+        try (Ottla broker = Ottla.start(settings)) {
             Traffic.produce(broker);
             RequestErrors.count(broker.metrics(), "Fetch", "OFFSET_OUT_OF_RANGE", RequestErrors.CONSOLE_CLIENT_ID);
             add(broker.metrics(), samples);
