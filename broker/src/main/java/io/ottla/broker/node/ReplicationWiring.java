@@ -7,8 +7,12 @@ import io.ottla.broker.data.follow.CopyThrottle;
 import io.ottla.broker.data.follow.FollowSettings;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.observe.health.BrokerHealth;
+import io.ottla.broker.peer.CallsUntilFenced;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.controller.configdef.ConfigValues;
+import io.ottla.controller.image.BrokerRegistration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -18,6 +22,7 @@ final class ReplicationWiring implements BrokerPart {
     private final NetworkWiring network;
     private final PartitionService service;
     private final LongSupplier brokerEpoch;
+    private final List<CallsUntilFenced> calls = new ArrayList<>();
     private final Optional<OtherBrokers> others;
     private Optional<CopiedPartitions> copying = Optional.empty();
 
@@ -34,9 +39,19 @@ final class ReplicationWiring implements BrokerPart {
                 node.id(),
                 node.settings().network().interBrokerListenerName(),
                 () -> service.views().current().image(),
-                network.connections(network.toBrokers()),
-                network.connections(network.toBrokers()),
+                callsUntilFenced(),
+                callsUntilFenced(),
                 node.settings().broker().requestTimeoutMs());
+    }
+
+    private CallsUntilFenced callsUntilFenced() {
+        calls.add(new CallsUntilFenced(network.connections(network.toBrokers()), this::isFenced));
+        return calls.getLast();
+    }
+
+    private boolean isFenced(int brokerId) {
+        BrokerRegistration broker = service.views().current().image().nodes().broker(brokerId);
+        return broker == null || broker.fenced();
     }
 
     /** Empty if no other node can join this one. */
@@ -52,6 +67,13 @@ final class ReplicationWiring implements BrokerPart {
     @Override
     public void follow(ControllerAccess cluster) {
         cluster.controller().addListener(new BrokerHealth(service.views(), service.partitions(), node.metrics()));
+        for (CallsUntilFenced each : calls) {
+            cluster.controller().addListener((before, after, delta) -> {
+                if (!delta.brokers().isEmpty()) {
+                    each.brokersChanged();
+                }
+            });
+        }
     }
 
     @Override
