@@ -89,10 +89,11 @@ public final class LogsImageListener {
     public void changed(ClusterImage image, ImageDelta delta) {
         ClusterView before = views.current();
         ClusterView after = before.follow(image, delta);
+        boolean wasReplaced = views.isReplaced();
         views.publish(after);
         worker.execute(() -> apply(after, delta));
-        if (after.isStopping() && !before.isStopping()) {
-            // Ends the copying of replicas that were out of sync already. Their partitions are not part of the change.
+        if ((after.isStopping() && !before.isStopping()) || views.isReplaced() != wasReplaced) {
+            // This also concerns replicas that were out of sync already. Their partitions are not part of the change.
             worker.execute(() -> image.topics().all().forEach(topic -> configure(topic, after)));
         }
     }

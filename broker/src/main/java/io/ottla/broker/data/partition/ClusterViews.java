@@ -23,6 +23,8 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
     private final Consumer<StorageFailure> onStorageFailure;
     private final BiConsumer<Uuid, Integer> onLogFailure;
     private volatile ClusterView current;
+
+    private volatile boolean wasRegistered;
     /** Lets partitions with equal leaderships share one object, to save memory. Emptied when full. */
     private final Map<Leadership, Leadership> leaderships = new ConcurrentHashMap<>();
 
@@ -50,6 +52,9 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
      */
     public Leadership leadershipOf(PartitionRegistration registration) {
         ClusterView view = current;
+        if (isReplaced()) {
+            return leaderless(registration);
+        }
         int leader = registration.leader();
         boolean leads = leader == view.nodeId();
         if (leads && registration.replicas().size() > 1) {
@@ -63,6 +68,14 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
             return leaderless(registration);
         }
         return shared(new Leadership(leader, leads, registration.leaderEpoch(), standing(registration), null));
+    }
+
+    /**
+     * True if this broker has lost its registration, as to a process with a copy of its folders. The broker's id in the
+     * metadata then means that process, so this one neither leads nor follows.
+     */
+    public boolean isReplaced() {
+        return wasRegistered && !current.isRegistered();
     }
 
     private Leadership leaderless(PartitionRegistration registration) {
@@ -111,6 +124,9 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
     /** Makes {@code next} the current view. Called only by the thread that follows the metadata log. */
     public void publish(ClusterView next) {
         current = next;
+        if (next.isRegistered()) {
+            wasRegistered = true;
+        }
     }
 
     @Override
