@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,8 +70,7 @@ final class QuorumEndpoint implements AutoCloseable {
     private final Server server;
     private final PeerLoop loop;
     private final PeerCalls peers;
-    /** Connections for {@link #link} alone, so that its requests do not wait behind a fetch of the metadata log. */
-    private final PeerCalls linkPeers;
+    private final Supplier<PeerCalls> newPeers;
 
     /** Empty if the settings turn the watches off. */
     private final Optional<PortWatches> ports;
@@ -107,8 +107,8 @@ final class QuorumEndpoint implements AutoCloseable {
                         "node-" + settings.node().nodeId())
                 .over(tls.flatMap(endpoints -> endpoints.of(listener)))
                 .withLogin(settings.network().ownLogins().atControllers());
-        this.peers = loop.connections(peerSettings, node.random());
-        this.linkPeers = loop.connections(peerSettings, node.random());
+        this.newPeers = () -> loop.connections(peerSettings, node.random());
+        this.peers = newPeers.get();
         this.ports = PortWatchSettings.of(settings).isEnabled() ? Optional.of(new PortWatches(loop)) : Optional.empty();
     }
 
@@ -197,7 +197,7 @@ final class QuorumEndpoint implements AutoCloseable {
         server.accept();
         int heartbeatMs = settings.controller().brokerSessionTimeoutMs() / 2;
         link = new ControllerLink(
-                loop, linkPeers, opened, settings.node().nodeId(), connections::addressOf, heartbeatMs);
+                loop, newPeers, opened, settings.node().nodeId(), connections::addressOf, heartbeatMs);
     }
 
     /**
@@ -250,7 +250,6 @@ final class QuorumEndpoint implements AutoCloseable {
             inbound.disconnect();
             connections.disconnect();
         }
-        linkPeers.close();
         peers.close();
         server.drain(DRAIN_PATIENCE);
     }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * Sends requests to the active controller, on this node or another one. Retries each request until a controller decides
@@ -35,13 +36,17 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
 
     private final Controller own;
     private final PeerCalls peers;
+
+    /** A connection answers in order, and the answer to a client's request may take longer than a short session. */
+    private final PeerCalls heartbeatPeers;
+
     private final int heartbeatMs;
     private final KnownController active;
     private final ControllerRequests requests;
 
     /**
-     * @param loop retries open requests and times them out; it may be the event loop of {@code peers}
-     * @param peers connections for this link alone: a request must not wait behind a fetch of the metadata log
+     * @param loop retries open requests and times them out; it may be the event loop of the connections
+     * @param connections returns new connections: a request must not wait behind a fetch of the metadata log
      * @param own this node's controller, which knows the leader, and decides the requests while this node leads
      * @param nodeId this node
      * @param addresses returns the address of a controller by its id, if it is known
@@ -50,13 +55,14 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
      */
     public ControllerLink(
             PeerLoop loop,
-            PeerCalls peers,
+            Supplier<PeerCalls> connections,
             Controller own,
             int nodeId,
             IntFunction<Optional<PeerAddress>> addresses,
             int heartbeatMs) {
         this.own = own;
-        this.peers = peers;
+        this.peers = connections.get();
+        this.heartbeatPeers = connections.get();
         this.heartbeatMs = heartbeatMs;
         this.active = new KnownController(peers, () -> ActiveNode.of(own.quorum(), nodeId, addresses));
         this.requests = new ControllerRequests(loop, active::now);
@@ -105,7 +111,8 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
             IntFunction<PeerCall<Consumer<CommandReply<R>>>> message,
             CommandReply<R> reply,
             int timeoutMs) {
-        requests.begin(new CommandRequest<>(peers, decided -> own.submit(command, decided), message, reply), timeoutMs);
+        PeerCalls way = command instanceof BrokerHeartbeat ? heartbeatPeers : peers;
+        requests.begin(new CommandRequest<>(way, decided -> own.submit(command, decided), message, reply), timeoutMs);
     }
 
     /**
@@ -136,9 +143,11 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
         return ForwardedApis.isForwarded(key) ? active.common(key, own) : own;
     }
 
-    /** Refuses all open and later requests with REQUEST_TIMED_OUT. Close the link before its connections. */
+    /** Refuses all open and later requests with REQUEST_TIMED_OUT, and closes the connections. */
     @Override
     public void close() {
         requests.close();
+        peers.close();
+        heartbeatPeers.close();
     }
 }

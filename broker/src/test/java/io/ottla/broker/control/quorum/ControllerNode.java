@@ -85,7 +85,6 @@ public final class ControllerNode implements AutoCloseable {
     private final ReplicaKey self;
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Peers peers;
-    private final Peers linkPeers;
     private final DispatchServer server;
     private final DispatchServer clients;
     private final QuorumConnections connections;
@@ -97,7 +96,6 @@ public final class ControllerNode implements AutoCloseable {
         EventLoop loop = loops.next();
         this.controller = opening;
         this.peers = new Peers(loop, PeerSettings.defaults("node-" + id), new Random(id));
-        this.linkPeers = new Peers(loop, PeerSettings.defaults("link-" + id), new Random(id));
         InboundRequests inbound =
                 new InboundRequests(loop, listener -> KnownQuorum.of(CLUSTER, self, listener, controller.quorum()));
         this.connections = new QuorumConnections(
@@ -107,7 +105,12 @@ public final class ControllerNode implements AutoCloseable {
                 () -> 0,
                 Optional.of(new PortWatches(new SocketLoop(loop))));
         this.link = new ControllerLink(
-                new SocketLoop(loop), linkPeers, controller, id, connections::addressOf, PATIENCE_MS);
+                new SocketLoop(loop),
+                () -> new Peers(loop, PeerSettings.defaults("link-" + id), new Random(id)),
+                controller,
+                id,
+                connections::addressOf,
+                PATIENCE_MS);
         this.server = new DispatchServer(QuorumNode.withVersions(forNodes(inbound), CLUSTER, id));
         this.clients =
                 new DispatchServer(QuorumNode.withVersions(link.forwarding(List.of(createTopics())), CLUSTER, id));
@@ -274,7 +277,6 @@ public final class ControllerNode implements AutoCloseable {
     public void close() throws Exception {
         controller.close();
         link.close();
-        linkPeers.close();
         peers.close();
         clients.close();
         server.close();
