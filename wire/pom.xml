@@ -209,6 +209,7 @@
                 <argument>io.ottla.wire.codegen.Main</argument>
                 <argument>${generated.directory}</argument>
                 <argument>${specs.directory}</argument>
+                <argument>${project.basedir}/src/main/specs</argument>
               </arguments>
             </configuration>
           </execution>

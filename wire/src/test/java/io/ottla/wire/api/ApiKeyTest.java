@@ -15,7 +15,10 @@ class ApiKeyTest {
 
     @Test
     void theApisAreAsInKafka() {
-        assertThat(ApiKey.values()).extracting(Enum::name).containsExactly(namesOf(ApiKeys.values()));
+        assertThat(ApiKey.values())
+                .filteredOn(api -> api != ApiKey.LOG_REPORTS)
+                .extracting(Enum::name)
+                .containsExactly(namesOf(ApiKeys.values()));
     }
 
     @ParameterizedTest
@@ -53,9 +56,16 @@ class ApiKeyTest {
     }
 
     @Test
+    void ottlasOwnApiLiesFarAboveKafkasAndIsForControllersOnly() {
+        assertThat(ApiKey.find(28_000)).isEqualTo(ApiKey.LOG_REPORTS);
+        assertThat(ApiKey.LOG_REPORTS.id()).isEqualTo((short) 28_000);
+        assertThat(ApiKey.LOG_REPORTS.onBroker()).isFalse();
+    }
+
+    @Test
     void anUnknownIdHasNoApi() {
         assertThat(ApiKey.find(-1)).isNull();
-        assertThat(ApiKey.find(ApiKey.values().length)).isNull();
+        assertThat(ApiKey.find(ApiKeys.values().length)).isNull();
         assertThat(ApiKey.find(Short.MAX_VALUE)).isNull();
     }
 

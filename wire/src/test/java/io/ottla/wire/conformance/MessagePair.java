@@ -23,7 +23,7 @@ public record MessagePair(Class<? extends Message> ours, Class<?> theirs) {
             "io.ottla.wire.record.raft", "org.apache.kafka.raft.generated",
             "io.ottla.wire.record.storage", "org.apache.kafka.server.log.remote.metadata.storage.generated");
 
-    /** The pairs of all generated message classes. */
+    /** The pairs of all generated message classes that Kafka has, too. */
     public static List<MessagePair> all() {
         List<MessagePair> pairs = new ArrayList<>();
         try {
@@ -51,7 +51,7 @@ public record MessagePair(Class<? extends Message> ours, Class<?> theirs) {
             return;
         }
         Class<?> ours = load(packageName + "." + simple);
-        if (!Message.class.isAssignableFrom(ours)) {
+        if (!Message.class.isAssignableFrom(ours) || simple.startsWith("LogReports")) {
             return;
         }
         boolean isRpc = simple.endsWith("Request") || simple.endsWith("Response") || simple.endsWith("Header");

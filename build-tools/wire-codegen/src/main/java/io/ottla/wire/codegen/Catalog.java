@@ -16,23 +16,31 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The message specs of one folder, sorted by file name. Immutable. */
+/** Message specs; those of one folder are sorted by file name. Immutable. */
 public record Catalog(List<MessageSpec> messages) {
     public Catalog {
         messages = List.copyOf(messages);
     }
 
-    /** Reads every {@code .json} file under {@code folder}. */
-    public static Catalog read(Path folder) throws IOException {
+    /** Reads every {@code .json} file under {@code folders}. */
+    public static Catalog read(Path... folders) throws IOException {
         SpecParser parser = new SpecParser();
         List<MessageSpec> messages = new ArrayList<>();
-        for (Path file : specFiles(folder)) {
+        for (Path file : specFiles(folders)) {
             messages.add(parser.parse(file.getFileName().toString(), Files.readString(file)));
         }
         return new Catalog(shareStability(messages));
     }
 
-    static List<Path> specFiles(Path folder) throws IOException {
+    static List<Path> specFiles(Path... folders) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path folder : folders) {
+            files.addAll(specFilesIn(folder));
+        }
+        return files;
+    }
+
+    private static List<Path> specFilesIn(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }

@@ -13,8 +13,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Generates Java classes from Kafka's message specs. The command line is {@code Main OUTPUT SPECS}. Reads the specs
- * under {@code SPECS/message} and {@code SPECS/record/NAME}. Writes the Java packages {@code io.ottla.wire.message},
+ * Generates Java classes from message specs. The command line is {@code Main OUTPUT SPECS OWN}. Reads Kafka's specs
+ * under {@code SPECS/message} and {@code SPECS/record/NAME}, and those of Ottla's own requests under {@code OWN}.
+ * Writes the Java packages {@code io.ottla.wire.message},
  * {@code io.ottla.wire.record.NAME}, {@code io.ottla.wire.header} and {@code io.ottla.wire.api} under {@code OUTPUT}. A
  * fingerprint of all inputs is stored beside {@code OUTPUT}; if it is unchanged, the next run does nothing.
  */
@@ -25,28 +26,29 @@ public final class Main {
 
     /** Runs the generator. An invalid spec ends the process with a stack trace and exit code 1. */
     public static void main(String[] arguments) throws IOException {
-        if (arguments.length != 2) {
-            throw new IllegalArgumentException("usage: Main OUTPUT SPECS, not " + Arrays.toString(arguments));
+        if (arguments.length != 3) {
+            throw new IllegalArgumentException("usage: Main OUTPUT SPECS OWN, not " + Arrays.toString(arguments));
         }
         Path output = Path.of(arguments[0]);
         Path specs = Path.of(arguments[1]);
+        Path own = Path.of(arguments[2]);
         Path stamp = output.resolveSibling(output.getFileName() + ".fingerprint");
-        String fingerprint = Fingerprint.of(List.of(BASE), Catalog.specFiles(specs));
+        String fingerprint = Fingerprint.of(List.of(BASE), Catalog.specFiles(specs, own));
         if (Files.isDirectory(output)
                 && Files.exists(stamp)
                 && Files.readString(stamp).equals(fingerprint)) {
             return;
         }
         Files.deleteIfExists(stamp);
-        GeneratedFiles files = generate(output, specs);
+        GeneratedFiles files = generate(output, specs, own);
         Files.writeString(stamp, fingerprint);
         System.out.println("generated " + files.size() + " classes, " + files.changes() + " of them changed");
     }
 
-    static GeneratedFiles generate(Path output, Path specs) throws IOException {
+    static GeneratedFiles generate(Path output, Path specs, Path own) throws IOException {
         Files.createDirectories(output);
         GeneratedFiles files = new GeneratedFiles(output);
-        Catalog rpc = Catalog.read(specs.resolve("message"));
+        Catalog rpc = Catalog.read(specs.resolve("message"), own);
         classes(files, BASE + "message", rpc);
         files.put(BASE + "api", "ApiKey", new ApiKeyEmitter(BASE + "api", rpc.ofKind(MessageSpec.Kind.REQUEST)).emit());
         files.put(

@@ -99,7 +99,9 @@ class GenerationTest {
     }
 
     private void run() throws IOException {
-        Main.main(new String[] {output.toString(), specs.toString()});
+        Main.main(new String[] {
+            output.toString(), specs.toString(), specs.resolve("own").toString()
+        });
     }
 
     private void write(String file, String text) throws IOException {

@@ -10,6 +10,9 @@ import java.util.List;
  * Call {@link #emit} only once.
  */
 public final class ApiKeyEmitter {
+    /** The ids of Ottla's own APIs begin here. Kafka's begin at 0, and have no gaps. */
+    private static final int FIRST_OWN_ID = 28_000;
+
     private final String packageName;
     private final List<MessageSpec> requests;
     private final CodeWriter out = new CodeWriter();
@@ -23,7 +26,7 @@ public final class ApiKeyEmitter {
     public String emit() {
         out.line("package %s;", packageName).blank();
         out.line("/**");
-        out.line(" * The protocol's APIs, generated from the specs of their requests. Ids and ordinals are the same.");
+        out.line(" * The protocol's APIs, generated from the specs of their requests. Ottla's own come last.");
         out.line(" */");
         out.open("public enum ApiKey");
         for (int index = 0; index < requests.size(); index++) {
@@ -45,15 +48,16 @@ public final class ApiKeyEmitter {
     }
 
     private void constant(MessageSpec request, int index, String end) {
-        if (request.apiKey().orElse(-1) != index) {
+        if (!isOwn(request) && request.apiKey().orElse(-1) != index) {
             throw new SpecException(request.name() + " has the API key " + request.apiKey() + ", not " + index);
         }
         Versions valid = request.validVersions();
         Versions flexible = request.flexibleVersions();
         String name = apiName(request);
         out.line(
-                "%s(\"%s\", %d, %d, %d, %s, %s, %s)%s",
+                "%s(%d, \"%s\", %d, %d, %d, %s, %s, %s)%s",
                 JavaNames.constant(name),
+                request.apiKey().orElseThrow(),
                 name,
                 valid.lowest(),
                 valid.highest() - (request.latestVersionUnstable() ? 1 : 0),
@@ -64,9 +68,14 @@ public final class ApiKeyEmitter {
                 end);
     }
 
+    private static boolean isOwn(MessageSpec request) {
+        return request.apiKey().orElse(-1) >= FIRST_OWN_ID;
+    }
+
     private void fields() {
         out.blank();
-        out.line("private static final ApiKey[] BY_ID = values();").blank();
+        out.line("private static final ApiKey[] ALL = values();").blank();
+        out.line("private final short id;");
         out.line("private final String apiName;");
         out.line("private final VersionRange versions;");
         out.line("private final VersionRange knownVersions;");
@@ -77,8 +86,9 @@ public final class ApiKeyEmitter {
 
     private void constructor() {
         out.blank();
-        out.open("ApiKey(String apiName, int lowest, int highest, int highestKnown, int flexibleFrom,"
+        out.open("ApiKey(int id, String apiName, int lowest, int highest, int highestKnown, int flexibleFrom,"
                 + " boolean onBroker, boolean onController)");
+        out.line("this.id = (short) id;");
         out.line("this.apiName = apiName;");
         out.line("this.versions = VersionRange.of(lowest, highest);");
         out.line("this.knownVersions = VersionRange.of(lowest, highestKnown);");
@@ -91,11 +101,18 @@ public final class ApiKeyEmitter {
     private void lookup() {
         out.blank().line("/** The API of an id, or null if there is none. */");
         out.open("public static ApiKey find(int id)");
-        out.line("return id >= 0 && id < BY_ID.length ? BY_ID[id] : null;").close();
+        List<MessageSpec> own = requests.stream().filter(ApiKeyEmitter::isOwn).toList();
+        out.open("return switch (id)");
+        for (MessageSpec request : own) {
+            out.line("case %d -> %s;", request.apiKey().orElseThrow(), JavaNames.constant(apiName(request)));
+        }
+        out.line("default -> id >= 0 && id < %d ? ALL[id] : null;", requests.size() - own.size());
+        out.close(";");
+        out.close();
     }
 
     private void accessors() {
-        method("The id in a request's header.", "short id", "(short) ordinal()");
+        method("The id in a request's header.", "short id", "id");
         method("The name as the protocol's documentation writes it.", "String apiName", "apiName");
         method(
                 "The versions that exist and are stable; empty for a withdrawn API.",
