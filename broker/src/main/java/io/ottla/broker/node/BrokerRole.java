@@ -46,7 +46,18 @@ final class BrokerRole {
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
         repair = new RepairWiring(node, network, service, replication, membership::epoch);
         stalls = new StallWiring(node, network, membership, partitions);
-        parts = List.of(partitions, groups, transactions, membership, stalls, traffic, replication, repair, network);
+        var logReports = new LogReportWiring(node, service);
+        parts = List.of(
+                partitions,
+                groups,
+                transactions,
+                membership,
+                stalls,
+                traffic,
+                replication,
+                repair,
+                logReports,
+                network);
     }
 
     /**

@@ -41,6 +41,10 @@ public final class WideRequest {
 
     /** The paths of all arrays in requests of {@code api} in this version, such as {@code /groups/topics}. */
     public static List<String> arrays(ApiKey api, int version) {
+        if (!ApiKeys.hasId(api.id())) {
+            // The arrays come from the schemas of Kafka, which lacks this API.
+            return List.of();
+        }
         List<String> found = new ArrayList<>();
         collectArrays(schema(api, version), "", found);
         return found;

@@ -1,6 +1,7 @@
 package io.ottla.controller.decide;
 
-import io.ottla.controller.image.DirectoryIds;
+import io.ottla.controller.decide.election.Elected;
+import io.ottla.controller.decide.election.LeaderChoice;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
 
 /**
  * Computes a partition's new leader and eligible leader replicas (ELR, KIP-966) from its replicas and in-sync replicas
@@ -21,46 +21,21 @@ import java.util.function.IntPredicate;
  *   <li>A reassignment ends when enough of its replicas are in the ISR ({@link Reassignment#isrWhenFinished}).
  *   <li>While the ISR is smaller than {@code min.insync.replicas}, replicas that leave the ISR join the ELR. They have
  *       all committed records. When the ISR is large enough again, the ELR becomes empty.
- *   <li>A leader that is in the ISR stays. Otherwise the first replica in the ISR leads. If the ISR is empty, the ELR
- *       is used instead.
- *   <li>If the ISR and the ELR are empty, the last known leader returns. If this leader has lost its log, the first
- *       other replica that returns leads ({@link PartitionUpdates#alterAfterLoss}). While its log has failed,
- *       the partition waits for the repair.
- *   <li>If these rules find no leader, and the election is {@link Election#UNCLEAN}, any replica may lead.
- *       In place of a failed log, the other last known leaders have priority.
+ *   <li>The {@link LeaderChoice} names the leader. Unless it comes from the ISR, it begins as the only in-sync replica.
+ *       After an unclean election, it is marked as recovering.
  * </ol>
  *
- * After an election by one of the last two rules, the leader is marked as recovering.
- *
  * @param partition the state before the change
- * @param uncleanShutdown a replica that may have lost committed records, and so cannot be in the ELR; -1 for none
- * @param acceptable true for the broker id of a replica that may lead
+ * @param doubted replicas that may have lost committed records, and so cannot be in the ELR
  */
 public record PartitionChange(
-        PartitionRegistration partition, Target target, int uncleanShutdown, IntPredicate acceptable, Rules rules) {
-
-    /** The kinds of elections. */
-    public enum Election {
-        /** Follows all rules of {@link PartitionChange} except the last one. */
-        CLEAN,
-        /** Like {@link #CLEAN}, but the partition's first replica has priority over the present leader. */
-        PREFERRED,
-        /**
-         * Follows all rules. Records may be lost. Allowed by {@code unclean.leader.election.enable}, or requested by an
-         * operator.
-         */
-        UNCLEAN
-    }
+        PartitionRegistration partition, Target target, ReplicaList doubted, LeaderChoice choice, Rules rules) {
 
     /**
      * @param hasElr the cluster uses eligible leader replicas
      * @param minIsr {@code min.insync.replicas}, capped at the number of replicas
      */
-    public record Rules(MetadataVersion version, boolean hasElr, int minIsr, Election election) {
-        Rules with(Election other) {
-            return new Rules(version, hasElr, minIsr, other);
-        }
-    }
+    public record Rules(MetadataVersion version, boolean hasElr, int minIsr) {}
 
     /**
      * The properties that the partition is to have. Its leader and its eligible leader replicas follow from them.
@@ -96,14 +71,12 @@ public record PartitionChange(
         }
     }
 
-    private record Elected(int leader, boolean unclean) {}
-
     /** The record of the change; empty when nothing changes. The caller must set the record's topic and partition. */
     public Optional<PartitionChangeRecord> record() {
         PartitionChangeRecord record = target.replicas()
                 .isrWhenFinished(target.isr())
                 .map(isr -> new Target(isr, target.replicas().finished(), target.recovery(), target.directories()))
-                .map(end -> new PartitionChange(partition, end, uncleanShutdown, acceptable, rules))
+                .map(end -> new PartitionChange(partition, end, doubted, choice, rules))
                 .orElse(this)
                 .settle();
         return isNothing(record) ? Optional.empty() : Optional.of(record);
@@ -111,22 +84,20 @@ public record PartitionChange(
 
     private PartitionChangeRecord settle() {
         ReplicaList newElr = eligible();
-        Elected elected = elect(newElr);
+        Elected elected = choice.elect(target.replicas().replicas(), partition.leader(), target.isr(), newElr);
         PartitionChangeRecord record = new PartitionChangeRecord();
         ReplicaList newIsr = target.isr();
         boolean leaderChanges = elected.leader() != partition.leader();
+        boolean startsAfresh = leaderChanges && elected.proof() != Elected.Proof.METADATA;
         if (leaderChanges) {
             record.leader(elected.leader());
-            if (newElr.contains(elected.leader())) {
+            if (startsAfresh || newElr.contains(elected.leader())) {
                 newIsr = ReplicaList.of(elected.leader());
-                newElr = newElr.without(elected.leader());
+                newElr = startsAfresh ? ReplicaList.EMPTY : newElr.without(elected.leader());
             }
-            if (elected.unclean()) {
-                newIsr = ReplicaList.of(elected.leader());
-                newElr = ReplicaList.EMPTY;
-                if (partition.leaderRecoveryState() != LeaderRecoveryState.RECOVERING) {
-                    record.leaderRecoveryState(LeaderRecoveryState.RECOVERING.code());
-                }
+            if (elected.proof() == Elected.Proof.NONE
+                    && partition.leaderRecoveryState() != LeaderRecoveryState.RECOVERING) {
+                record.leaderRecoveryState(LeaderRecoveryState.RECOVERING.code());
             }
         }
         newElr = rules.hasElr() ? newElr : ReplicaList.EMPTY;
@@ -134,8 +105,7 @@ public record PartitionChange(
             record.eligibleLeaderReplicas(newElr.toList());
         }
         boolean mayBeEmpty = rules.hasElr();
-        boolean forced = elected.unclean() && leaderChanges;
-        if (forced || ((mayBeEmpty || !newIsr.isEmpty()) && !newIsr.equals(partition.isr()))) {
+        if (startsAfresh || ((mayBeEmpty || !newIsr.isEmpty()) && !newIsr.equals(partition.isr()))) {
             record.isr(newIsr.toList());
         }
         bumpEpoch(record);
@@ -160,48 +130,9 @@ public record PartitionChange(
         ReplicaList candidates = partition.elr().union(partition.isr());
         return candidates
                 .filter(id -> !isr.contains(id)
-                        && id != uncleanShutdown
+                        && !doubted.contains(id)
                         && target.replicas().replicas().contains(id))
                 .sorted();
-    }
-
-    private Elected elect(ReplicaList elr) {
-        ReplicaList replicas = target.replicas().replicas();
-        if (rules.election() == Election.PREFERRED && mayLead(replicas.get(0), elr)) {
-            return new Elected(replicas.get(0), false);
-        }
-        if (mayLead(partition.leader(), elr)) {
-            return new Elected(partition.leader(), false);
-        }
-        ReplicaList clean = replicas.filter(id -> mayLead(id, elr));
-        if (!clean.isEmpty()) {
-            return new Elected(clean.get(0), false);
-        }
-        ReplicaList lastKnown = partition.lastKnownElr().filter(acceptable);
-        boolean isNoneComplete = rules.hasElr() && elr.isEmpty() && target.isr().isEmpty();
-        if (isNoneComplete && !lastKnown.isEmpty() && !awaitsRepair()) {
-            return new Elected(lastKnown.get(0), true);
-        }
-        if (rules.election() == Election.UNCLEAN) {
-            ReplicaList any = (awaitsRepair() ? lastKnown.union(replicas) : replicas).filter(acceptable);
-            if (!any.isEmpty()) {
-                return new Elected(any.get(0), true);
-            }
-        }
-        return new Elected(PartitionRegistration.NO_LEADER, false);
-    }
-
-    /** True if the log of the last known leader has failed. */
-    boolean awaitsRepair() {
-        ReplicaList lastKnown = partition.lastKnownElr();
-        return !lastKnown.isEmpty()
-                && partition.replicas().contains(lastKnown.get(0))
-                && target.directories().apply(lastKnown.get(0)).equals(DirectoryIds.LOST);
-    }
-
-    private boolean mayLead(int id, ReplicaList elr) {
-        ReplicaList isr = target.isr();
-        return (isr.contains(id) || (isr.isEmpty() && elr.contains(id))) && acceptable.test(id);
     }
 
     /**

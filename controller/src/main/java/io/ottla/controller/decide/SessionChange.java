@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.decide.election.LogReport;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
 
@@ -19,6 +20,8 @@ public sealed interface SessionChange {
         void take(Fenced fenced);
 
         void take(Removed removed);
+
+        void take(Reported reported, long nowMs);
     }
 
     void passTo(Receiver sessions, long endOffset, long nowMs);
@@ -77,6 +80,14 @@ public sealed interface SessionChange {
         @Override
         public void passTo(Receiver sessions, long endOffset, long nowMs) {
             sessions.take(this);
+        }
+    }
+
+    /** A broker has described its logs of partitions without a leader. */
+    record Reported(long brokerEpoch, List<LogReport> reports) implements SessionChange {
+        @Override
+        public void passTo(Receiver sessions, long endOffset, long nowMs) {
+            sessions.take(this, nowMs);
         }
     }
 

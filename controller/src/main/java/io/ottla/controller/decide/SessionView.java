@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.decide.election.ReportedLogs;
 import io.ottla.wire.io.Uuid;
 import java.util.OptionalLong;
 
@@ -36,4 +37,7 @@ public interface SessionView {
 
     /** True if a heartbeat since the broker's start has reported the failure of this data folder. */
     boolean hasFailed(int brokerId, Uuid directory);
+
+    /** The logs that brokers have reported to this controller. */
+    ReportedLogs logs();
 }

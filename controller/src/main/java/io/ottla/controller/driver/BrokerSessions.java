@@ -3,6 +3,7 @@ package io.ottla.controller.driver;
 import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.decide.SessionChange;
 import io.ottla.controller.decide.SessionView;
+import io.ottla.controller.decide.election.ReportedLogs;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.io.Uuid;
@@ -32,6 +33,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     private final int ownId;
     private final ControllerSettings.Sessions settings;
     private final ShortSessions shortSessions = new ShortSessions();
+    private final ReportedLogs logs = new ReportedLogs();
     private final Map<Integer, Session> sessions = new TreeMap<>();
     /** The metadata offset that each broker must reach before it is unfenced. The keys are broker ids. */
     private final Map<Integer, Long> registeredAt = new HashMap<>();
@@ -87,6 +89,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
      */
     public void activate(ClusterImage image, long nowMs) {
         shortSessions.activate(nowMs);
+        logs.takeOver(image.topics());
         for (BrokerRegistration broker : image.nodes().allBrokers()) {
             Session session = new Session(broker.epoch());
             session.fenced = broker.fenced();
@@ -132,6 +135,23 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
             session.inheritedAt = OptionalLong.empty();
         }
         session.failedDirs.addAll(heard.failedDirs());
+        if (areAllHeard()) {
+            logs.forgetTakeover();
+        }
+    }
+
+    private boolean areAllHeard() {
+        for (Session session : sessions.values()) {
+            if (session.isUnheard) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void take(SessionChange.Reported reported, long nowMs) {
+        logs.add(reported.reports(), reported.brokerEpoch(), nowMs);
     }
 
     @Override
@@ -217,6 +237,11 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     @Override
+    public ReportedLogs logs() {
+        return logs;
+    }
+
+    @Override
     public long lowestActiveOffset() {
         return sessions.values().stream()
                 .filter(Session::isActive)
@@ -262,6 +287,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     /** Moves all heartbeat times with the clock. {@code byMs} is negative if the clock was set back. */
     void clockWasSet(long byMs) {
         shortSessions.clockWasSet(byMs);
+        logs.clockWasSet(byMs);
         for (Session session : sessions.values()) {
             if (session.heardMs != NEVER) {
                 session.heardMs += byMs;

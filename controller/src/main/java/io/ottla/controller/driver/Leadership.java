@@ -37,6 +37,7 @@ final class Leadership {
     private final BrokerSessions sessions;
     private final long noOpIntervalMs;
     private final List<PeriodicCommand> periodic;
+    private final LogElections logElections;
     private final Deque<Burst> uncommitted = new ArrayDeque<>();
     private int uncommittedCommands;
     /** The commands of the open burst. Further commands still join it. */
@@ -63,6 +64,7 @@ final class Leadership {
         this.newest = committed;
         this.noOpIntervalMs = noOpIntervalMs;
         this.periodic = periodic;
+        this.logElections = new LogElections(sessions.logs());
     }
 
     int epoch() {
@@ -98,7 +100,7 @@ final class Leadership {
         open.add(pending);
     }
 
-    /** Fences brokers that are silent, runs periodic commands, and appends a record to a log that is idle. */
+    /** Fences brokers that are silent, runs periodic commands and elections, and appends a record to a log that is idle. */
     void runTimers(long nowMs) {
         Optional<BrokerSessions.Stale> stale = sessions.stale(nowMs);
         while (stale.isPresent()) {
@@ -112,6 +114,9 @@ final class Leadership {
             if (command.takeDue(nowMs)) {
                 execute(command.pending(), nowMs);
             }
+        }
+        if (logElections.isDue(nowMs)) {
+            execute(logElections.take(machine.image(), nowMs), nowMs);
         }
         machine.adjustTo(nowMs);
         if (nowMs >= nextNoOpMs()) {
@@ -132,7 +137,7 @@ final class Leadership {
         for (PeriodicCommand command : periodic) {
             nextMs = Math.min(nextMs, command.nextMs());
         }
-        return nextMs;
+        return Math.min(nextMs, logElections.nextMs());
     }
 
     /** Notes that the quorum itself has appended a record, such as a change of voters. */

@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.FeatureRange;
@@ -36,6 +37,7 @@ public final class DecidingCluster {
     private final FakeSessions sessions = new FakeSessions();
     private List<VersionedRecord> lastRecords = List.of();
     private TokenRules tokens = TokenRules.DISABLED;
+    private boolean heals;
     private long nextOffset;
 
     /** A cluster of the newest metadata.version, with eligible leader replicas. */
@@ -57,6 +59,12 @@ public final class DecidingCluster {
                     .featureLevel((short) 1));
         }
         return cluster;
+    }
+
+    /** Sets whether the brokers that register from now on report their logs. At first, they do not. */
+    public DecidingCluster healing(boolean isOn) {
+        heals = isOn;
+        return this;
     }
 
     /** Registers and unfences brokers, each with one data folder. */
@@ -98,6 +106,9 @@ public final class DecidingCluster {
 
     public RegisterBroker registration(int id, Uuid incarnation) {
         SortedMap<String, FeatureRange> features = new TreeMap<>(FeaturePolicy.CURRENT.supported());
+        if (heals) {
+            features.put(BrokerRegistration.HEALING_FEATURE, new FeatureRange((short) 0, (short) 1));
+        }
         return new RegisterBroker(
                 id,
                 CLUSTER_ID,

@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.decide.election.ReportedLogs;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ public final class FakeSessions implements SessionView {
     private final Map<Integer, Long> metadataOffsets = new TreeMap<>();
     private final Map<Integer, Long> validEpochs = new TreeMap<>();
     private final Map<Integer, List<Uuid>> failedDirs = new TreeMap<>();
+    private ReportedLogs logs = new ReportedLogs();
     private final Set<Integer> inherited = new TreeSet<>();
     /** The time of the next decision. Tests may change it. */
     public long nowMs = 1_000_000;
@@ -46,13 +48,15 @@ public final class FakeSessions implements SessionView {
                 metadataOffsets.remove(fenced.brokerId());
             }
             case SessionChange.Doubted doubted -> expire(doubted.brokerId());
+            case SessionChange.Reported reported -> logs.add(reported.reports(), reported.brokerEpoch(), nowMs);
             case SessionChange.Removed removed -> registeredAt.remove(removed.brokerId());
         }
     }
 
-    /** Forgets the failed folders, as a change of controller does. */
+    /** Forgets the failed folders and the reported logs, as a change of controller does. */
     public void changeController() {
         failedDirs.clear();
+        logs = new ReportedLogs();
         inherited.addAll(registeredAt.keySet());
     }
 
@@ -67,7 +71,7 @@ public final class FakeSessions implements SessionView {
 
     @Override
     public boolean isUnheard(int brokerId) {
-        return false;
+        return inherited.contains(brokerId);
     }
 
     @Override
@@ -96,6 +100,11 @@ public final class FakeSessions implements SessionView {
     @Override
     public boolean hasFailed(int brokerId, Uuid directory) {
         return failedDirs.getOrDefault(brokerId, List.of()).contains(directory);
+    }
+
+    @Override
+    public ReportedLogs logs() {
+        return logs;
     }
 
     private static OptionalLong optional(Long offset) {

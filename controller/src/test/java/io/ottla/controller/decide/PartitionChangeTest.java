@@ -2,7 +2,8 @@ package io.ottla.controller.decide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.controller.decide.PartitionChange.Election;
+import io.ottla.controller.decide.election.Election;
+import io.ottla.controller.decide.election.LeaderChoice;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
@@ -155,9 +156,12 @@ final class PartitionChangeTest {
             return new PartitionChange(
                             partition,
                             target,
-                            uncleanShutdown,
-                            acceptable::contains,
-                            new PartitionChange.Rules(new MetadataVersion(level), hasElr, minIsr, election))
+                            uncleanShutdown == -1 ? ReplicaList.EMPTY : ReplicaList.of(uncleanShutdown),
+                            new LeaderChoice(
+                                    election,
+                                    acceptable::contains,
+                                    new LeaderChoice.LastKnown(hasElr ? partition.lastKnownElr() : ReplicaList.EMPTY)),
+                            new PartitionChange.Rules(new MetadataVersion(level), hasElr, minIsr))
                     .record();
         }
 

@@ -40,6 +40,11 @@ public final class LogEpochs {
         return cache.epochForOffset(offset);
     }
 
+    /** All epochs, oldest first. The last one may have no records. */
+    public List<EpochEntry> entries() {
+        return cache.entries();
+    }
+
     EpochEndOffset endOf(int epoch, long logEndOffset) {
         return cache.endOffsetFor(epoch, logEndOffset);
     }

@@ -24,6 +24,7 @@ public final class ControlHandlers {
                 new AllocateProducerIdsHandler(controller),
                 new AlterPartitionHandler(controller),
                 new AssignReplicasToDirsHandler(controller),
+                new LogReportsHandler(controller),
                 new ControllerRegistrationHandler(controller));
     }
 }

@@ -8,6 +8,7 @@ import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.decide.partition.AlterPartition;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs;
+import io.ottla.controller.decide.partition.ReportLogs;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 
@@ -27,6 +28,9 @@ public interface BrokerCommands {
     void alterPartition(AlterPartition command, CommandReply<List<AlterPartition.Outcome>> reply);
 
     void assignReplicasToDirs(AssignReplicasToDirs command, CommandReply<List<ErrorCode>> reply);
+
+    /** Refused with UNSUPPORTED_VERSION, and not sent, if the active controller does not offer the request. */
+    void reportLogs(ReportLogs command, CommandReply<ReportLogs.Done> reply);
 
     /** For a single node: sends the commands straight to its own controller. */
     static BrokerCommands to(ActiveController controller) {
@@ -57,6 +61,11 @@ public interface BrokerCommands {
 
         @Override
         public void alterPartition(AlterPartition command, CommandReply<List<AlterPartition.Outcome>> reply) {
+            controller.submit(command, reply);
+        }
+
+        @Override
+        public void reportLogs(ReportLogs command, CommandReply<ReportLogs.Done> reply) {
             controller.submit(command, reply);
         }
 

@@ -15,6 +15,7 @@ import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.decide.RegisterController;
 import io.ottla.controller.decide.partition.AlterPartition;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs;
+import io.ottla.controller.decide.partition.ReportLogs;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
@@ -91,6 +92,11 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
     @Override
     public void alterPartition(AlterPartition command, CommandReply<List<AlterPartition.Outcome>> reply) {
         begin(command, timeoutMs -> PartitionMessages.inSyncReplicas(command, timeoutMs), reply, AWAITED_MS);
+    }
+
+    @Override
+    public void reportLogs(ReportLogs command, CommandReply<ReportLogs.Done> reply) {
+        begin(command, timeoutMs -> LogReportMessages.call(command, timeoutMs), reply, AWAITED_MS);
     }
 
     @Override

@@ -68,6 +68,7 @@ public final class ClusterEvents implements ImageListener {
         if (reports && !isOnlyBrokerDown(after)) {
             List<ChangedPartition> changed = delta.changedPartitions();
             addLeaderless(changed, events);
+            addByLogs(changed, after, events);
             addUnclean(changed, events);
         }
         return events;
@@ -116,11 +117,28 @@ public final class ClusterEvents implements ImageListener {
             }
         }
         if (!names.isEmpty()) {
+            String advice = complete.isEmpty()
+                    ? ". No replica is known to be complete. Start all their brokers"
+                    : ". Complete replicas are on the brokers " + complete
+                            + ". Start them, or look at their data folders";
             events.add(new Event(
                     Level.WARN,
                     "Partitions that can be neither read nor written: " + names.size() + ", such as " + names.getFirst()
-                            + ". Complete replicas are on the brokers " + complete
-                            + ". Start them, or look at their data folders"));
+                            + advice));
+        }
+    }
+
+    private static void addByLogs(List<ChangedPartition> changed, ClusterImage image, List<Event> events) {
+        List<ChangedPartition> elected = changed.stream()
+                .filter(partition -> ClusterHealth.isByLogs(partition, image))
+                .toList();
+        if (!elected.isEmpty()) {
+            ChangedPartition first = elected.getFirst();
+            events.add(new Event(
+                    Level.INFO,
+                    "Partitions whose logs were compared to elect a leader: " + elected.size() + ", such as "
+                            + first.name() + ", whose best log is on broker "
+                            + first.after().leader()));
         }
     }
 

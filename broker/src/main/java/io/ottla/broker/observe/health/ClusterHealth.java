@@ -5,11 +5,13 @@ import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.Metadata;
+import io.ottla.controller.decide.election.Ballot;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.ImageDelta.ChangedPartition;
 import io.ottla.controller.image.LeaderRecoveryState;
+import io.ottla.controller.image.NodesImage;
 import io.ottla.controller.image.PartitionRegistration;
 import java.util.function.Predicate;
 
@@ -22,11 +24,14 @@ public final class ClusterHealth implements ImageListener {
     private final Metadata metadata;
     private final int nodeId;
     private final Counter uncleanElections;
+    private final Counter electionsByLogs;
 
     public ClusterHealth(Metadata metadata, int nodeId, Metrics metrics) {
         this.metadata = metadata;
         this.nodeId = nodeId;
         this.uncleanElections = metrics.counter(MetricName.of("cluster_unclean_elections_total"));
+        this.electionsByLogs = metrics.counter(MetricName.of("cluster_elections_by_logs_total"));
+        metrics.gauge(MetricName.of("cluster_partitions_awaiting_logs"), () -> count(this::awaitsLogs));
         metrics.gauge(MetricName.of("cluster_active_controllers"), () -> isActive() ? 1 : 0);
         metrics.gauge(MetricName.of("cluster_fenced_brokers"), this::fencedBrokers);
         metrics.gauge(MetricName.of("cluster_offline_partitions"), () -> count(partition -> !partition.hasLeader()));
@@ -47,6 +52,14 @@ public final class ClusterHealth implements ImageListener {
                 : 0;
     }
 
+    /** True if a replica could lead, but the partition waits for others. */
+    private boolean awaitsLogs(PartitionRegistration partition) {
+        NodesImage nodes = metadata.image().nodes();
+        return !partition.hasLeader()
+                && Ballot.isPossible(partition, nodes)
+                && !Ballot.candidates(partition, nodes).isEmpty();
+    }
+
     private long count(Predicate<PartitionRegistration> test) {
         if (!isActive()) {
             return 0;
@@ -63,7 +76,20 @@ public final class ClusterHealth implements ImageListener {
             if (isUnclean(partition) && isActive()) {
                 uncleanElections.increment();
             }
+            if (isByLogs(partition, after) && isActive()) {
+                electionsByLogs.increment();
+            }
         }
+    }
+
+    /** True if a comparison of logs has given the partition a leader. */
+    static boolean isByLogs(ChangedPartition partition, ClusterImage image) {
+        PartitionRegistration before = partition.before();
+        if (before.hasLeader() || !partition.after().hasLeader() || !Ballot.isPossible(before, image.nodes())) {
+            return false;
+        }
+        return !image.features().hasEligibleLeaderReplicas()
+                || !before.isr().union(before.elr()).contains(partition.after().leader());
     }
 
     /** True if the new leader may lack committed records. It was neither in the ISR nor in the ELR. */

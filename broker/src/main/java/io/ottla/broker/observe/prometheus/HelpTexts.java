@@ -86,6 +86,12 @@ final class HelpTexts {
                     "cluster_preferred_replica_imbalance",
                     "Partitions that are not led by their first replica; only the active controller counts them"),
             entry(
+                    "cluster_partitions_awaiting_logs",
+                    "Partitions that wait for a replica that may have more records; only the active controller counts them"),
+            entry(
+                    "cluster_elections_by_logs_total",
+                    "Elections that compared the logs of replicas; only the active controller counts them"),
+            entry(
                     "cluster_unclean_elections_total",
                     "Elections of leaders that may lack committed records; only the active controller counts them"),
             entry(

@@ -7,6 +7,8 @@ import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
 import io.ottla.controller.decide.PartitionChange;
 import io.ottla.controller.decide.PartitionUpdates;
+import io.ottla.controller.decide.election.Ballot;
+import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.NodesImage;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
@@ -16,6 +18,7 @@ import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Controller command: records the data folders in which a broker keeps its replicas (KIP-858). If a replica's folder is
@@ -82,18 +85,45 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignme
             // A single node may report a move only after the failure, and has no other replica to elect.
             return ErrorCode.NONE;
         }
-        PartitionChange.Target target = PartitionChange.Target.of(partition)
-                .in(id -> id == brokerId ? assignment.directory() : partition.directoryOf(id));
-        NodesImage nodes = input.image().nodes();
-        if (!nodes.isOnline(brokerId, assignment.directory())) {
-            ReplicaList isr = partition.isr().without(brokerId);
-            updates.alter(topic, assignment.partitionId(), target.with(isr));
-        } else if (nodes.isOnline(brokerId, partition.directoryOf(brokerId))) {
-            updates.alter(topic, assignment.partitionId(), target);
-        } else {
-            // The old folder is gone. The replica has probably begun again with an empty log.
-            updates.alterAfterLoss(topic, assignment.partitionId(), target, brokerId);
-        }
+        move(topic, assignment, input.image().nodes(), updates);
         return ErrorCode.NONE;
+    }
+
+    private void move(TopicImage topic, Assignment assignment, NodesImage nodes, PartitionUpdates updates) {
+        int id = assignment.partitionId();
+        PartitionRegistration partition = topic.partition(id);
+        PartitionChange.Target moved = PartitionChange.Target.of(partition)
+                .in(replica -> replica == brokerId ? assignment.directory() : partition.directoryOf(replica));
+        PartitionChange.Target outOfSync = moved.with(partition.isr().without(brokerId));
+        Uuid former = partition.directoryOf(brokerId);
+        // A replica from LOST has its log. One from a folder that is gone has probably begun again with an empty log.
+        boolean wasLost = former.equals(DirectoryIds.LOST);
+        if (!nodes.isOnline(brokerId, assignment.directory())) {
+            updates.alter(topic, id, outOfSync);
+        } else if (nodes.isOnline(brokerId, former)
+                || (wasLost && nodes.broker(brokerId).heals())) {
+            // A broker that heals tells of lost records when it registers.
+            updates.alter(topic, id, moved);
+        } else if (Ballot.isPossible(partition, nodes)) {
+            updates.alter(topic, id, outOfSync, ReplicaList.of(brokerId));
+        } else if (wasLost || heirs(partition, nodes).isEmpty()) {
+            updates.alter(topic, id, outOfSync.isr().isEmpty() ? moved : outOfSync, ReplicaList.of(brokerId));
+        } else {
+            updates.passOver(topic, id, outOfSync, brokerId, heirs(partition, nodes));
+        }
+    }
+
+    /** The other replicas that have the most records, as far as the metadata tells. */
+    private ReplicaList heirs(PartitionRegistration partition, NodesImage nodes) {
+        ReplicaList others = partition.replicas().filter(id -> nodes.broker(id) != null);
+        return Stream.of(
+                        partition.lastKnownElr(),
+                        partition.isr().union(partition.elr()),
+                        others.filter(id -> !partition.addingReplicas().contains(id)),
+                        others.filter(id -> !partition.isOnlyTarget(id) || nodes.isActive(id)))
+                .map(group -> group.without(brokerId))
+                .filter(group -> !group.isEmpty())
+                .findFirst()
+                .orElse(ReplicaList.EMPTY);
     }
 }

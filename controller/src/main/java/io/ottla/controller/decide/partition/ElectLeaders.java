@@ -4,8 +4,11 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
-import io.ottla.controller.decide.PartitionChange;
 import io.ottla.controller.decide.PartitionUpdates;
+import io.ottla.controller.decide.election.Ballot;
+import io.ottla.controller.decide.election.Elected;
+import io.ottla.controller.decide.election.Election;
+import io.ottla.controller.decide.election.PartitionId;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.ErrorCode;
@@ -20,11 +23,16 @@ import java.util.Optional;
  */
 public record ElectLeaders(Kind kind, Optional<List<Wanted>> wanted) implements Command<List<ElectLeaders.Outcome>> {
 
+    /** Brokers repeat a client's request after this error, so the client just waits. */
+    private static final ApiError REPORTS_DUE = new ApiError(
+            ErrorCode.NOT_CONTROLLER,
+            "Some running replicas have not reported their logs yet. Try again in a few seconds.");
+
     /** The replicas that may become leader. */
     public enum Kind {
         /** The first replica in the partition's list, if it is in sync. */
         PREFERRED,
-        /** Any active replica, even if records are lost. Only for partitions without a leader. */
+        /** The active replica with the best log, even if records are lost. Only for partitions without a leader. */
         UNCLEAN
     }
 
@@ -44,39 +52,43 @@ public record ElectLeaders(Kind kind, Optional<List<Wanted>> wanted) implements 
     @Override
     public Decision<List<Outcome>> decide(DecisionInput input) {
         PartitionUpdates updates = new PartitionUpdates(input);
+        Ballots ballots = new Ballots(input, updates);
         List<Outcome> outcomes = new ArrayList<>();
         if (wanted.isPresent()) {
             for (Wanted one : wanted.get()) {
-                outcomes.add(elect(one, input.image().topics().topic(one.topic()), updates));
+                outcomes.add(elect(one, input.image().topics().topic(one.topic()), ballots));
             }
         } else {
-            input.image().topics().all().forEach(topic -> outcomes.add(electWhereNeeded(topic, updates)));
+            input.image().topics().all().forEach(topic -> outcomes.add(electWhereNeeded(topic, ballots)));
         }
-        return Decision.of(updates.records(), outcomes);
+        boolean isEarly = outcomes.stream()
+                .flatMap(outcome -> outcome.partitions().stream())
+                .anyMatch(result -> result.error().equals(Optional.of(REPORTS_DUE)));
+        return isEarly ? new Decision.Rejected<>(REPORTS_DUE) : Decision.of(updates.records(), outcomes);
     }
 
-    private Outcome elect(Wanted one, TopicImage topic, PartitionUpdates updates) {
+    private Outcome elect(Wanted one, TopicImage topic, Ballots ballots) {
         List<Result> results = new ArrayList<>();
         for (int partition : one.partitions()) {
             Optional<ApiError> error = topic == null
                     ? error(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic " + one.topic() + " does not exist.")
-                    : elect(topic, partition, updates);
+                    : elect(topic, partition, ballots);
             results.add(new Result(partition, error));
         }
         return new Outcome(one.topic(), results);
     }
 
-    private Outcome electWhereNeeded(TopicImage topic, PartitionUpdates updates) {
+    private Outcome electWhereNeeded(TopicImage topic, Ballots ballots) {
         List<Result> results = new ArrayList<>();
         topic.partitions().forEach((id, partition) -> {
             if (isNeeded(partition)) {
-                results.add(new Result(id, elect(topic, id, updates)));
+                results.add(new Result(id, elect(topic, id, ballots)));
             }
         });
         return new Outcome(topic.name(), results);
     }
 
-    private Optional<ApiError> elect(TopicImage topic, int id, PartitionUpdates updates) {
+    private Optional<ApiError> elect(TopicImage topic, int id, Ballots ballots) {
         PartitionRegistration partition = topic.partition(id);
         if (partition == null) {
             return error(
@@ -88,14 +100,26 @@ public record ElectLeaders(Kind kind, Optional<List<Wanted>> wanted) implements 
         }
         return switch (kind) {
             case PREFERRED ->
-                updates.elect(topic, id, PartitionChange.Election.PREFERRED)
+                ballots.updates().elect(topic, id, Election.PREFERRED)
                         ? Optional.empty()
                         : error(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE, null);
-            case UNCLEAN ->
-                updates.elect(topic, id, PartitionChange.Election.UNCLEAN)
-                        ? Optional.empty()
-                        : error(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, null);
+            case UNCLEAN -> electUncleanly(topic, id, ballots);
         };
+    }
+
+    private static Optional<ApiError> electUncleanly(TopicImage topic, int id, Ballots ballots) {
+        Optional<Ballot> ballot = ballots.of(new PartitionId(topic.id(), id));
+        if (ballot.isEmpty()
+                || Ballot.candidates(
+                                topic.partition(id), ballots.input().image().nodes())
+                        .isEmpty()) {
+            return ballots.updates().elect(topic, id, Election.UNCLEAN)
+                    ? Optional.empty()
+                    : error(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, null);
+        }
+        Optional<Elected> winner = ballot.get().result(Election.UNCLEAN);
+        winner.ifPresent(elected -> ballots.updates().install(topic, id, elected));
+        return winner.isPresent() ? Optional.empty() : Optional.of(REPORTS_DUE);
     }
 
     private boolean isNeeded(PartitionRegistration partition) {

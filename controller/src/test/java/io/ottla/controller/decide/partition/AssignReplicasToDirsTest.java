@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the controller learns where a broker keeps its replicas. */
+/** Tests how the controller learns where a broker keeps its replicas. These brokers do not report their logs. */
 final class AssignReplicasToDirsTest {
     private static final Uuid FIRST = DecidingCluster.directory(1);
     private static final Uuid SECOND = new Uuid(99, 77);
@@ -352,17 +352,6 @@ final class AssignReplicasToDirsTest {
     }
 
     @Test
-    void aFormerEligibleReplicaLeadsIfTheLastLeadersLogIsBeyondRepair() {
-        Uuid other = failLeaderAndRestartEligibleReplica();
-        restartWithoutCleanStop(1);
-
-        assign(new Uuid(55, 66), other, 0);
-        assign(FIRST, other, 0);
-
-        assertThat(cluster.partition("u", 0).leader()).isEqualTo(2);
-    }
-
-    @Test
     void aFormerEligibleReplicaWaitsForTheRepairOfTheLastLeadersLog() {
         Uuid other = failLeaderAndRestartEligibleReplica();
         restartWithoutCleanStop(1);
@@ -371,15 +360,6 @@ final class AssignReplicasToDirsTest {
         assign(FIRST, other, 0);
 
         assertThat(cluster.partition("u", 0).leader()).isEqualTo(1);
-    }
-
-    @Test
-    void anUncleanElectionPrefersAFormerEligibleReplica() {
-        failLeaderAndRestartEligibleReplica();
-
-        cluster.accept(new ElectLeaders(ElectLeaders.Kind.UNCLEAN, Optional.empty()));
-
-        assertThat(cluster.partition("u", 0).leader()).isEqualTo(2);
     }
 
     private void restartWithoutCleanStop(int broker) {

@@ -1,0 +1,173 @@
+package io.ottla.broker.control.report;
+
+import io.ottla.broker.control.link.BrokerCommands;
+import io.ottla.broker.shard.Shard;
+import io.ottla.controller.CommandReply;
+import io.ottla.controller.ImageListener;
+import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.decide.election.LogReport;
+import io.ottla.controller.decide.election.PartitionId;
+import io.ottla.controller.decide.partition.ReportLogs;
+import io.ottla.controller.image.BrokerRegistration;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ImageDelta;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.TopicImage;
+import io.ottla.controller.image.TopicsImage;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.Uuid;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Reports this broker's logs of partitions that have no leader. A log is reported again after each change of its
+ * partition, and to each new controller. A fenced broker reports nothing, since it could not lead. One request is under
+ * way at a time. The state belongs to one shard.
+ */
+public final class LogReporter implements ImageListener {
+    /** The highest number of logs in one request. Heartbeats use the same connection. */
+    static final int LOGS_MAX = 1_000;
+
+    static final int RETRY_MS = 250;
+
+    private final Shard owner;
+    private final BrokerCommands controller;
+    private final Logs logs;
+    private final int brokerId;
+    private final Uuid incarnationId;
+    private final SequencedSet<PartitionId> unreported = new LinkedHashSet<>();
+    private boolean isBusy;
+
+    /** Written by the controller's thread. */
+    private volatile ClusterImage newest;
+
+    /** This broker's logs. */
+    @FunctionalInterface
+    public interface Logs {
+        /** Calls {@code then}, on any thread, with the reports of the logs that are open and have stopped changing. */
+        void describe(List<PartitionId> partitions, TopicsImage topics, Consumer<List<LogReport>> then);
+    }
+
+    /** @param incarnationId the id of this start of the broker */
+    public LogReporter(Shard owner, BrokerCommands controller, Logs logs, int brokerId, Uuid incarnationId) {
+        this.owner = owner;
+        this.controller = controller;
+        this.logs = logs;
+        this.brokerId = brokerId;
+        this.incarnationId = incarnationId;
+    }
+
+    @Override
+    public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+        newest = after;
+        if (after.topics().counts().leaderless() == 0 || !isActive(after)) {
+            return;
+        }
+        boolean isAllNews =
+                !isActive(before) || before.applied().epoch() != after.applied().epoch();
+        if (isAllNews || !delta.topics().isEmpty()) {
+            owner.sendEvenIfFull(turn -> {
+                if (isAllNews) {
+                    after.topics().all().forEach(this::noteAll);
+                } else {
+                    delta.topics().values().forEach(this::note);
+                }
+                send();
+            });
+        }
+    }
+
+    private void note(ImageDelta.TopicDelta change) {
+        switch (change) {
+            case ImageDelta.Created created -> noteAll(created.topic());
+            case ImageDelta.Changed changed -> note(changed.after(), changed.partitions());
+            case ImageDelta.Deleted deleted -> {}
+        }
+    }
+
+    private void noteAll(TopicImage topic) {
+        note(topic, topic.partitions().keySet());
+    }
+
+    private void note(TopicImage topic, Set<Integer> partitions) {
+        for (int partition : partitions) {
+            if (!topic.partition(partition).hasLeader()) {
+                unreported.add(new PartitionId(topic.id(), partition));
+            }
+        }
+    }
+
+    private boolean isActive(ClusterImage image) {
+        BrokerRegistration own = image.nodes().broker(brokerId);
+        return own != null && own.isActive() && own.incarnationId().equals(incarnationId);
+    }
+
+    private boolean needsReport(PartitionId id, ClusterImage image) {
+        PartitionRegistration partition = id.in(image.topics());
+        return partition != null
+                && !partition.hasLeader()
+                && partition.replicas().size() > 1
+                && partition.replicas().contains(brokerId)
+                && image.nodes().isOnline(brokerId, partition.directoryOf(brokerId));
+    }
+
+    private void send() {
+        ClusterImage image = newest;
+        if (isBusy || !isActive(image)) {
+            return;
+        }
+        List<PartitionId> next = new ArrayList<>();
+        while (next.size() < LOGS_MAX && !unreported.isEmpty()) {
+            PartitionId id = unreported.removeFirst();
+            if (needsReport(id, image)) {
+                next.add(id);
+            }
+        }
+        if (!next.isEmpty()) {
+            isBusy = true;
+            long brokerEpoch = image.nodes().broker(brokerId).epoch();
+            logs.describe(
+                    next, image.topics(), reports -> submit(new ReportLogs(brokerId, brokerEpoch, reports), next));
+        }
+    }
+
+    private void submit(ReportLogs command, List<PartitionId> wanted) {
+        if (command.reports().isEmpty()) {
+            ended(wanted);
+            return;
+        }
+        controller.reportLogs(command, new CommandReply<>() {
+            @Override
+            public void done(ReportLogs.Done taken) {
+                Set<PartitionId> left = new LinkedHashSet<>(wanted);
+                command.reports().forEach(report -> left.remove(report.id()));
+                ended(left);
+            }
+
+            @Override
+            public void refused(ApiError error) {
+                // A controller that does not offer the request elects without reports.
+                ended(error.code() == ErrorCode.UNSUPPORTED_VERSION ? List.of() : wanted);
+            }
+        });
+    }
+
+    /** Goes on with the next request, and tries the partitions in {@code left} again later. Called from any thread. */
+    private void ended(Collection<PartitionId> left) {
+        owner.sendEvenIfFull(turn -> {
+            if (!left.isEmpty()) {
+                turn.timers().at(turn.nowMs() + RETRY_MS, nowMs -> {
+                    unreported.addAll(left);
+                    send();
+                });
+            }
+            isBusy = false;
+            send();
+        });
+    }
+}

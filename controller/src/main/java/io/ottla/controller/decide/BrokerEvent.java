@@ -1,0 +1,76 @@
+package io.ottla.controller.decide;
+
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.ReplicaList;
+import io.ottla.wire.io.Uuid;
+
+/** A change of a broker, as its partitions see it. The image does not show the change yet. */
+sealed interface BrokerEvent {
+    int brokerId();
+
+    boolean concerns(PartitionRegistration partition);
+
+    /** True if the broker's replicas may lead afterwards. Otherwise they leave the in-sync replicas. */
+    default boolean mayLead() {
+        return false;
+    }
+
+    /** The replicas that may have lost committed records. */
+    default ReplicaList doubted() {
+        return ReplicaList.EMPTY;
+    }
+
+    /** The broker is unfenced. */
+    record Comes(int brokerId) implements BrokerEvent {
+        @Override
+        public boolean concerns(PartitionRegistration partition) {
+            return !partition.hasLeader();
+        }
+
+        @Override
+        public boolean mayLead() {
+            return true;
+        }
+    }
+
+    /**
+     * The broker must stop leading, and keeps its records. Partitions without a leader stay as they are, so that the
+     * broker may lead them when it returns.
+     */
+    record Goes(int brokerId) implements BrokerEvent {
+        @Override
+        public boolean concerns(PartitionRegistration partition) {
+            return partition.hasLeader() && partition.isr().contains(brokerId);
+        }
+    }
+
+    /** The broker is removed from the cluster. */
+    record Removed(int brokerId) implements BrokerEvent {
+        @Override
+        public boolean concerns(PartitionRegistration partition) {
+            return partition.isr().contains(brokerId) || partition.elr().contains(brokerId);
+        }
+    }
+
+    /** The broker registers after a crash, or after another loss of records. */
+    record Crashed(int brokerId) implements BrokerEvent {
+        @Override
+        public boolean concerns(PartitionRegistration partition) {
+            return partition.isr().contains(brokerId) || partition.elr().contains(brokerId);
+        }
+
+        @Override
+        public ReplicaList doubted() {
+            return ReplicaList.of(brokerId);
+        }
+    }
+
+    /** One of the broker's data folders has failed. */
+    record FolderFailed(int brokerId, Uuid directory) implements BrokerEvent {
+        @Override
+        public boolean concerns(PartitionRegistration partition) {
+            return partition.replicas().contains(brokerId)
+                    && partition.directoryOf(brokerId).equals(directory);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.ottla.controller.decide.election;
+
+import io.ottla.controller.image.NodesImage;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.ReplicaList;
+import io.ottla.storage.log.LogTrust;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides if the reported logs of a partition are enough to elect a leader. The time that the partition waits for the
+ * missing replicas depends on what they may have:
+ *
+ * <pre>
+ *                                                          missing replicas are down   one is starting
+ *   the election is unclean, or the last leader is
+ *     whole and still in sync (clusters without ELR)       no wait                     10 s
+ *   all committed records are there, two logs are whole    10 s                        30 s
+ *   no missing replica is in sync or eligible, and
+ *     all committed records are there                      30 s                        30 s
+ *     the last leader's log is not known to be short       5 minutes                   no limit
+ *   otherwise                                              no limit                    no limit
+ * </pre>
+ *
+ * A proof that all committed records are there does not end the wait at once. A log that counts as whole may have lost
+ * its end unnoticed, and nodes that are started together come up some seconds apart.
+ *
+ * @param minIsr {@code min.insync.replicas}, capped at the number of replicas
+ * @param logs the reports of the replicas that can lead now, in the order of the replicas
+ * @param waitedMs the time since the last of these reports
+ */
+public record Ballot(
+        PartitionRegistration partition, int minIsr, List<LogSummary> logs, Missing missing, long waitedMs) {
+    private static final long SHORT_WAIT_MS = 10_000;
+    private static final long LONGER_WAIT_MS = 30_000;
+    private static final long LONGEST_WAIT_MS = 300_000;
+    private static final long NO_LIMIT = Long.MAX_VALUE;
+
+    /**
+     * The replicas without a report.
+     *
+     * @param isStarting true if one of them runs, and will probably report
+     * @param wentWithReporter true if none of them was heard since a time when a reporting replica was in sync or
+     *     eligible, as after a crash of all nodes. They have then had no chance to commit records on their own
+     */
+    public record Missing(ReplicaList replicas, boolean isStarting, boolean wentWithReporter) {}
+
+    /** Tells if the partition's logs can be compared: it has several, and each of their brokers reports them. */
+    public static boolean isPossible(PartitionRegistration partition, NodesImage nodes) {
+        ReplicaList replicas = partition.replicas();
+        return replicas.size() > 1
+                && replicas.filter(id ->
+                                nodes.broker(id) != null && !nodes.broker(id).heals())
+                        .isEmpty();
+    }
+
+    /** The replicas that can lead now. */
+    public static ReplicaList candidates(PartitionRegistration partition, NodesImage nodes) {
+        return partition.replicas().filter(id -> nodes.isActive(id) && nodes.isOnline(id, partition.directoryOf(id)));
+    }
+
+    /** The new leader; empty while the partition waits. */
+    public Optional<Elected> result(Election election) {
+        if (logs.isEmpty()) {
+            return Optional.empty();
+        }
+        LogSummary best = new LogChoice(logs, lastLeader()).best();
+        return waitedMs >= waitMs(best, election)
+                ? Optional.of(new Elected(best.replica(), isComplete(best) ? Elected.Proof.LOGS : Elected.Proof.NONE))
+                : Optional.empty();
+    }
+
+    private long waitMs(LogSummary best, Election election) {
+        if (missing.replicas().isEmpty()) {
+            return 0;
+        }
+        if (election == Election.UNCLEAN
+                || (containsLastLeader(best) && partition.isr().contains(lastLeader()))) {
+            return missing.isStarting() ? SHORT_WAIT_MS : 0;
+        }
+        boolean isPresumedComplete = missing.wentWithReporter() && wholeLogs() == logs.size() && containsAll(best);
+        if ((isComplete(best) || isPresumedComplete) && wholeLogs() >= 2) {
+            return missing.isStarting() ? LONGER_WAIT_MS : SHORT_WAIT_MS;
+        }
+        if (!partition
+                .isr()
+                .union(partition.elr())
+                .filter(missing.replicas()::contains)
+                .isEmpty()) {
+            return NO_LIMIT;
+        }
+        if (isComplete(best)) {
+            return LONGER_WAIT_MS;
+        }
+        boolean isLastLeaderBack =
+                logs.stream().anyMatch(log -> log.replica() == lastLeader() && log.trust() != LogTrust.SHORT);
+        return isLastLeaderBack && !missing.isStarting() ? LONGEST_WAIT_MS : NO_LIMIT;
+    }
+
+    /**
+     * Tells if {@code best} has all committed records. The last leader had them all. And each of them reached {@code
+     * minIsr} replicas, so it is in a whole log if fewer than {@code minIsr} logs are in doubt.
+     */
+    private boolean isComplete(LogSummary best) {
+        return containsLastLeader(best) || (partition.replicas().size() - wholeLogs() < minIsr && containsAll(best));
+    }
+
+    private boolean containsLastLeader(LogSummary best) {
+        return logs.stream().anyMatch(log -> log.replica() == lastLeader() && log.isWhole() && log.isPrefixOf(best));
+    }
+
+    private boolean containsAll(LogSummary best) {
+        return logs.stream().allMatch(log -> log.isPrefixOf(best));
+    }
+
+    /** Leaves out the replicas that a reassignment adds: with fewer replicas, fewer copies may have been enough. */
+    private long wholeLogs() {
+        return logs.stream()
+                .filter(log -> log.isWhole() && !partition.addingReplicas().contains(log.replica()))
+                .count();
+    }
+
+    /** Without eligible leader replicas, the last leader stays in the ISR. */
+    private int lastLeader() {
+        ReplicaList known = partition.lastKnownElr().isEmpty() ? partition.isr() : partition.lastKnownElr();
+        return known.size() == 1 ? known.get(0) : PartitionRegistration.NO_LEADER;
+    }
+}

@@ -1,0 +1,67 @@
+package io.ottla.controller.decide.partition;
+
+import io.ottla.controller.decide.DecisionInput;
+import io.ottla.controller.decide.PartitionUpdates;
+import io.ottla.controller.decide.SessionView;
+import io.ottla.controller.decide.election.Ballot;
+import io.ottla.controller.decide.election.LogSummary;
+import io.ottla.controller.decide.election.PartitionId;
+import io.ottla.controller.decide.election.ReportedLogs;
+import io.ottla.controller.image.BrokerRegistration;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.ReplicaList;
+import java.util.List;
+import java.util.Optional;
+
+/** Fills in the {@link Ballot} of a partition from the metadata, the brokers' sessions and their reports. */
+record Ballots(DecisionInput input, PartitionUpdates updates) {
+
+    /** Empty unless the partition exists, has no leader, and its logs can be compared. */
+    Optional<Ballot> of(PartitionId id) {
+        ClusterImage image = input.image();
+        PartitionRegistration partition = id.in(image.topics());
+        if (partition == null || partition.hasLeader() || !Ballot.isPossible(partition, image.nodes())) {
+            return Optional.empty();
+        }
+        List<ReportedLogs.Entry> entries = Ballot.candidates(partition, image.nodes()).toList().stream()
+                .flatMap(replica -> input.sessions().logs().of(id, replica, image).stream())
+                .toList();
+        List<LogSummary> logs =
+                entries.stream().map(entry -> entry.report().log()).toList();
+        long lastMs =
+                entries.stream().mapToLong(ReportedLogs.Entry::arrivedMs).max().orElse(input.nowMs());
+        int minIsr = Math.min(
+                updates.minIsr(image.topics().topic(id.topicId())),
+                partition.replicas().size());
+        return Optional.of(
+                new Ballot(partition, minIsr, logs, missing(id, partition, logs), Math.max(0, input.nowMs() - lastMs)));
+    }
+
+    /** The only target of a reassignment has never been in sync. It is awaited only if it runs. */
+    private Ballot.Missing missing(PartitionId id, PartitionRegistration partition, List<LogSummary> logs) {
+        ReplicaList reporters =
+                ReplicaList.from(logs.stream().map(LogSummary::replica).toList());
+        ReplicaList silent = partition.replicas().filter(replica -> !reporters.contains(replica));
+        ReplicaList starting = silent.filter(replica -> isOnline(replica, partition) && runs(replica));
+        ReplicaList awaited = silent.filter(replica -> starting.contains(replica) || !partition.isOnlyTarget(replica));
+        SessionView sessions = input.sessions();
+        boolean wentWithReporter = awaited.filter(sessions::isUnheard).equals(awaited)
+                && !sessions.logs()
+                        .completeAtTakeover(id)
+                        .filter(reporters::contains)
+                        .isEmpty();
+        return new Ballot.Missing(awaited, !starting.isEmpty(), wentWithReporter);
+    }
+
+    private boolean isOnline(int replica, PartitionRegistration partition) {
+        return input.image().nodes().isOnline(replica, partition.directoryOf(replica));
+    }
+
+    /** A broker that opens its logs is fenced, but sends heartbeats. */
+    private boolean runs(int brokerId) {
+        BrokerRegistration broker = input.image().nodes().broker(brokerId);
+        return !broker.inControlledShutdown()
+                && (!broker.fenced() || input.sessions().isValid(brokerId, broker.epoch(), input.nowMs()));
+    }
+}
