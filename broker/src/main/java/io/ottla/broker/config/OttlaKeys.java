@@ -31,7 +31,11 @@ final class OttlaKeys {
     /** Which compressed batches are unpacked to check their records. */
     static final String COMPRESSION_CHECK = "ottla.compression.check";
 
+    /** How often a broker of a cluster reads all its records to find damage; 0 for never. */
+    static final String SCRUB_INTERVAL_MS = "ottla.scrub.interval.ms";
+
     private static final Set<String> ALL = Set.of(
+            SCRUB_INTERVAL_MS,
             DISK_RESERVE_BYTES,
             METRICS_LISTENER,
             METRICS_SERIES_MAX,
@@ -41,6 +45,7 @@ final class OttlaKeys {
             COMPRESSION_CHECK);
 
     private static final int DEFAULT_SERIES_MAX = 100;
+    private static final long WEEK_MS = 7 * 24 * 60 * 60 * 1000L;
 
     private OttlaKeys() {}
 
@@ -63,6 +68,11 @@ final class OttlaKeys {
         return text != null
                 ? Optional.of(endpoint(METRICS_LISTENER, text, "host:port, or :port for every address"))
                 : Optional.empty();
+    }
+
+    static long scrubIntervalMs(Map<String, String> given) {
+        return number(given, SCRUB_INTERVAL_MS, "a whole number of milliseconds, or 0 for never")
+                .orElse(WEEK_MS);
     }
 
     static int metricsSeriesMax(Map<String, String> given) {

@@ -88,6 +88,11 @@ public record Settings(
         return OttlaKeys.compressionCheck(configs.given());
     }
 
+    /** The interval at which a broker of a cluster reads all its records to find damage; 0 for never. */
+    public long scrubIntervalMs() {
+        return OttlaKeys.scrubIntervalMs(configs.given());
+    }
+
     /** Settings for a broker inside this JVM: a free port of the loopback address, and a temporary folder. */
     public static Settings embedded() {
         return builder().listen("localhost", 0).temporaryData().build();

@@ -151,6 +151,7 @@ final class SettingsReader {
         PortWatchSettings.check(given);
         BrokerSettings broker = BrokerSettings.of(values);
         OttlaKeys.compressionCheck(given);
+        OttlaKeys.scrubIntervalMs(given);
         int metricsSeriesMax = OttlaKeys.metricsSeriesMax(given);
         GroupCoordinatorSettings groups = GroupCoordinatorSettings.of(values, given);
         TransactionCoordinatorSettings transactions = TransactionCoordinatorSettings.of(values, given);

@@ -47,6 +47,7 @@ final class BrokerRole {
         repair = new RepairWiring(node, network, service, replication, membership::epoch);
         stalls = new StallWiring(node, network, membership, partitions);
         var logReports = new LogReportWiring(node, service);
+        var scrub = new ScrubWiring(node, service.partitions());
         parts = List.of(
                 partitions,
                 groups,
@@ -56,6 +57,7 @@ final class BrokerRole {
                 traffic,
                 replication,
                 repair,
+                scrub,
                 logReports,
                 network);
     }

@@ -2,6 +2,7 @@ package io.ottla.storage.compaction;
 
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.Damage;
 import io.ottla.storage.segment.LegacyMessage;
 import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.wire.batch.LegacyBatch;
@@ -127,6 +128,7 @@ final class BatchSource {
     }
 
     private CorruptLogException damaged(String found) {
-        return new CorruptLogException("No good batch at position " + next + " of " + path + ": " + found);
+        return new CorruptLogException(
+                Damage.at(nextOffset, "No good batch at position " + next + " of " + path + ": " + found));
     }
 }

@@ -50,6 +50,11 @@ public final class LeaderEpochCache {
         return true;
     }
 
+    /** True if the epoch of one batch breaks the order that the epochs of its two neighbours keep. */
+    public static boolean standsOut(int before, int epoch, int after) {
+        return before <= after && (epoch < before || epoch > after);
+    }
+
     private static boolean contradicts(EpochEntry earlier, int epoch, long startOffset) {
         return earlier.epoch() >= epoch || earlier.startOffset() >= startOffset;
     }

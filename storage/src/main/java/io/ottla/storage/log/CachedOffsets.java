@@ -74,6 +74,13 @@ final class CachedOffsets {
         this.writtenBeforeFrom = endOffset;
     }
 
+    /** Counts nothing before {@code endOffset}, the log's end, as cached any more. */
+    void forget(long endOffset) {
+        stretches = List.of();
+        writtenFrom = endOffset;
+        writtenBeforeFrom = endOffset;
+    }
+
     /** Notes that the records from {@code fromOffset} to the log's end were just written. */
     void noteWritten(long fromOffset, long now) {
         if (now > age) {

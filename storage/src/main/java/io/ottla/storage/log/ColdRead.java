@@ -1,14 +1,17 @@
 package io.ottla.storage.log;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.NoPermissionException;
+import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.Damage;
 import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentCheck;
 import io.ottla.storage.segment.SegmentFacts;
-import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -31,8 +34,8 @@ import org.slf4j.LoggerFactory;
  * records in memory.
  */
 public final class ColdRead {
-    /** The segment's log file, opened twice, and its offset index. */
-    private static final int OPEN_FILES = 3;
+    /** The segment's log file and its offset index. */
+    private static final int OPEN_FILES = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(ColdRead.class);
 
@@ -43,15 +46,26 @@ public final class ColdRead {
     private long toOffset;
     private int readBytes;
     private int goodBytes;
-    private String damage;
+    private long nextOffset;
+    private Optional<Damage> damage = Optional.empty();
+
+    /** The extent of a check. */
+    public enum Check {
+        /** Finds the batches that a client cannot read. For a log without other replicas. */
+        RECORDS,
+        /** Also finds wrong leader epochs and missing files, and ends before known damage, which may be a hole. */
+        REPLICA,
+        /** Also counts an error of the disk as damage, such as a bad sector. For reads that the owner does not repeat. */
+        SCRUB
+    }
 
     /**
      * The segment to read.
      *
-     * @param segmentEndOffset all offsets of the segment are lower
      * @param rewrites how often the log's files had been compacted or truncated when the read was created
      */
-    record Source(Disk disk, Path folder, SegmentFacts segment, long segmentEndOffset, long rewrites) {}
+    record Source(
+            Disk disk, Path folder, SegmentFacts segment, SegmentCheck.Expected expected, Check check, long rewrites) {}
 
     ColdRead(Source source, long fromOffset, int maxBytes, int aheadBytes) {
         this.source = source;
@@ -60,43 +74,78 @@ public final class ColdRead {
         this.aheadBytes = aheadBytes;
         this.toOffset = fromOffset;
         this.goodBytes = maxBytes;
+        this.nextOffset = fromOffset;
     }
 
     /**
-     * Reads, and waits for the disk. If a batch is damaged, {@link #damage} describes the damage. Other errors are only
-     * logged, since the log's owner reads the same batches again.
+     * Reads, and waits for the disk. Errors other than {@link #damage} are only logged, since the log's owner reads the
+     * same batches again.
      */
     public void run() {
-        FilePool files = FilePool.forOneTask(source.disk(), OPEN_FILES);
-        LogSegment view = new LogSegment(files, source.folder(), source.segment(), 0, 0);
+        LogSegment view =
+                new LogSegment(FilePool.forOneTask(source.disk(), OPEN_FILES), source.folder(), source.segment(), 0, 0);
         try {
-            Optional<BatchPlace> first = view.find(fromOffset);
-            if (first.isEmpty()) {
-                toOffset = source.segmentEndOffset();
-            } else {
-                read(files, first.get());
-            }
+            read(view);
         } catch (CorruptLogException damaged) {
-            refuse(0, damaged.getMessage());
+            refuse(0, damaged.damage());
         } catch (IOException | RuntimeException | OutOfMemoryError refused) {
-            LOG.info("Could not read ahead in {}", source.folder(), refused);
+            if (isLossOfFile(refused)) {
+                refuse(
+                        0,
+                        new Damage(
+                                fromOffset,
+                                Damage.SEGMENT_END,
+                                "Segment " + view.baseOffset() + " in " + source.folder() + " cannot be read: "
+                                        + refused));
+            } else {
+                LOG.info("Could not read ahead in {}", source.folder(), refused);
+            }
         } finally {
             view.close();
         }
     }
 
-    private void read(FilePool files, BatchPlace first) throws IOException {
-        int start = first.position();
-        long ahead = (long) start + aheadBytes;
-        SegmentCheck.Range range = new SegmentCheck.Range(first, ahead, ahead + maxBytes, source.segmentEndOffset());
-        SegmentCheck check = SegmentCheck.of(files, source.folder(), source.segment(), range);
-        readBytes = check.endPosition() - start;
-        if (check.damage() == null) {
-            toOffset = check.endPosition() == source.segment().sizeBytes()
-                    ? source.segmentEndOffset()
-                    : check.offsetAtMark();
+    /** True if a new copy of the file may mend the error. A deleted topic loses its whole folder instead. */
+    private boolean isLossOfFile(Throwable refused) {
+        boolean counts = switch (source.check()) {
+            case RECORDS -> false;
+            case REPLICA -> refused instanceof NoSuchFileException;
+            case SCRUB ->
+                refused instanceof IOException
+                        && !(refused instanceof ShortageException)
+                        && !(refused instanceof NoPermissionException);
+        };
+        try {
+            return counts && source.disk().exists(source.folder());
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    private void read(LogSegment view) throws IOException {
+        SegmentCheck.Expected expected = source.expected();
+        Optional<BatchPlace> first = view.find(fromOffset);
+        if (first.isEmpty()) {
+            nextOffset = expected.stopOffset();
+            if (source.check() != Check.RECORDS) {
+                // The reader would get batches of the next segment, which need a check of their own.
+                goodBytes = 0;
+            } else {
+                toOffset = nextOffset;
+            }
+            return;
+        }
+        long mark = (long) first.get().position() + aheadBytes;
+        SegmentCheck.Result result =
+                new SegmentCheck(view, expected).run(fromOffset, first.get(), mark, mark + maxBytes);
+        readBytes = result.endPosition() - first.get().position();
+        nextOffset = Math.max(fromOffset, result.nextOffset());
+        if (result.damage().isPresent()) {
+            refuse(readBytes, result.damage().get());
+        } else if (nextOffset == expected.stopOffset() && result.endPosition() < view.sizeBytes()) {
+            goodBytes = readBytes;
         } else {
-            refuse(readBytes, at(check.endPosition(), check.damage()));
+            toOffset = result.offsetAtMark();
         }
     }
 
@@ -104,15 +153,18 @@ public final class ColdRead {
      * Notes damage. {@link #toOffset} stays equal to {@link #fromOffset}, so the range does not count as cached. The
      * next read of the range needs another {@link ColdRead}, which checks the batches again.
      */
-    private void refuse(int good, String why) {
+    private void refuse(int good, Damage found) {
         goodBytes = good;
-        damage = why;
+        // The range includes the offset at which the check has stopped. Bytes after the segment's last offset count for
+        // it.
+        long from = Math.min(
+                Math.min(found.fromOffset(), nextOffset), source.expected().endOffset() - 1);
+        damage = Optional.of(new Damage(from, Math.max(found.toOffset(), nextOffset + 1), found.description()));
     }
 
-    private String at(int position, String found) {
-        SegmentFileName.Kind log = SegmentFileName.Kind.LOG;
-        return "position " + position + " of "
-                + source.folder().resolve(SegmentFileName.of(source.segment().baseOffset(), log)) + ": " + found;
+    /** The offset up to which the log is checked. Without progress and without damage, the read has failed. */
+    public long nextOffset() {
+        return nextOffset;
     }
 
     Source source() {
@@ -135,7 +187,7 @@ public final class ColdRead {
         return maxBytes;
     }
 
-    int readBytes() {
+    public int readBytes() {
         return readBytes;
     }
 
@@ -144,8 +196,8 @@ public final class ColdRead {
         return goodBytes;
     }
 
-    /** The damage after the good bytes, with its position; null when there is none. */
-    String damage() {
+    /** The damage after the good bytes. */
+    public Optional<Damage> damage() {
         return damage;
     }
 }

@@ -79,7 +79,7 @@ public final class CompactionTask {
         compaction.cancel();
     }
 
-    boolean isCancelled() {
+    public boolean isCancelled() {
         return compaction.isCancelled();
     }
 

@@ -23,6 +23,7 @@ final class EpochRecovery {
 
     private final Disk disk;
     private final Path file;
+    private final LossSearch losses;
     private LeaderEpochCache epochs = new LeaderEpochCache();
 
     /** Entries of the file that may be from before the last truncation. The batches decide which of them are right. */
@@ -34,7 +35,13 @@ final class EpochRecovery {
     private boolean fileLost;
     private boolean changed;
 
-    EpochRecovery(Disk disk, Path folder) {
+    /** The last batch that was read, if it began an epoch; otherwise null. */
+    private FirstBatch first;
+
+    private record FirstBatch(long baseOffset, int epochBefore) {}
+
+    EpochRecovery(Disk disk, Path folder, LossSearch losses) {
+        this.losses = losses;
         this.disk = disk;
         this.file = folder.resolve(LeaderEpochCheckpoint.FILE_NAME);
     }
@@ -70,12 +77,25 @@ final class EpochRecovery {
                 .filter(entry -> entry.startOffset() >= offset)
                 .toList();
         readUpTo = offset;
+        first = null;
         changed |= epochs.truncateFromEnd(offset);
     }
 
     void note(RecordBatch batch) {
         int epoch = batch.partitionLeaderEpoch();
+        if (first != null && epoch >= 0 && LeaderEpochCache.standsOut(first.epochBefore(), latestEpoch(), epoch)) {
+            // The CRC does not cover the epoch. One that is too high would hide all later ones.
+            LOG.warn(
+                    "The batch at offset {} in {} is damaged: its leader epoch {} is out of order",
+                    first.baseOffset(),
+                    file.getParent(),
+                    latestEpoch());
+            losses.noteDamage(first.baseOffset(), readUpTo);
+            epochs.truncateFromEnd(first.baseOffset());
+        }
+        first = null;
         if (epoch > latestEpoch()) {
+            first = new FirstBatch(batch.baseOffset(), latestEpoch());
             restoreInGap(epoch, batch.baseOffset());
             epochs.assign(epoch, batch.baseOffset());
         }

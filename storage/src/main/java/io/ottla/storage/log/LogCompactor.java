@@ -177,7 +177,10 @@ public final class LogCompactor {
             }
             case CompactionTask.Step.Damaged damaged -> {
                 uncleanable = true;
-                LOG.error("{} is damaged and will not be compacted until a restart", log.partition, damaged.damage());
+                LOG.error(
+                        "{} is damaged and will not be compacted until it is repaired, or until a restart",
+                        log.partition,
+                        damaged.damage());
             }
         }
         running = running == task ? null : running;

@@ -65,7 +65,7 @@ public final class LogRecovery {
         this.losses = losses;
         this.files = FilePool.forOneTask(disk, OPEN_FILES_MAX);
         this.inspection = new SegmentInspection(disk, request, files, names);
-        this.epochs = new EpochRecovery(disk, request.folder());
+        this.epochs = new EpochRecovery(disk, request.folder(), losses);
         this.producers = new ProducerRecovery(disk, request, baseOffsets(Kind.PRODUCER_SNAPSHOT));
         this.cut = new CutRecords(disk, request.folder(), request.nowMs());
     }

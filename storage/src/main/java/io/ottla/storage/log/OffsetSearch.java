@@ -115,7 +115,7 @@ public final class OffsetSearch {
             throws IOException {
         ByteBuffer bytes = Bytes.allocate(place.endPosition() - place.position());
         if (segment.read(place.position(), bytes) < bytes.capacity()) {
-            throw segment.damagedAt(place.position(), "the file ends within it");
+            throw segment.damagedAt(place.baseOffset(), place.position(), "the file ends within it");
         }
         RecordBatch batch = RecordBatch.at(bytes, 0);
         boolean isLegacy = LegacyMessage.hasMagic(batch);
@@ -124,7 +124,7 @@ public final class OffsetSearch {
             return Optional.of(new FoundOffset(place.baseOffset(), timestamp, RecordBatch.NO_LEADER_EPOCH));
         }
         if (!isLegacy && !batch.isCrcValid()) {
-            throw segment.damagedAt(place.position(), "its CRC is wrong");
+            throw segment.damagedAt(place.baseOffset(), place.position(), "its CRC is wrong");
         }
         bytesRead += bytes.capacity();
         try (TimedRecords records = isLegacy

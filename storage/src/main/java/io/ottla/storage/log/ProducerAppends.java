@@ -69,14 +69,15 @@ final class ProducerAppends {
             return Optional.of(records(header, header.baseOffset()));
         }
         if (header.sizeInBytes() > MARKER_BYTES_MAX) {
-            throw segment.damagedAt(position, "a control batch cannot have " + header.sizeInBytes() + " bytes");
+            throw segment.damagedAt(
+                    header.baseOffset(), position, "a control batch cannot have " + header.sizeInBytes() + " bytes");
         }
         ByteBuffer whole = ByteBuffer.allocate(header.sizeInBytes());
         segment.read(position, whole);
         try {
             return marker(RecordBatch.at(whole, 0), header.baseOffset()).map(ProducerAppend.class::cast);
         } catch (MalformedMessage unreadable) {
-            throw segment.damagedAt(position, unreadable.getMessage());
+            throw segment.damagedAt(header.baseOffset(), position, unreadable.getMessage());
         }
     }
 

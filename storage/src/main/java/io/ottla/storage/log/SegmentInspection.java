@@ -3,6 +3,7 @@ package io.ottla.storage.log;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.Damage;
 import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.IndexLayout;
 import io.ottla.storage.segment.LogSegment;
@@ -47,8 +48,10 @@ final class SegmentInspection {
     LogSegment open(long baseOffset) throws IOException {
         long sizeBytes = size(baseOffset, Kind.LOG);
         if (sizeBytes > Integer.MAX_VALUE) {
-            throw new CorruptLogException(path(baseOffset, Kind.LOG) + " has " + sizeBytes
-                    + " bytes, more than a segment can have. Replace or remove the file, and start again");
+            throw new CorruptLogException(Damage.at(
+                    baseOffset,
+                    path(baseOffset, Kind.LOG) + " has " + sizeBytes
+                            + " bytes, more than a segment can have. Replace or remove the file, and start again"));
         }
         SegmentFacts facts = new SegmentFacts(
                 baseOffset,

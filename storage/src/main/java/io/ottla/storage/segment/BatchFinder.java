@@ -40,7 +40,7 @@ final class BatchFinder {
             found = scan.advance();
         }
         if (scan.damage() != null && (!found || scan.batch().baseOffset() > offset)) {
-            throw log.damagedAt(scan.damagedAt(), scan.damage());
+            throw new CorruptLogException(scan.skipped());
         }
         if (!found) {
             return Optional.empty();
@@ -57,7 +57,7 @@ final class BatchFinder {
             found = scan.advance();
         }
         if (scan.damage() != null) {
-            throw log.damagedAt(scan.damagedAt(), scan.damage());
+            throw new CorruptLogException(scan.skipped());
         }
         return scan.nextOffset();
     }
@@ -84,7 +84,7 @@ final class BatchFinder {
         long lastOffset = baseOffset + offsets.key(entry);
         if (position >= 0 && position < sizeBytes) {
             scan.skipTo(position, lastOffset);
-            if (scan.advance() && scan.position() == position && scan.batch().lastOffset() <= lastOffset) {
+            if (scan.advance() && scan.position() == position && reaches(scan, lastOffset)) {
                 return true;
             }
         }
@@ -95,5 +95,14 @@ final class BatchFinder {
                 lastOffset,
                 position);
         return false;
+    }
+
+    /** Moves on to the batch that ends at {@code lastOffset}. If there is none, the entry or a batch has a wrong offset. */
+    private static boolean reaches(BatchScan scan, long lastOffset) throws IOException {
+        boolean found = true;
+        while (found && scan.batch().lastOffset() < lastOffset) {
+            found = scan.advance();
+        }
+        return found && scan.batch().lastOffset() == lastOffset;
     }
 }

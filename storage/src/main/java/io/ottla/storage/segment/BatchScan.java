@@ -260,7 +260,7 @@ final class BatchScan {
         }
     }
 
-    private RecordBatch readHeader(long at) throws IOException {
+    RecordBatch readHeader(long at) throws IOException {
         ByteBuffer start = ByteBuffer.allocate(RecordBatch.HEADER_SIZE);
         file.read(at, start);
         return RecordBatch.at(start, 0);
@@ -277,6 +277,12 @@ final class BatchScan {
                 && damaged.isTransactional()
                 && damaged.baseSequence() == RecordBatch.NO_SEQUENCE
                 && damaged.recordCount() == 1;
+    }
+
+    /** The records in the last {@link #damage}, which was skipped. */
+    Damage skipped() {
+        long toOffset = position > damagedAt ? batch.baseOffset() : Damage.SEGMENT_END;
+        return new Damage(damagedOffset, toOffset, file.describeDamage(damagedAt, damage));
     }
 
     /** The position where the damage begins. */

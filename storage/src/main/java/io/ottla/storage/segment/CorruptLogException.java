@@ -7,7 +7,14 @@ package io.ottla.storage.segment;
 public final class CorruptLogException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public CorruptLogException(String message) {
-        super(message);
+    private final transient Damage damage;
+
+    public CorruptLogException(Damage damage) {
+        super(damage.description());
+        this.damage = damage;
+    }
+
+    public Damage damage() {
+        return damage;
     }
 }

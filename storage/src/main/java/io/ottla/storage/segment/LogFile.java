@@ -87,9 +87,14 @@ final class LogFile {
         return opened().file().read(position, target);
     }
 
-    /** The exception for a batch that is damaged on disk; {@code found} says what is wrong with it. */
-    CorruptLogException damagedAt(int position, String found) {
-        return new CorruptLogException("No good batch at position " + position + " of " + path() + ": " + found);
+    /** Describes a batch that is damaged on disk; {@code found} says what is wrong with it. */
+    String describeDamage(long position, String found) {
+        return "No good batch at position " + position + " of " + path() + ": " + found;
+    }
+
+    /** The exception for an index file that is damaged. The damage is noted at the segment's first offset. */
+    CorruptLogException damagedIndex(String description) {
+        return new CorruptLogException(Damage.at(baseOffset, description));
     }
 
     /** Cuts the file to {@code sizeBytes}, if it is longer. */

@@ -48,7 +48,11 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         this.indexes = new SegmentIndexes(log, facts);
     }
 
-    private BatchFinder batches() {
+    LogFile file() {
+        return log;
+    }
+
+    BatchFinder batches() {
         return new BatchFinder(log, indexes.offsets(), baseOffset);
     }
 
@@ -293,8 +297,8 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     }
 
     /** The exception for a batch that is damaged on disk; {@code found} says what is wrong with it. */
-    public CorruptLogException damagedAt(int position, String found) {
-        return log.damagedAt(position, found);
+    public CorruptLogException damagedAt(long offset, int position, String found) {
+        return new CorruptLogException(Damage.at(offset, log.describeDamage(position, found)));
     }
 
     /**

@@ -1,63 +1,114 @@
 package io.ottla.storage.segment;
 
-import io.ottla.storage.segment.SegmentFileName.Kind;
+import io.ottla.storage.epoch.LeaderEpochCache;
+import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
+import java.util.Optional;
 
 /**
- * The result of checking the CRCs and offsets of batches on disk. {@link io.ottla.storage.log.ColdRead} runs the check.
- *
- * @param endPosition all batches before this position are good
- * @param offsetAtMark the offset after the last batch that begins before {@link Range#mark}. If all good batches begin
- *     before the mark, this is {@link Range#segmentEndOffset} instead
- * @param damage the damage at {@code endPosition}; null when there is none
+ * Checks batches on disk: their CRCs, and their offsets, lengths and leader epochs, which the CRC does not cover. An
+ * instance serves one check, on any thread.
  */
-public record SegmentCheck(int endPosition, long offsetAtMark, String damage) {
+public final class SegmentCheck {
     private static final int BLOCK_BYTES = 128 * 1024;
+
     /** One buffer for each thread that checks. The kernel fills direct memory without an extra copy. */
     private static final ThreadLocal<ByteBuffer> BLOCK =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(BLOCK_BYTES));
+
     /** Makes the check read every batch whole, flushed or not. */
     private static final long NOTHING_FLUSHED = Long.MIN_VALUE;
 
-    /**
-     * The batches to check: from {@code start} until one begins at {@code end} or later.
-     *
-     * @param mark a position between {@code start} and {@code end}. The result has its offset, {@code offsetAtMark}
-     * @param segmentEndOffset all offsets of the segment are lower
-     */
-    public record Range(BatchPlace start, long mark, long end, long segmentEndOffset) {}
+    private final LogSegment segment;
+    private final Expected expected;
+    private final BatchScan scan = new BatchScan(BLOCK.get());
 
-    public static SegmentCheck of(FilePool pool, Path folder, SegmentFacts segment, Range range) throws IOException {
-        LogFile file = new LogFile(pool, folder, segment.baseOffset(), Kind.LOG);
-        try {
-            BatchScan scan = new BatchScan(BLOCK.get());
-            scan.start(
-                    file,
-                    segment.sizeBytes(),
-                    new BatchScan.Bounds(segment.baseOffset(), NOTHING_FLUSHED, range.segmentEndOffset()));
-            scan.skipTo(range.start().position(), range.start().lastOffset());
-            return follow(scan, segment.sizeBytes(), range);
-        } finally {
-            file.close();
-        }
+    /**
+     * The log's knowledge of a segment.
+     *
+     * @param endOffset all offsets of the segment are lower
+     * @param stopOffset the check ends before this offset, where the segment ends or known damage begins
+     * @param epochs the epochs of the batches. A batch before the first of them may have any epoch
+     */
+    public record Expected(long endOffset, long stopOffset, LeaderEpochCache epochs) {}
+
+    /**
+     * The result of a check.
+     *
+     * @param endPosition all batches before this position are good
+     * @param nextOffset the offset at which another check can go on
+     * @param offsetAtMark the offset after the last good batch that begins before the mark
+     * @param damage the damage at {@code endPosition}
+     */
+    public record Result(int endPosition, long nextOffset, long offsetAtMark, Optional<Damage> damage) {}
+
+    public SegmentCheck(LogSegment segment, Expected expected) {
+        this.segment = segment;
+        this.expected = expected;
     }
 
-    private static SegmentCheck follow(BatchScan scan, int sizeBytes, Range range) throws IOException {
-        long nextOffset = range.start().baseOffset();
-        long offsetAtMark = range.segmentEndOffset();
-        while (scan.advance()) {
-            if (scan.position() >= range.mark() && offsetAtMark == range.segmentEndOffset()) {
-                offsetAtMark = nextOffset;
+    /**
+     * Checks the batches from {@code first} on, until one begins at the position {@code end} or later.
+     *
+     * @param fromOffset the offset by which {@code first} was found
+     * @param mark a position before {@code end}, whose offset the result has
+     */
+    public Result run(long fromOffset, BatchPlace first, long mark, long end) throws IOException {
+        scan.start(
+                segment.file(),
+                segment.sizeBytes(),
+                new BatchScan.Bounds(segment.baseOffset(), NOTHING_FLUSHED, expected.endOffset()));
+        scan.skipTo(first.position(), first.lastOffset());
+        long nextOffset = Math.min(fromOffset, first.baseOffset());
+        long offsetAtMark = nextOffset;
+        int previousEpoch = RecordBatch.NO_LEADER_EPOCH;
+        while (scan.advance() && scan.nextOffset() <= expected.stopOffset()) {
+            if (scan.position() >= end) {
+                return new Result(scan.position(), nextOffset, offsetAtMark, Optional.empty());
             }
-            if (scan.position() >= range.end()) {
-                return new SegmentCheck(scan.position(), offsetAtMark, null);
+            int epoch = scan.batch().partitionLeaderEpoch();
+            if (epoch != previousEpoch && hasWrongEpoch()) {
+                return damaged(
+                        nextOffset, offsetAtMark, "its leader epoch is " + epoch + ", which does not fit the log");
             }
+            previousEpoch = epoch;
             nextOffset = scan.nextOffset();
+            offsetAtMark = scan.position() < mark ? nextOffset : offsetAtMark;
         }
         return scan.damage() == null
-                ? new SegmentCheck(sizeBytes, offsetAtMark, null)
-                : new SegmentCheck(scan.damagedAt(), offsetAtMark, scan.damage());
+                ? new Result(scan.position(), expected.stopOffset(), nextOffset, Optional.empty())
+                : damaged(nextOffset, offsetAtMark, scan.damage());
+    }
+
+    /**
+     * True if the current batch has another epoch than expected, and no neighbour shares it. A whole run of such
+     * batches is no damage: a log that comes from another cluster has epochs that begin again.
+     */
+    private boolean hasWrongEpoch() throws IOException {
+        RecordBatch batch = scan.batch();
+        int epoch = batch.partitionLeaderEpoch();
+        if (epoch == RecordBatch.NO_LEADER_EPOCH
+                || epoch == expected.epochs().epochForOffset(batch.lastOffset()).orElse(epoch)) {
+            return false;
+        }
+        BatchScan near = segment.file().pool().scan();
+        boolean found = segment.batches().start(near, batch.baseOffset() - 1, segment.sizeBytes());
+        for (; found && near.position() <= scan.endPosition(); found = near.advance()) {
+            boolean isNeighbour = near.endPosition() == scan.position() || near.position() == scan.endPosition();
+            if (isNeighbour && near.batch().partitionLeaderEpoch() == epoch) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The result for damage at the scan's position. The damage reaches up to the next good batch. */
+    private Result damaged(long fromOffset, long offsetAtMark, String found) throws IOException {
+        long good = new NextGoodBatch(segment.file(), segment.sizeBytes(), fromOffset + 1, expected.endOffset() - 1)
+                .after(scan.position());
+        long toOffset = good < 0 ? expected.endOffset() : scan.readHeader(good).baseOffset();
+        Damage damage = new Damage(fromOffset, toOffset, segment.file().describeDamage(scan.position(), found));
+        return new Result(scan.position(), fromOffset, offsetAtMark, Optional.of(damage));
     }
 }

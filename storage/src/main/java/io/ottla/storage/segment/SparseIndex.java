@@ -270,7 +270,7 @@ final class SparseIndex {
         file.read((long) first * layout.entrySize(), block);
         block.flip();
         if (block.limit() < count * layout.entrySize()) {
-            throw new CorruptLogException("The index file " + file.path() + " is too short: it should have at least "
+            throw file.damagedIndex("The index file " + file.path() + " is too short: it should have at least "
                     + (first + count) + " entries");
         }
         return block;

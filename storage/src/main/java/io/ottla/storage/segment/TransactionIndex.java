@@ -119,7 +119,7 @@ final class TransactionIndex {
             for (int i = 0; i < count; i++) {
                 int at = i * AbortedTransaction.SIZE;
                 if (at + AbortedTransaction.SIZE > block.limit() || !AbortedTransaction.isKnownVersion(block, at)) {
-                    throw new CorruptLogException(
+                    throw file.damagedIndex(
                             "Entry " + (first + i) + " of the transaction index " + file.path() + " is damaged");
                 }
                 if (!more.test(AbortedTransaction.read(block, at))) {

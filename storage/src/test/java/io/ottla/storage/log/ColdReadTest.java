@@ -25,7 +25,7 @@ class ColdReadTest {
     }
 
     private Optional<ColdRead> cold(long offset) {
-        return bed.log.coldReads().before(offset, 1_000);
+        return bed.log.coldReads().before(offset, 1_000, ColdRead.Check.RECORDS);
     }
 
     @Test
@@ -74,13 +74,13 @@ class ColdReadTest {
         filled(50).restart();
         end(cold(3).orElseThrow());
 
-        end(bed.log.coldReads().ahead(3, 1_000).orElseThrow());
+        end(bed.log.coldReads().ahead(3, 1_000, ColdRead.Check.RECORDS).orElseThrow());
 
-        assertThat(bed.log.coldReads().ahead(3, 1_000)).isEmpty();
+        assertThat(bed.log.coldReads().ahead(3, 1_000, ColdRead.Check.RECORDS)).isEmpty();
         assertThat(cold(4)).isEmpty();
         assertThat(cold(11)).isEmpty();
         assertThat(cold(12)).isPresent();
-        assertThat(bed.log.coldReads().ahead(4, 1_000)).isPresent();
+        assertThat(bed.log.coldReads().ahead(4, 1_000, ColdRead.Check.RECORDS)).isPresent();
     }
 
     private void end(ColdRead read) {
@@ -152,7 +152,7 @@ class ColdReadTest {
     private int goodBytes(long offset) {
         ColdRead read = bed.log
                 .coldReads()
-                .before(offset, 3 * bed.batch(VALUE).remaining())
+                .before(offset, 3 * bed.batch(VALUE).remaining(), ColdRead.Check.RECORDS)
                 .orElseThrow();
         read.run();
         return bed.log.coldReads().ended(read);

@@ -119,8 +119,9 @@ class DamageModelTest {
 
     /** Returns the records that a client gets for an offset. Empty when the client gets an error. */
     private static Optional<Map<Long, String>> fetch(LogTestBed bed, long offset) {
-        Optional<ColdRead> cold =
-                offset < bed.log.logEndOffset() ? bed.log.coldReads().before(offset, 1) : Optional.empty();
+        Optional<ColdRead> cold = offset < bed.log.logEndOffset()
+                ? bed.log.coldReads().before(offset, 1, ColdRead.Check.RECORDS)
+                : Optional.empty();
         cold.ifPresent(ColdRead::run);
         if (cold.isPresent() && bed.log.coldReads().ended(cold.get()) == 0) {
             return Optional.empty();

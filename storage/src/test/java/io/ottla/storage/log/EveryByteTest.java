@@ -122,7 +122,7 @@ class EveryByteTest {
     private void readAll(LogTestBed bed, boolean clean, boolean records) {
         long next = bed.log.logStartOffset();
         while (next < bed.log.logEndOffset()) {
-            Optional<ColdRead> cold = bed.log.coldReads().before(next, 1);
+            Optional<ColdRead> cold = bed.log.coldReads().before(next, 1, ColdRead.Check.RECORDS);
             cold.ifPresent(ColdRead::run);
             if (cold.isPresent() && bed.log.coldReads().ended(cold.get()) == 0) {
                 assertThat(records)

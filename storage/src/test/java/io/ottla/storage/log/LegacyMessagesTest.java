@@ -69,7 +69,10 @@ class LegacyMessagesTest {
                     .extracting(BatchRecord::offset)
                     .containsExactly((long) MESSAGES);
             for (int offset = 0; offset < MESSAGES; offset++) {
-                ColdRead cold = bed.log.coldReads().before(offset, 1).orElseThrow();
+                ColdRead cold = bed.log
+                        .coldReads()
+                        .before(offset, 1, ColdRead.Check.RECORDS)
+                        .orElseThrow();
                 cold.run();
                 assertThat(bed.log.coldReads().ended(cold)).isPositive();
                 assertThat(read(bed, offset).getLong(0)).isEqualTo(offset);

@@ -162,7 +162,7 @@ class LegacyRewritesTest {
     private static List<Found> read(LogTestBed from) {
         List<Found> found = new ArrayList<>();
         for (long next = 0; next < from.log.logEndOffset(); ) {
-            from.log.coldReads().before(next, 1).ifPresent(cold -> {
+            from.log.coldReads().before(next, 1, ColdRead.Check.RECORDS).ifPresent(cold -> {
                 cold.run();
                 assertThat(from.log.coldReads().ended(cold)).isPositive();
             });

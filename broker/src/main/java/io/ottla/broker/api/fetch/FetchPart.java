@@ -4,6 +4,7 @@ import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.shard.Gather;
+import io.ottla.broker.shard.ShardTurn;
 import io.ottla.wire.api.ErrorCode;
 
 /**
@@ -14,8 +15,12 @@ import io.ottla.wire.api.ErrorCode;
 record FetchPart(ShardFetch shard, FetchPartition asked, Gather.Part<FetchedRecords> part, int place)
         implements PartitionReader {
     @Override
-    public void read(Partition partition, int maxBytes) {
-        part.answer(place, shard.read(partition, asked, maxBytes));
+    public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
+        FetchedRecords fetched = shard.read(partition, asked, startOffset, maxBytes);
+        if (fetched.recordsSizeInBytes() > 0 && partition.leadership().replicated()) {
+            partition.log().coldReads().noteSent(shard.readerId(), startOffset, turn.steadyMs());
+        }
+        part.answer(place, fetched);
     }
 
     @Override

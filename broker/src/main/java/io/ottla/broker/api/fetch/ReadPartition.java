@@ -16,14 +16,13 @@ import java.util.OptionalInt;
 /** Reads one partition for a fetch. Runs on the partition's shard. */
 record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms, ShardFetch.FollowerNews news) {
 
-    FetchedRecords read(int maxBytes, AtLeast atLeast) {
+    FetchedRecords read(long startOffset, int maxBytes, AtLeast atLeast) {
         Optional<FetchedRecords> other = insteadOfRecords();
         if (other.isPresent()) {
             return other.get();
         }
         FetchedRecords.Offsets offsets = offsets();
-        ReadResult result =
-                partition.log().read(asked.fetchOffset(), maxBytes, atLeast, partition.bound(terms.isolation()));
+        ReadResult result = partition.log().read(startOffset, maxBytes, atLeast, partition.bound(terms.isolation()));
         if (result instanceof ReadResult.OffsetOutOfRange) {
             return FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_OUT_OF_RANGE);
         }

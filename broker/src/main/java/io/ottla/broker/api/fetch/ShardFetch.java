@@ -39,13 +39,14 @@ final class ShardFetch {
     }
 
     /** @param maxBytes the result of {@link #wantedBytes}, or less, so that the read ends before damaged records */
-    FetchedRecords read(Partition partition, FetchPartition asked, int maxBytes) {
+    FetchedRecords read(Partition partition, FetchPartition asked, long startOffset, int maxBytes) {
         if (budget.hasEnoughPartitions()) {
             // A full response is sent at once. The next fetch begins with the partitions that were left out.
             return passOver(partition, asked).asExhausted();
         }
         int allowed = Math.min(maxBytes, budget.bytesLeft());
-        FetchedRecords fetched = new ReadPartition(partition, asked, terms, news).read(allowed, budget.atLeast());
+        FetchedRecords fetched =
+                new ReadPartition(partition, asked, terms, news).read(startOffset, allowed, budget.atLeast());
         budget.spend(fetched.recordsSizeInBytes());
         return maxBytes < wantedBytes(asked) ? fetched.asExhausted() : fetched;
     }
@@ -70,6 +71,11 @@ final class ShardFetch {
         }
         awaitedBytes += Math.max(1, maxBytes);
         return true;
+    }
+
+    /** The broker of a follower, or -1 for a consumer. */
+    int readerId() {
+        return terms.fromFollower() ? terms.follower().brokerId() : -1;
     }
 
     FetchedRecords passOver(Partition partition, FetchPartition asked) {

@@ -42,8 +42,7 @@ record LogPiece<E extends CoordinatorEvent>(
      * Decodes all complete batches in {@code bytes}.
      *
      * @param fromOffset the first offset to return; the first batch may begin before it
-     * @throws MalformedMessage when a record cannot be read, or when a batch is damaged and the coordinator cannot do
-     *     without its records
+     * @throws MalformedMessage when a record cannot be read
      */
     static <E extends CoordinatorEvent> LogPiece<E> read(
             ByteBuffer bytes, long fromOffset, CoordinatorKind<?, E, ?> kind) {
@@ -74,9 +73,7 @@ record LogPiece<E extends CoordinatorEvent>(
                 }
             }
         }
-        if (!damaged.isEmpty() && !kind.canLoseRecords()) {
-            throw new MalformedMessage("the records at " + String.join(", ", damaged) + " are damaged");
-        }
+
         return new LogPiece<>(entries, nextOffset, unknown, damaged);
     }
 

@@ -1,13 +1,16 @@
 package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.AtLeast;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.storage.log.ReadResult;
 import io.ottla.storage.log.StorageFailure;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Bytes;
+import io.ottla.wire.io.MalformedMessage;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +19,9 @@ import java.util.Optional;
 /**
  * Reads a coordinator's log from start to end, piece by piece. The partition's shard finds the next piece. A background
  * thread reads and decodes the piece, and sends it back to the shard in a message. Owned by the shard.
+ *
+ * <p>If the partition has other replicas, the replay waits at damage like any other reader. The coordinator would
+ * otherwise serve an outdated state, although another replica has the records.
  */
 final class LogReplay<E extends CoordinatorEvent> {
     private static final int PIECE_BYTES = 512 * 1024;
@@ -53,6 +59,18 @@ final class LogReplay<E extends CoordinatorEvent> {
         if (!target.wanted()) {
             return;
         }
+        if (partition.leadership().replicated()) {
+            table.read(partition.name(), nextOffset, PIECE_BYTES, turn, new CheckedReader(turn));
+        } else {
+            readNext(PIECE_BYTES, turn);
+        }
+    }
+
+    private void tryLater(ShardTurn turn) {
+        turn.timers().at(turn.nowMs() + PAUSE_MS, nowMs -> table.shard().sendEvenIfFull(this::next));
+    }
+
+    private void readNext(int maxBytes, ShardTurn turn) {
         Optional<ReadResult> found = table.failures()
                 .guarded(
                         partition,
@@ -61,13 +79,13 @@ final class LogReplay<E extends CoordinatorEvent> {
                                 .log()
                                 .read(
                                         nextOffset,
-                                        PIECE_BYTES,
+                                        maxBytes,
                                         AtLeast.ONE_BATCH,
                                         partition.log().logEndOffset())),
                         Optional::empty);
         if (found.isEmpty() && table.online(partition.name()) == partition) {
             // The read failed, but the partition is still online: too many files are open. Try again later.
-            turn.timers().at(turn.nowMs() + PAUSE_MS, nowMs -> table.shard().sendEvenIfFull(this::next));
+            tryLater(turn);
         }
         // An offline partition gives no result. Its coordinator has already ended.
         found.ifPresent(result -> {
@@ -114,8 +132,17 @@ final class LogReplay<E extends CoordinatorEvent> {
             target.unreadable(failure.get());
         } else if (reading.piece == null) {
             target.unreadable(reading.broken);
-        } else {
+        } else if (reading.piece.damaged().isEmpty()) {
             replay(reading.piece, turn);
+        } else if (partition.leadership().replicated()) {
+            // The damage is newer than the last check. The next one notes it.
+            partition.log().coldReads().distrust();
+            tryLater(turn);
+        } else if (kind.canLoseRecords()) {
+            replay(reading.piece, turn);
+        } else {
+            target.unreadable(new MalformedMessage(
+                    "the records at " + String.join(", ", reading.piece.damaged()) + " are damaged"));
         }
     }
 
@@ -129,6 +156,43 @@ final class LogReplay<E extends CoordinatorEvent> {
         // The header of a damaged batch may claim offsets beyond the log's end.
         nextOffset = Math.min(piece.nextOffset(), partition.log().logEndOffset());
         next(turn);
+    }
+
+    /** Reads the next piece once its batches are checked. */
+    private final class CheckedReader implements PartitionReader {
+        private final ShardTurn turn;
+
+        private CheckedReader(ShardTurn turn) {
+            this.turn = turn;
+        }
+
+        @Override
+        public void read(Partition found, long startOffset, int maxBytes, ShardTurn now) {
+            if (target.wanted()) {
+                nextOffset = startOffset;
+                readNext(maxBytes, now);
+            }
+        }
+
+        @Override
+        public boolean waitsForLog() {
+            return false;
+        }
+
+        @Override
+        public void failed(ErrorCode error) {
+            tryLater(turn);
+        }
+
+        @Override
+        public boolean waitsFor(int maxBytes) {
+            return true;
+        }
+
+        @Override
+        public void passOver(Partition found) {
+            tryLater(turn);
+        }
     }
 
     /** Reads one piece on a background thread. The shard uses the result after {@link #run} has ended. */

@@ -11,6 +11,7 @@ import io.ottla.storage.Moment;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.log.CompactionTask;
+import io.ottla.storage.segment.CorruptLogException;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -202,6 +203,10 @@ final class ShardCleaner {
                         partition, turn, () -> partition.log().compactor().take(task, step, turn.nowMs()), () -> false);
         if (step instanceof CompactionTask.Step.Done done) {
             figures.compacted(done.count(), turn.steadyMs() - begunMs);
+        } else if (step instanceof CompactionTask.Step.Damaged damaged
+                && damaged.damage() instanceof CorruptLogException corrupt
+                && !task.isCancelled()) {
+            table.failures().damaged(partition, corrupt.damage(), turn);
         }
         if (!more && table.online(partition.name()) == partition) {
             table.dirtyCheckpoints().note(partition);

@@ -2,6 +2,7 @@ package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.storage.epoch.LeaderEpochCache;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.log.StageResult;
 import io.ottla.storage.producer.AppendOrigin;
@@ -28,8 +29,7 @@ final class LogCopier {
     /**
      * Stages the batches that a leader sent: checks them, and leaves writing them to {@link PartitionLog#write}.
      *
-     * <p>Batches of an epoch after {@code leaderEpoch} are left out. A newer leader has appended them, and this log was
-     * not compared with the log of that leader yet.
+     * <p>Batches of an epoch after {@code leaderEpoch} are refused. Either they are damaged, or a newer leader has appended them, with whose log this log was not compared yet.
      *
      * @param leaderEpoch the leader epoch in the fetch request
      */
@@ -40,12 +40,11 @@ final class LogCopier {
         try {
             while (batches.advance()) {
                 RecordBatch batch = LegacyBatch.upgraded(batches.batch());
-                if (!batch.isCrcValid()) {
-                    String fault = "the batch at offset " + batch.baseOffset() + " is damaged: its CRC is wrong";
-                    return new Staged(end, Optional.of(fault));
-                }
-                if (batch.partitionLeaderEpoch() > leaderEpoch) {
-                    break;
+                Optional<String> fault =
+                        faultOf(batch, leaderEpoch).or(() -> disorderOf(batch, log, records, batches.remaining()));
+                if (fault.isPresent()) {
+                    return new Staged(
+                            end, Optional.of("the batch at offset " + batch.baseOffset() + " " + fault.get()));
                 }
                 // The first batch may begin before the offset that was asked for.
                 if (batch.nextOffset() > end) {
@@ -69,6 +68,39 @@ final class LogCopier {
             return new Staged(end, Optional.of(malformed.getMessage()));
         }
         return new Staged(end, Optional.empty());
+    }
+
+    private static Optional<String> faultOf(RecordBatch batch, int leaderEpoch) {
+        if (!batch.isCrcValid()) {
+            return Optional.of("is damaged: its CRC is wrong");
+        }
+        int epoch = batch.partitionLeaderEpoch();
+        return epoch > leaderEpoch || epoch < RecordBatch.NO_LEADER_EPOCH
+                ? Optional.of("has the leader epoch " + epoch + ", but the leader has " + leaderEpoch)
+                : Optional.empty();
+    }
+
+    /**
+     * Compares a batch with its neighbours, since the CRC covers neither offset nor epoch. A wrong offset would leave a
+     * hole in this log.
+     *
+     * @param bytesAfter the number of bytes in {@code records} after the batch
+     */
+    private static Optional<String> disorderOf(
+            RecordBatch batch, PartitionLog log, ByteBuffer records, int bytesAfter) {
+        if (bytesAfter < RecordBatch.HEADER_SIZE) {
+            return Optional.empty();
+        }
+        RecordBatch next = RecordBatch.at(records, records.limit() - bytesAfter);
+        if (next.baseOffset() < batch.nextOffset()) {
+            return Optional.of("is followed by one at offset " + next.baseOffset() + ", so one of them is damaged");
+        }
+        int epoch = batch.partitionLeaderEpoch();
+        int before = log.epochs().latest().orElse(epoch);
+        boolean standsOut = next.magic() == RecordBatch.MAGIC
+                && epoch != RecordBatch.NO_LEADER_EPOCH
+                && LeaderEpochCache.standsOut(before, epoch, next.partitionLeaderEpoch());
+        return standsOut ? Optional.of("is damaged: its leader epoch " + epoch + " is out of order") : Optional.empty();
     }
 
     /**

@@ -52,7 +52,7 @@ final class LogRepair {
             if (start > partition.log().logEndOffset()) {
                 cuts.change(partition, turn, () -> restartAt(partition, start, turn.nowMs()), then);
             } else {
-                noteUnknownEpochs(one, turn);
+
                 ask(one, Leaders.End.LATEST, then, end -> cutAt(one, end, turn, then));
             }
         });
@@ -85,7 +85,10 @@ final class LogRepair {
             return;
         }
         // This forgets an epoch in which this broker led but appended nothing. The leader may never have heard of it.
-        Runnable forgetEpoch = () -> log.truncateTo(log.logEndOffset(), turn.nowMs());
+        Runnable forgetEpoch = () -> {
+            log.truncateTo(log.logEndOffset(), turn.nowMs());
+            noteUnknownEpochs(one, turn);
+        };
         // Without a change, the next fetch would get the same answer at once.
         cuts.change(
                 one.partition(),

@@ -4,17 +4,25 @@ import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.ColdRead;
 import io.ottla.storage.log.ColdReads;
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.log.StorageFailure;
+import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Holds back readers whose records are not in the page cache. Other threads read and check these records first. So a
- * client that reads old records does not delay other clients. Owned by the {@link PartitionTable} of a shard, and
- * called only by the thread that works for this shard.
+ * client that reads old records does not delay other clients.
+ *
+ * <p>If a partition has other replicas, no reader gets past damage or a hole, since another replica may have the
+ * records. {@link SkippedDamage} is the exception. Owned by the {@link PartitionTable} of a shard.
  */
-final class ColdReadGate {
+public final class ColdReadGate {
     private final PartitionTable table;
     private final DiskWork readers;
+    private final SkippedDamage skipped = new SkippedDamage();
     private boolean open;
 
     ColdReadGate(PartitionTable table, DiskWork readers) {
@@ -23,45 +31,98 @@ final class ColdReadGate {
     }
 
     /**
-     * True if {@code maxBytes} from {@code startOffset} on can be read now. Another thread may then load the next
-     * records in advance. If false, {@code reader} either skips the partition, or is called once the records have been
-     * read from disk.
+     * Calls {@code reader} now if {@code maxBytes} from {@code startOffset} on are in memory. Otherwise, the reader
+     * either skips the partition, or is called once the records have been read from disk.
      */
-    boolean admits(Partition partition, long startOffset, int maxBytes, PartitionReader reader) {
-        if (open) {
-            return true;
-        }
-        ColdReads reads = partition.log().coldReads();
-        Optional<ColdRead> cold = reads.before(startOffset, maxBytes);
-        if (cold.isEmpty()) {
-            reads.ahead(startOffset, maxBytes)
-                    .ifPresent(next -> readers.submit(
-                            next::run,
-                            outcome -> table.shard().sendEvenIfFull(turn -> {
-                                if (isCurrent(partition, reads)) {
-                                    reads.ended(next);
-                                }
-                            })));
-            return true;
+    void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn, PartitionReader reader) {
+        ReadElsewhere cold = readIfCached(partition, startOffset, maxBytes, turn, reader);
+        if (cold == null) {
+            return;
         }
         if (reader.waitsFor(maxBytes)) {
-            ColdRead read = cold.get();
-            readers.submit(
-                    read::run,
-                    outcome ->
-                            table.shard().sendEvenIfFull(new ReadElsewhere(partition, reads, read, maxBytes, reader)));
+            cold.begin();
         } else {
             reader.passOver(partition);
         }
-        return false;
     }
 
-    /** False if the partition's log was closed or replaced during the read. The result is then ignored. */
-    private boolean isCurrent(Partition partition, ColdReads reads) {
-        return table.online(partition.name()) == partition && partition.log().coldReads() == reads;
+    /** Returns the read that has to run first, or null if the reader has its answer. */
+    private ReadElsewhere readIfCached(
+            Partition partition, long askedOffset, int maxBytes, ShardTurn turn, PartitionReader reader) {
+        ColdReads reads = partition.log().coldReads();
+        Optional<OffsetRange> damage =
+                partition.leadership().replicated() ? reads.damageAt(askedOffset) : Optional.empty();
+        if (damage.isPresent() && !skipped.allows(partition, turn.steadyMs())) {
+            reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
+            return null;
+        }
+        long startOffset = damage.isPresent() ? damage.get().toOffset() : askedOffset;
+        Optional<ColdRead> cold = reads.before(startOffset, maxBytes, checkOf(partition));
+        if (cold.isPresent() && !open) {
+            return new ReadElsewhere(partition, cold.get(), startOffset, maxBytes, reader);
+        }
+        if (cold.isPresent() && partition.leadership().replicated()) {
+            // The broker stops, and can no longer check the records.
+            reader.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            return null;
+        }
+        reads.ahead(startOffset, maxBytes, checkOf(partition)).ifPresent(next -> run(partition, next, later -> {}));
+        serve(partition, startOffset, maxBytes, turn, reader);
+        return null;
     }
 
-    /** Lets all readers through from now on. Used when the broker stops: readers then block on the disk themselves. */
+    private static ColdRead.Check checkOf(Partition partition) {
+        return partition.leadership().replicated() ? ColdRead.Check.REPLICA : ColdRead.Check.RECORDS;
+    }
+
+    private void serve(Partition partition, long startOffset, int maxBytes, ShardTurn turn, PartitionReader reader) {
+        try {
+            reader.read(partition, startOffset, maxBytes, turn);
+        } catch (StorageFailure | CorruptLogException failure) {
+            reader.failed(table.failures().readFailed(partition, failure, turn));
+        }
+    }
+
+    /**
+     * Looks for damage in about {@code maxBytes} from {@code startOffset} on, which is in the log, and notes it. Then
+     * calls {@code then} on the shard, unless the broker stops.
+     */
+    public void scrub(Partition partition, long startOffset, int maxBytes, BiConsumer<ColdRead, ShardTurn> then) {
+        ColdRead read = partition.log().coldReads().scrub(startOffset, maxBytes);
+        run(partition, read, turn -> then.accept(read, turn));
+    }
+
+    /** Runs a read that no reader waits for. */
+    private void run(Partition partition, ColdRead read, Consumer<ShardTurn> then) {
+        if (open) {
+            return;
+        }
+        ColdReads reads = partition.log().coldReads();
+        readers.submit(
+                read::run,
+                outcome -> table.shard().sendEvenIfFull(turn -> {
+                    if (isCurrent(partition, reads, read)) {
+                        ended(partition, read, turn);
+                    }
+                    then.accept(turn);
+                }));
+    }
+
+    /** False if the partition's log was closed, replaced or rewritten during the read. The result is then ignored. */
+    private boolean isCurrent(Partition partition, ColdReads reads, ColdRead read) {
+        return table.online(partition.name()) == partition
+                && partition.log().coldReads() == reads
+                && reads.isCurrent(read);
+    }
+
+    /** Notes the result of a read, and returns the number of good bytes. */
+    private int ended(Partition partition, ColdRead read, ShardTurn turn) {
+        int goodBytes = partition.log().coldReads().ended(read);
+        read.damage().ifPresent(damage -> table.failures().damaged(partition, damage, turn));
+        return goodBytes;
+    }
+
+    /** Passes no more reads to other threads. Used when the broker stops: readers then block on the disk themselves. */
     void open() {
         open = true;
     }
@@ -71,26 +132,49 @@ final class ColdReadGate {
         private final Partition partition;
         private final ColdReads reads;
         private final ColdRead read;
+        private final long startOffset;
         private final int maxBytes;
         private final PartitionReader reader;
 
         private ReadElsewhere(
-                Partition partition, ColdReads reads, ColdRead read, int maxBytes, PartitionReader reader) {
+                Partition partition, ColdRead read, long startOffset, int maxBytes, PartitionReader reader) {
             this.partition = partition;
-            this.reads = reads;
+            this.reads = partition.log().coldReads();
             this.read = read;
+            this.startOffset = startOffset;
             this.maxBytes = maxBytes;
             this.reader = reader;
         }
 
+        void begin() {
+            readers.submit(read::run, outcome -> table.shard().sendEvenIfFull(this));
+        }
+
         @Override
         public void deliver(ShardTurn turn) {
-            boolean same = isCurrent(partition, reads);
-            int goodBytes = same ? reads.ended(read) : maxBytes;
-            if (goodBytes == 0) {
-                reader.failed(ErrorCode.CORRUPT_MESSAGE);
+            table.findOpen(partition.name(), PartitionReceiver.of(found -> resume(found, turn), reader::failed));
+        }
+
+        private void resume(Partition found, ShardTurn turn) {
+            if (!isCurrent(partition, reads, read)) {
+                readAgain(found, startOffset, turn);
+                return;
+            }
+            int goodBytes = ended(partition, read, turn);
+            if (goodBytes > 0) {
+                serve(partition, startOffset, Math.min(goodBytes, maxBytes), turn, reader);
+            } else if (partition.leadership().replicated() || read.damage().isEmpty()) {
+                // The next offset is in the next segment, or in damage that is known now.
+                readAgain(partition, read.nextOffset(), turn);
             } else {
-                table.readWhenFound(partition.name(), Math.min(goodBytes, maxBytes), turn, reader);
+                reader.failed(ErrorCode.CORRUPT_MESSAGE);
+            }
+        }
+
+        private void readAgain(Partition current, long offset, ShardTurn turn) {
+            ReadElsewhere cold = readIfCached(current, offset, maxBytes, turn, reader);
+            if (cold != null) {
+                cold.begin();
             }
         }
 

@@ -1,10 +1,13 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.BrokenInvariantException;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.Damage;
 import io.ottla.wire.api.ErrorCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +31,9 @@ public final class PartitionFailures {
     private final PartitionKnowledge knowledge;
     private final Set<Path> unclosedDirs = new HashSet<>();
     private final List<BiConsumer<Partition, ShardTurn>> damageListeners = new ArrayList<>();
+
+    /** Null until damage is found. */
+    private LineLimit damageLines;
 
     PartitionFailures(PartitionTable table, PartitionKnowledge knowledge) {
         this.table = table;
@@ -56,9 +62,42 @@ public final class PartitionFailures {
 
     /** Notes that the records up to {@code toOffset}, which is excluded, are damaged. The partition stays online. */
     public void damaged(Partition partition, long fromOffset, long toOffset, ShardTurn turn) {
-        if (partition.log().health().noteDamage(fromOffset, toOffset)) {
-            damageListeners.forEach(listener -> listener.accept(partition, turn));
+        if (fromOffset < toOffset) {
+            note(partition, new OffsetRange(fromOffset, toOffset), "Its batches do not fit the leader's log", turn);
         }
+    }
+
+    /** Notes damage that was found in a file. The partition stays online. */
+    public void damaged(Partition partition, Damage damage, ShardTurn turn) {
+        partition
+                .log()
+                .coldReads()
+                .rangeOf(damage)
+                .ifPresentOrElse(
+                        range -> note(partition, range, damage.description(), turn),
+                        () -> LOG.info("{} is damaged outside its records: {}", partition, damage.description()));
+    }
+
+    private void note(Partition partition, OffsetRange range, String description, ShardTurn turn) {
+        if (!partition.log().health().noteDamage(range.fromOffset(), range.toOffset())) {
+            return;
+        }
+        partition.log().coldReads().distrust();
+        if (damageLines == null) {
+            damageLines = new LineLimit(more -> LOG.error("Found damaged records in {} more places", more));
+        }
+        if (damageLines.admits(turn)) {
+            String outlook = partition.leadership().replicated()
+                    ? "Their readers wait until another replica leads, or this one is repaired"
+                    : "Their readers get an error, and can seek past them";
+            LOG.error(
+                    "{} is damaged: the records from offset {} cannot be read. {}. {}",
+                    partition,
+                    range,
+                    description,
+                    outlook);
+        }
+        damageListeners.forEach(listener -> listener.accept(partition, turn));
     }
 
     /** Handles a failed read, and returns the error for the client. */
@@ -67,8 +106,9 @@ public final class PartitionFailures {
             failed(partition, refused, turn);
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
-        LOG.error("A read found damaged records in {}; the rest of it stays available", partition, failure);
-        return ErrorCode.CORRUPT_MESSAGE;
+        damaged(partition, ((CorruptLogException) failure).damage(), turn);
+        // Clients retry after a storage error, and another replica may lead by then.
+        return partition.leadership().replicated() ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.CORRUPT_MESSAGE;
     }
 
     /**
@@ -102,6 +142,9 @@ public final class PartitionFailures {
         if (failure instanceof StorageFailure refused) {
             failed(partition, refused, turn);
         } else {
+            if (failure instanceof CorruptLogException corrupt) {
+                damaged(partition, corrupt.damage(), turn);
+            }
             LOG.error("Took {} offline: its log is damaged", partition, failure);
             takeOfflineAlone(partition, failure, turn);
         }

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.shard.ShardTurn;
 import io.ottla.wire.api.ErrorCode;
 
 /**
@@ -11,10 +12,11 @@ public interface PartitionReader {
     /**
      * Reads the partition. {@link #failed} is called if this throws because of the disk or a damaged log.
      *
+     * @param startOffset the offset to read from. It is higher than the reader's own if the records between are gone
      * @param maxBytes the maximum number of bytes to read. It may be lower than the reader's own limit, so that the
      *     read ends before damaged records
      */
-    void read(Partition partition, int maxBytes);
+    void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn);
 
     /**
      * Tells if the reader waits for a log that is still being opened. If it does not wait, {@link #failed} is called

@@ -287,20 +287,12 @@ public final class PartitionTable {
      */
     public void read(TopicPartition name, long startOffset, int maxBytes, ShardTurn turn, PartitionReader reader) {
         Partition partition = closing ? null : online(name);
-        if (partition == null) {
-            readWhenFound(name, maxBytes, turn, reader);
-        } else if (coldReads.admits(partition, startOffset, maxBytes, reader)) {
-            read(partition, maxBytes, turn, reader);
+        if (partition != null) {
+            coldReads.read(partition, startOffset, maxBytes, turn, reader);
+            return;
         }
-    }
-
-    /**
-     * Calls {@code reader} without checking whether its records are in the page cache. For records that were just read
-     * from disk, and for partitions that are not open yet.
-     */
-    void readWhenFound(TopicPartition name, int maxBytes, ShardTurn turn, PartitionReader reader) {
-        PartitionReceiver receiver =
-                PartitionReceiver.of(partition -> read(partition, maxBytes, turn, reader), reader::failed);
+        PartitionReceiver receiver = PartitionReceiver.of(
+                found -> coldReads.read(found, startOffset, maxBytes, turn, reader), reader::failed);
         if (reader.waitsForLog()) {
             find(name, receiver);
         } else {
@@ -308,12 +300,9 @@ public final class PartitionTable {
         }
     }
 
-    private void read(Partition partition, int maxBytes, ShardTurn turn, PartitionReader reader) {
-        try {
-            reader.read(partition, maxBytes);
-        } catch (StorageFailure | CorruptLogException failure) {
-            reader.failed(failures.readFailed(partition, failure, turn));
-        }
+    /** Checks records on other threads. */
+    public ColdReadGate coldReads() {
+        return coldReads;
     }
 
     /** Marks a partition offline because its log cannot be opened. */

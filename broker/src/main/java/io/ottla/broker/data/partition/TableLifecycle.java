@@ -90,6 +90,12 @@ final class TableLifecycle implements PartitionLifecycle {
         if (table.online(name) == partition) {
             partition.configure(settings);
             table.noteCompacted(partition);
+            if (leadership.leads()
+                    && leadership.replicated()
+                    && !partition.leadership().leads()) {
+                // No reader has seen the records that this broker copied as a follower.
+                partition.log().coldReads().distrust();
+            }
             partition.lead(leadership, turn.steadyMs());
             table.replicated().note(partition, turn);
             table.watchers().led(partition, turn);

@@ -18,11 +18,13 @@ import java.util.Optional;
  * @param log the settings of the partitions' logs
  * @param batches the rules for batches that clients send
  * @param minInSyncReplicas {@code min.insync.replicas}
+ * @param acceptsLoss {@code unclean.leader.election.enable}
  * @param isTiered {@code remote.storage.enable}, which only a controller of Kafka turns on. This broker keeps its
  *     replicas of such a topic offline. As a leader, it would take its first local record for the log's start. Kafka's
  *     brokers would adopt that start, and delete the older records from the remote storage
  */
-public record TopicSettings(LogConfig log, BatchRules batches, int minInSyncReplicas, boolean isTiered) {
+public record TopicSettings(
+        LogConfig log, BatchRules batches, int minInSyncReplicas, boolean acceptsLoss, boolean isTiered) {
     /** The reason why a replica of a tiered topic is offline, and the remedy. For the broker's log. */
     public static final String WHY_TIERED_IS_OFFLINE = "its topic has remote.storage.enable=true, and Ottla has no"
             + " tiered storage. Reassign the partition to brokers of Kafka, or turn the setting off and then restart"
@@ -44,6 +46,7 @@ public record TopicSettings(LogConfig log, BatchRules batches, int minInSyncRepl
                 log(values),
                 batches(values),
                 values.intValue("min.insync.replicas"),
+                values.booleanValue("unclean.leader.election.enable"),
                 values.booleanValue("remote.storage.enable"));
     }
 

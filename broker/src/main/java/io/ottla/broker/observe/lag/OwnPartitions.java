@@ -7,6 +7,7 @@ import io.ottla.broker.data.partition.PartitionReceiver;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.AtLeast;
 import io.ottla.storage.log.LogSlice;
@@ -75,7 +76,7 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
         }
 
         @Override
-        public void read(Partition partition, int maxBytes) {
+        public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
             ReadResult result =
                     partition.log().read(startIn(partition), maxBytes, AtLeast.ONE_BATCH, partition.highWatermark());
             timestamp.complete(result instanceof LogSlice slice ? timestampIn(slice) : RecordBatch.NO_TIMESTAMP);

@@ -162,6 +162,8 @@ class CopyFromLeaderTest {
         PartitionData data = ScriptedLeader.records(0, 1, "a");
         PartitionData later = ScriptedLeader.records(1, 2, "b");
         answer(data.records(joined(data, later)));
+        assertThat(leader.fetches).as("fetches without a pause").isEmpty();
+        broker.advance(RETRY_MS);
         assertThat(leader.asked().fetchOffset()).isEqualTo(1);
 
         broker.elect(topic, 0, 3);
