@@ -29,7 +29,7 @@ class SegmentListTest {
         for (int step = 0; hasCrashed; step++) {
             LogTestBed bed = withFourSegments(step);
             SimulatedDisk disk = bed.simulatedDisk();
-            disk.crashIn(disk.operations() + step / 2);
+            disk.crashIn(disk.operations() + 1 + step / 2);
             hasCrashed = crashes(removal, bed);
             bed.disk = step % 2 == 0 ? disk.afterKill() : disk.afterPowerLoss();
 
@@ -72,7 +72,8 @@ class SegmentListTest {
                 case RESTART -> bed.log.truncateFullyAndStartAt(9, bed.nowMs);
             }
             bed.log.write();
-            assertThat(bed.log.segmentCount()).isLessThan(4);
+            // Compaction catches a crash, but the dead disk throws again.
+            assertThat(bed.names()).filteredOn(name -> name.endsWith(".log")).hasSizeLessThan(4);
             return false;
         } catch (SimulatedCrash crash) {
             return true;
