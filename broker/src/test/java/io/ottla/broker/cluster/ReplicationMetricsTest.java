@@ -6,6 +6,7 @@ import io.ottla.broker.metrics.Sample;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -13,6 +14,8 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -130,19 +133,30 @@ class ReplicationMetricsTest {
         }
     }
 
-    /** Broker 3 leads although only broker 2 was in sync. */
+    /** Broker 3 leads although only broker 2 was in sync: one topic allows that, and the other waits for the operator. */
     @Test
     void anElectionThatMayLoseRecordsIsCounted() throws Exception {
         try (OttlaCluster cluster = start()) {
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
                 NewTopic risky = new NewTopic("risky", Map.of(0, List.of(2, 3)))
                         .configs(Map.of("min.insync.replicas", "1", "unclean.leader.election.enable", "true"));
-                admin.createTopics(List.of(risky)).all().get();
+                NewTopic careful =
+                        new NewTopic("careful", Map.of(0, List.of(2, 3))).configs(Map.of("min.insync.replicas", "1"));
+                admin.createTopics(List.of(risky, careful)).all().get();
             }
             cluster.stop(3);
             cluster.stop(2);
             cluster.restart(3);
             await("unclean elections", () -> sum(cluster, "cluster_unclean_elections_total", 1, 3), 1);
+            await("waiting partitions", () -> sum(cluster, "cluster_partitions_awaiting_logs", 1, 3), 1);
+
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+                admin.electLeaders(ElectionType.UNCLEAN, Set.of(new TopicPartition("careful", 0)))
+                        .all()
+                        .get();
+            }
+            await("elections by logs", () -> sum(cluster, "cluster_elections_by_logs_total", 1, 3), 2);
+            await("waiting partitions", () -> sum(cluster, "cluster_partitions_awaiting_logs", 1, 3), 0);
         }
     }
 }

@@ -26,7 +26,7 @@ final class LogElections implements CommandReply<List<ElectByLogs.Waiting>> {
     private static final Logger LOG = LoggerFactory.getLogger(LogElections.class);
 
     /** The highest number of partitions in one command, so that heartbeats need not wait for long. */
-    private static final int PARTITIONS_MAX = 1_000;
+    static final int PARTITIONS_MAX = 1_000;
 
     private static final long ROUND_INTERVAL_MS = 1_000;
 
