@@ -28,7 +28,10 @@ final class LogElections implements CommandReply<List<ElectByLogs.Waiting>> {
     /** The highest number of partitions in one command, so that heartbeats need not wait for long. */
     static final int PARTITIONS_MAX = 1_000;
 
-    private static final long ROUND_INTERVAL_MS = 1_000;
+    private static final long ROUND_INTERVAL_MIN_MS = 1_000;
+
+    /** Stretches the interval for very many partitions, whose rounds would otherwise keep the thread busy. */
+    private static final int PARTITIONS_PER_MS = 5;
 
     /** Shorter waits are part of an ordinary start. */
     private static final long WARN_AFTER_MS = 3_000;
@@ -52,7 +55,7 @@ final class LogElections implements CommandReply<List<ElectByLogs.Waiting>> {
 
     boolean isDue(long nowMs) {
         // If the clock was set back, the next round may be too far away.
-        nextRoundMs = Math.min(nextRoundMs, nowMs + ROUND_INTERVAL_MS);
+        nextRoundMs = Math.min(nextRoundMs, nowMs + roundIntervalMs());
         return nowMs >= nextMs();
     }
 
@@ -61,14 +64,18 @@ final class LogElections implements CommandReply<List<ElectByLogs.Waiting>> {
         if (!logs.hasDue()) {
             warn(image.topics(), nowMs);
             logs.makeAllDue();
-            nextRoundMs = nowMs + ROUND_INTERVAL_MS;
+            nextRoundMs = nowMs + roundIntervalMs();
         }
         isRunning = true;
         return new PendingCommand<>(new ElectByLogs(logs.takeDue(PARTITIONS_MAX, image)), this);
     }
 
+    private long roundIntervalMs() {
+        return Math.max(ROUND_INTERVAL_MIN_MS, logs.partitionCount() / PARTITIONS_PER_MS);
+    }
+
     long nextMs() {
-        if (isRunning || logs.isEmpty()) {
+        if (isRunning || logs.partitionCount() == 0) {
             return Long.MAX_VALUE;
         }
         return logs.hasDue() ? 0 : nextRoundMs;

@@ -15,7 +15,8 @@ import java.util.List;
  * @param removingReplicas the replicas that a reassignment removes
  * @param addingReplicas the replicas that a reassignment adds
  * @param elr the eligible leader replicas: not in sync, but known to have all committed records (KIP-966)
- * @param lastKnownElr at most one replica: the last leader, while the partition has no leader
+ * @param lastKnownElr the last leader, while the partition has no leader. Where logs cannot be compared, other
+ *     replicas take the place of a last leader that has lost its log
  * @param leader the leader's broker id, or {@link #NO_LEADER}
  * @param leaderEpoch rises by one with every change of the leader
  * @param partitionEpoch rises by one with every change of the partition

@@ -70,8 +70,14 @@ public final class ReplicaList {
 
     /** A list of the ids that pass {@code test}, in the same order. */
     public ReplicaList filter(IntPredicate test) {
-        int[] kept = Arrays.stream(ids).filter(test).toArray();
-        return kept.length == ids.length ? this : of(kept);
+        int[] kept = new int[ids.length];
+        int count = 0;
+        for (int id : ids) {
+            if (test.test(id)) {
+                kept[count++] = id;
+            }
+        }
+        return count == ids.length ? this : of(Arrays.copyOf(kept, count));
     }
 
     public ReplicaList without(int id) {

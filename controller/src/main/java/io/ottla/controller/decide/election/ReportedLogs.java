@@ -66,8 +66,8 @@ public final class ReportedLogs {
         }
     }
 
-    public boolean isEmpty() {
-        return entries.isEmpty();
+    public int partitionCount() {
+        return entries.size();
     }
 
     public boolean hasDue() {

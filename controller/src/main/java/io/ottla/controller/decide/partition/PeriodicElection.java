@@ -12,7 +12,7 @@ import io.ottla.controller.image.TopicImage;
 /**
  * Controller command, which the controller itself submits at intervals. The kind {@code PREFERRED} returns partitions
  * to their preferred leaders. The kind {@code UNCLEAN} elects leaders for partitions without a leader, if the topic
- * allows it. The reply tells if more partitions may need an election.
+ * allows it and {@link ElectByLogs} cannot. The reply tells if more partitions may need an election.
  */
 public record PeriodicElection(ElectLeaders.Kind kind) implements Command<Boolean> {
     /** The highest number of elections at once, so that other commands need not wait for long. */

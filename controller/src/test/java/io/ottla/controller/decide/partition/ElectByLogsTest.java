@@ -202,7 +202,7 @@ final class ElectByLogsTest {
         assertThat(leaderAfter(10_000)).isEqualTo(1);
         elect();
 
-        assertThat(cluster.sessions().logs().isEmpty()).isTrue();
+        assertThat(cluster.sessions().logs().partitionCount()).isZero();
     }
 
     private void changeController() {
