@@ -1,0 +1,165 @@
+package io.ottla.broker.cli;
+
+import io.ottla.storage.json.JsonObject;
+import io.ottla.storage.log.CutFile;
+import io.ottla.wire.batch.BatchCursor;
+import io.ottla.wire.batch.BatchRecord;
+import io.ottla.wire.batch.ControlType;
+import io.ottla.wire.batch.LegacyBatch;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.batch.RecordReader;
+import io.ottla.wire.io.MalformedMessage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** A file with batches that a follower or a recovery has cut off a log. Reads it without changing it. */
+final class KeptFile {
+    private static final Pattern NAME = Pattern.compile("\\d{20}\\.log\\.cut-.+");
+    private static final int UNPACKED_BYTES_MAX = 128 << 20;
+
+    private final Path path;
+
+    /** Empty for a file of a recovery. */
+    private final Optional<CutFile> facts;
+
+    KeptFile(Path path) {
+        this.path = path;
+        this.facts = CutFile.parse(path.getFileName().toString());
+    }
+
+    static boolean hasName(Path path) {
+        return NAME.matcher(String.valueOf(path.getFileName())).matches();
+    }
+
+    /** One line about the file. */
+    String describe() {
+        return path + ": " + facts.map(KeptFile::describeCut).orElse("cut off by a start, after damage");
+    }
+
+    private static String describeCut(CutFile file) {
+        String why = switch (file.reason()) {
+            case DIVERGED -> "since the leader lacked them; " + file.committedOffsets() + " known as committed";
+            case REPAIR -> "to be copied from the leader again";
+        };
+        return "offsets " + file.firstOffset() + " to " + (file.endOffset() - 1) + ", cut off at "
+                + Instant.ofEpochMilli(file.cutMs()) + " " + why;
+    }
+
+    /** Passes each readable record to {@code to}. Returns the number of bytes that could not be read. */
+    int read(Consumer<JsonObject> to) throws IOException {
+        ByteBuffer bytes;
+        try (FileChannel file = FileChannel.open(path)) {
+            bytes = file.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(file.size(), Integer.MAX_VALUE));
+        }
+        int unreadable = 0;
+        int position = 0;
+        while (position < bytes.limit()) {
+            boolean isIntact = isIntact(bytes, position);
+            int size = isIntact ? sizeAt(bytes, position) : damagedBytesAt(bytes, position);
+            if (!isIntact || !readBatch(RecordBatch.at(bytes, position), to)) {
+                unreadable += size;
+            }
+            position += size;
+        }
+        return unreadable;
+    }
+
+    /** The size that the bytes at the position claim as a batch; 0 if they cannot be one. */
+    private static int sizeAt(ByteBuffer bytes, int position) {
+        try {
+            BatchCursor cursor = new BatchCursor(bytes.duplicate().position(position));
+            return cursor.advance() ? cursor.batch().sizeInBytes() : 0;
+        } catch (MalformedMessage noBatch) {
+            return 0;
+        }
+    }
+
+    private static boolean isIntact(ByteBuffer bytes, int position) {
+        return sizeAt(bytes, position) > 0 && LegacyBatch.isIntact(RecordBatch.at(bytes, position));
+    }
+
+    /** Trusts the length of a damaged batch if a good one follows it, since values may look like batches. */
+    private static int damagedBytesAt(ByteBuffer bytes, int position) {
+        int end = position + sizeAt(bytes, position);
+        if (end < bytes.limit() && !isIntact(bytes, end)) {
+            end = position + 1;
+            while (end < bytes.limit() && !(hasMagic(bytes, end) && isIntact(bytes, end))) {
+                end++;
+            }
+        }
+        return end - position;
+    }
+
+    private static boolean hasMagic(ByteBuffer bytes, int position) {
+        return bytes.limit() - position >= RecordBatch.HEADER_SIZE
+                && RecordBatch.at(bytes, position).magic() == RecordBatch.MAGIC;
+    }
+
+    /** Returns false if the records cannot be unpacked. */
+    private boolean readBatch(RecordBatch stored, Consumer<JsonObject> to) {
+        try {
+            RecordBatch batch = LegacyBatch.upgraded(stored, UNPACKED_BYTES_MAX);
+            try (RecordReader records = RecordReader.open(batch, UNPACKED_BYTES_MAX)) {
+                while (records.hasNext()) {
+                    to.accept(toJson(batch, records.next()));
+                }
+            }
+            return true;
+        } catch (MalformedMessage unreadable) {
+            return false;
+        }
+    }
+
+    private JsonObject toJson(RecordBatch batch, BatchRecord record) {
+        boolean isCommitted = facts.isPresent() && record.offset() < facts.get().highWatermark();
+        JsonObject json = new JsonObject()
+                .put(
+                        "partition",
+                        String.valueOf(
+                                path.toAbsolutePath().normalize().getParent().getFileName()))
+                .put("offset", record.offset())
+                .put("leaderEpoch", batch.partitionLeaderEpoch())
+                .put("timestamp", record.timestamp())
+                .put("state", isCommitted ? "committed" : "unconfirmed");
+        if (batch.isTransactional()) {
+            json.put("transactionOf", batch.producerId());
+        }
+        if (batch.isControl()) {
+            return json.put("marker", ControlType.of(record).name());
+        }
+        put(json, "key", record.key());
+        put(json, "value", record.value());
+        return json.put(
+                "headers",
+                record.headers(),
+                header -> put(new JsonObject().put("key", header.key()), "value", header.value()));
+    }
+
+    /** Writes UTF-8 as text, and other bytes in Base64 under a longer name. */
+    private static JsonObject put(JsonObject json, String name, ByteBuffer bytes) {
+        if (bytes == null) {
+            return json.putNull(name);
+        }
+        try {
+            return json.put(
+                    name,
+                    StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(bytes.duplicate())
+                            .toString());
+        } catch (CharacterCodingException binary) {
+            ByteBuffer encoded = Base64.getEncoder().encode(bytes.duplicate());
+            return json.put(
+                    name + "Base64", StandardCharsets.US_ASCII.decode(encoded).toString());
+        }
+    }
+}
