@@ -65,7 +65,26 @@ public final class LogCuts {
         owner.compactor().cancel();
         // The time makes the names unique, even if the clock was set back.
         long cutMs = files().stream().mapToLong(file -> file.cutMs() + 1).reduce(nowMs, Math::max);
-        return guard.runRepeatable("truncating", () -> plan(offset, reason, cutMs));
+        return guard.runRepeatable("truncating", () -> plan(startOfGap(offset), reason, cutMs));
+    }
+
+    /**
+     * Lowers a cut that falls into a gap before a batch. The batch's offset may be damaged, and the follower would never
+     * fetch the records of the gap.
+     */
+    private long startOfGap(long offset) throws IOException {
+        LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
+        long floor = Math.max(segment.baseOffset(), log.logStartOffset);
+        if (isCompacted()
+                || offset <= floor
+                || segment.find(offset - 1)
+                        .filter(next -> next.baseOffset() >= offset)
+                        .isEmpty()) {
+            return offset;
+        }
+        long[] end = {floor};
+        segment.forEachBatch(floor, offset, (in, batch, position) -> end[0] = batch.nextOffset());
+        return end[0];
     }
 
     private CutTask plan(long offset, CutFile.Reason reason, long cutMs) throws IOException {

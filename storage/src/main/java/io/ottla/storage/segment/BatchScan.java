@@ -185,7 +185,7 @@ final class BatchScan {
 
     private BatchFit fit() throws IOException {
         long after = position + batch.sizeInBytes();
-        long dueOffset = batch.lastOffset() == knownOffset ? batch.baseOffset() : nextOffset;
+        long dueOffset = knownOffset != NONE && batch.lastOffset() == knownOffset ? batch.baseOffset() : nextOffset;
         if (after < sizeBytes && load(after, RecordBatch.HEADER_SIZE)) {
             return BatchFit.of(batch, dueOffset, follower.wrap(block, (int) (after - blockStart)));
         }

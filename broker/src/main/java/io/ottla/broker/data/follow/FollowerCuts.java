@@ -60,10 +60,10 @@ final class FollowerCuts {
                 : Optional.empty();
         if (task.isEmpty()) {
             then.ended(LOG_FAILED);
-        } else if (partition.leadership().inSync() && offset >= log.highWatermark()) {
+        } else if (partition.leadership().inSync() && task.get().offset() >= log.highWatermark()) {
             // The leader was elected from the same in-sync replicas, so it has all committed records. Producers wait
             // for this follower.
-            change(partition, turn, () -> log.truncateTo(offset, turn.nowMs()), then);
+            change(partition, turn, () -> log.truncateTo(task.get().offset(), turn.nowMs()), then);
         } else {
             save(partition, task.get(), then);
         }

@@ -7,6 +7,7 @@ import io.ottla.broker.coordinator.runtime.Diary.Command;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.log.AppendRequest;
+import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
@@ -215,5 +216,24 @@ class LoadingTest {
         partition.log().stage(bytes, new AppendRequest(origin, 0, 1_000_000));
         partition.log().write();
         assertThat(partition.log().logEndOffset()).isEqualTo(offset + 1);
+    }
+
+    @Test
+    void withOtherReplicasACoordinatorWaitsAtDamageUntilTheLossIsAccepted() throws IOException {
+        DiaryBroker diaries = DiaryBroker.on(SimulatedBroker.start(1), Compression.NONE);
+        ReplicatedTopic topic = new ReplicatedTopic(diaries.broker, Diary.Kind.TOPIC, 1, 1);
+        diaries.ask(new Command.Write("monday", "rain"));
+        diaries.ask(new Command.Write("monday", "hail"));
+        topic.elect(2);
+        PartitionLog log = topic.partition().log();
+        diaries.broker.disk.flipBit(log.folder().resolve("00000000000000000000.log"), (log.sizeBytes() - 2) * 8);
+        topic.leadAgain();
+        diaries.broker.advance(40_000);
+        assertThat(diaries.ask(new Command.Read("monday"))).isEqualTo("COORDINATOR_LOAD_IN_PROGRESS");
+        assertThat(log.health().isDamaged()).isTrue();
+
+        diaries.broker.setConfig(Diary.Kind.TOPIC, "unclean.leader.election.enable", "true");
+        diaries.broker.advance(2_000);
+        assertThat(diaries.ask(new Command.Read("monday"))).isEqualTo("rain");
     }
 }

@@ -7,6 +7,9 @@ import io.ottla.broker.api.Requests;
 import io.ottla.broker.api.log.DeleteRecordsHandler;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.CutTask;
+import io.ottla.storage.log.LogCuts;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.DeleteRecordsRequest;
@@ -141,5 +144,25 @@ class MoveKeepsLogFilesTest {
     private void startAgain(SimulatedDisk left) {
         broker = broker.startAgain(left);
         requests = new Requests(broker);
+    }
+
+    @Test
+    void theFileOfACutDuringTheMoveMovesToo() throws IOException {
+        broker.createTopic("topic", 1);
+        append(20, "x".repeat(PIECE_BYTES / 15));
+        Path target = other(folder().getParent());
+        broker.holdCopies(true);
+        order(target);
+        broker.runCopies();
+        LogCuts cuts = broker.partition("topic", 0).log().cuts();
+        CutTask task = cuts.begin(19, CutFile.Reason.DIVERGED, broker.nowMs());
+        task.run(broker.disk);
+        cuts.finish(task, broker.nowMs());
+        broker.holdCopies(false);
+        broker.advance(1_000);
+
+        assertThat(folder().getParent()).isEqualTo(target);
+        assertThat(cutFiles()).hasSize(1);
+        assertThat(broker.partition("topic", 0).log().cuts().files()).isEqualTo(cuts.files());
     }
 }

@@ -1,0 +1,90 @@
+package io.ottla.broker.api.fetch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.api.Records;
+import io.ottla.broker.api.ReplicatedTopic;
+import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.storage.log.OffsetRange;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.FetchResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests readers of a leader whose second of three batches is damaged, while other brokers have replicas. */
+class DamagedReplicaTest {
+    private final SimulatedBroker broker = SimulatedBroker.start(1);
+    private final ReplicatedTopic topic = new ReplicatedTopic(broker, 1, 1);
+
+    @BeforeEach
+    void fill() {
+        topic.requests.appendAll(ReplicatedTopic.NAME, 0, "a", "b", "c");
+    }
+
+    private void flip(int position) throws IOException {
+        Path file = topic.partition().log().folder().resolve("00000000000000000000.log");
+        broker.disk.flipBit(file, 8L * (Records.batch(0, "a").sizeInBytes() + position));
+    }
+
+    private String read(long offset) {
+        FetchResponse.PartitionData data = topic.requests.read(ReplicatedTopic.NAME, 0, offset);
+        return data.errorCode() == 0
+                ? String.join(" ", Records.values(data.records()))
+                : ErrorCode.forCode(data.errorCode()).name();
+    }
+
+    private void noteHole() {
+        PartitionTable table =
+                broker.service.partitions().tableOf(topic.partition().name());
+        table.shard().send(turn -> table.failures().damaged(topic.partition(), 1, 2, turn));
+        broker.settle();
+    }
+
+    /** The positions are in the offset, the length, the leader epoch and the record. */
+    @ParameterizedTest
+    @ValueSource(ints = {6, 10, 14, 65})
+    void aNewLeaderRefusesOnlyTheDamagedBatch(int position) throws IOException {
+        topic.elect(2);
+        flip(position);
+        topic.leadAgain();
+
+        assertThat(read(0)).isEqualTo("0:a");
+        assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
+        assertThat(read(2)).isEqualTo("2:c");
+        assertThat(topic.partition().log().health().damage()).containsExactly(new OffsetRange(1, 2));
+    }
+
+    @Test
+    void recordsThatAFollowerKeepsAskingForAreChecked() throws IOException {
+        flip(14);
+        for (int i = 0; i < 3; i++) {
+            read(i);
+            assertThat(topic.fetch(ReplicatedTopic.TWO, 1).errorCode()).isZero();
+            broker.advance(300);
+        }
+        assertThat(topic.fetch(ReplicatedTopic.TWO, 1).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+    }
+
+    @Test
+    void noReaderPassesKnownDamage() {
+        noteHole();
+        assertThat(read(0)).isEqualTo("0:a");
+        assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
+        broker.advance(31_000);
+        assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
+    }
+
+    @Test
+    void aTopicThatAcceptsLossesSkipsDamageAfterAWhile() {
+        broker.setConfig(ReplicatedTopic.NAME, "unclean.leader.election.enable", "true");
+        noteHole();
+        assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
+        broker.advance(31_000);
+        assertThat(read(1)).isEqualTo("2:c");
+    }
+}

@@ -1,0 +1,100 @@
+package io.ottla.broker.data.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.api.ReplicatedTopic;
+import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.Shard;
+import io.ottla.storage.log.PartitionLog;
+import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.message.FetchResponse.EpochEndOffset;
+import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests which records a follower keeps. It has the offsets 0 to 2, and knows that 0 is committed. */
+class KeptRecordsTest {
+    private final SimulatedBroker broker = SimulatedBroker.start(1);
+    private final Shard shard = broker.shards.all().getFirst();
+    private final ScriptedLeader leader = new ScriptedLeader(2, shard);
+    private final ReplicatedTopic topic = new ReplicatedTopic(broker, 1, 1, 2);
+    private final PartitionLog log = topic.partition().log();
+    private ShardFollower follower;
+
+    @BeforeEach
+    void follow() {
+        PartitionTable table = broker.service.partitions().tableOf(shard);
+        FollowSettings settings = new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 1 << 20, 1 << 20, 1_000, 30_000);
+        follower = new ShardFollower(
+                table,
+                leader,
+                settings,
+                broker.service::storeRecoveryPoint,
+                new CopyThrottle(broker.service.views()::current));
+        shard.send(turn -> table.watch(follower, turn));
+        topic.elect(2);
+        for (int offset = 0; offset < 3; offset++) {
+            leader.answer(ScriptedLeader.records(offset, 1, "v").highWatermark(1));
+            broker.settle();
+        }
+    }
+
+    private void divergeAt(long offset) {
+        leader.answer(
+                new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(offset)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1, 0, 0", "true, 0, 1, 2", "false, 1, 0, 2"})
+    void onlyAnInSyncFollowerDropsRecordsAboveItsHighWatermark(
+            boolean inSync, long offset, long committed, long unconfirmed) {
+        if (!inSync) {
+            topic.decide(2);
+        }
+        divergeAt(offset);
+        broker.advance(6_000);
+        assertThat(leader.asked().fetchOffset()).isEqualTo(offset);
+        assertThat(follower.kept().counts()).isEqualTo(new KeptRecords.Counts(committed, unconfirmed));
+    }
+
+    @Test
+    void withoutRoomNothingIsCut() {
+        topic.decide(2);
+        broker.disk.fillUp();
+        divergeAt(1);
+        broker.settle();
+        broker.advance(100);
+        assertThat(leader.asked().fetchOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void aFollowerThatIsElectedMeanwhileCutsNothing() {
+        divergeAt(0);
+        broker.turnShards();
+        broker.electWithoutSettling(topic.partition().topicId(), 0, SimulatedBroker.NODE_ID);
+        broker.runKeeper();
+        broker.settle();
+        assertThat(log.logEndOffset()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "68, 1", "4, 0", "4, 9", "4, -9"})
+    void aBatchWithAWrongOffsetOrEpochIsNotCopied(long offset, int epoch) {
+        ByteBuffer all = ByteBuffer.allocate(1_000);
+        for (PartitionData one : List.of(
+                ScriptedLeader.records(3, 1, "v"),
+                ScriptedLeader.records(offset, epoch, "v"),
+                ScriptedLeader.records(5, 1, "v"))) {
+            all.put(((BufferRecords) one.records()).buffer());
+        }
+        leader.answer(new PartitionData().records(new BufferRecords(all.flip())));
+        broker.settle();
+        assertThat(log.logEndOffset()).isLessThanOrEqualTo(4);
+        assertThat(leader.fetches).as("fetches without a pause").isEmpty();
+    }
+}

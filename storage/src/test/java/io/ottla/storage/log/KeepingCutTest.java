@@ -1,0 +1,172 @@
+package io.ottla.storage.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.sim.SimulatedCrash;
+import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.producer.AppendOrigin;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the truncation that keeps its records. The log has three segments of four records, and an empty one. */
+class KeepingCutTest {
+    private static final int RECORDS = 12;
+
+    private LogTestBed bed;
+
+    private void fill(LogTestBed empty) {
+        bed = empty.open();
+        for (int i = 0; i < RECORDS; i++) {
+            bed.append("value");
+            if (i % 4 == 3) {
+                bed.log.roll(bed.nowMs);
+            }
+        }
+        bed.log.updateHighWatermark(9);
+        bed.log.flush();
+    }
+
+    private void cut(long offset, CutFile.Reason reason) {
+        CutTask task = bed.log.cuts().begin(offset, reason, bed.nowMs);
+        task.run(bed.disk);
+        bed.log.cuts().finish(task, bed.nowMs);
+    }
+
+    private List<Long> kept() throws IOException {
+        List<Long> offsets = new ArrayList<>();
+        for (CutFile file : bed.log.cuts().files()) {
+            ByteBuffer content =
+                    AtomicFile.read(bed.disk, bed.folder.resolve(file.name())).orElseThrow();
+            LogTestBed.records(content).forEach(record -> offsets.add(record.offset()));
+        }
+        return offsets;
+    }
+
+    private static List<Long> range(long from, long to) {
+        return LongStream.range(from, to).boxed().toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 4, 11})
+    void theRemovedRecordsAreKeptAndTheLogGoesOn(int offset) throws IOException {
+        fill(LogTestBed.simulated(1));
+        cut(offset, CutFile.Reason.DIVERGED);
+        assertThat(bed.append("new")).isEqualTo(offset);
+        bed.restart();
+
+        assertThat(kept()).containsExactlyInAnyOrderElementsOf(range(offset, RECORDS));
+        assertThat(bed.readAll(0)).hasSize(offset + 1).containsEntry((long) offset, "new");
+        assertThat(bed.log.cuts().files().stream()
+                        .mapToLong(CutFile::committedOffsets)
+                        .sum())
+                .isEqualTo(Math.max(0, 9 - offset));
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({
+        "2, DIVERGED, false",
+        "2, DIVERGED, true",
+        "4, DIVERGED, false",
+        "4, DIVERGED, true",
+        "0, REPAIR, false",
+        "0, REPAIR, true"
+    })
+    void aCrashInAnyOperationLosesNoRecord(int offset, CutFile.Reason reason, boolean losesPower) throws IOException {
+        boolean hasCrashed = true;
+        for (int operation = 1; hasCrashed; operation++) {
+            fill(LogTestBed.simulated(operation).with("cleanup.policy", "compact"));
+            SimulatedDisk disk = bed.simulatedDisk();
+            disk.crashIn(disk.operations() + operation);
+            hasCrashed = crashes(() -> cut(offset, reason));
+            bed.disk = losesPower ? disk.afterPowerLoss() : disk.afterKill();
+            bed.open(0, RECORDS, false);
+
+            long end = bed.log.logEndOffset();
+            assertThat(bed.readAll(0).keySet()).as("operation %d", operation).containsExactlyElementsOf(range(0, end));
+            assertThat(range(end, RECORDS)).as("operation %d", operation).isSubsetOf(kept());
+            boolean isHalfRepaired = reason == CutFile.Reason.REPAIR && end > 0 && end < RECORDS;
+            assertThat(bed.log.health().isDamaged()).isEqualTo(isHalfRepaired);
+        }
+    }
+
+    private static boolean crashes(Runnable work) {
+        try {
+            work.run();
+            return false;
+        } catch (SimulatedCrash crash) {
+            return true;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delete, 4", "compact, 0"})
+    void aRepairBeginsAtTheDamagedSegmentUnlessTheLogIsCompacted(String policy, long offset) {
+        fill(LogTestBed.simulated(1).with("cleanup.policy", policy));
+        bed.log.health().noteDamage(6, 7);
+        assertThat(bed.log.cuts().repairOffset()).isEqualTo(offset);
+    }
+
+    @Test
+    void theEndOfARepairLeavesOtherFiles() throws IOException {
+        fill(LogTestBed.simulated(1));
+        cut(10, CutFile.Reason.DIVERGED);
+        cut(4, CutFile.Reason.REPAIR);
+        bed.log.cuts().deleteRepaired(bed.nowMs);
+        bed.deleteDue();
+        bed.restart();
+        assertThat(kept()).containsExactly(10L, 11L);
+    }
+
+    @Test
+    void aCutLeavesNoGapAtTheEndOfTheLog() {
+        fill(LogTestBed.simulated(1));
+        bed.append("last with a good offset");
+        bed.stage(bed.replicated(77, 0, "value"), AppendOrigin.REPLICATION);
+        cut(RECORDS + 2, CutFile.Reason.DIVERGED);
+        assertThat(bed.log.logEndOffset()).isEqualTo(RECORDS + 1);
+    }
+
+    @Test
+    void anAppendOutdatesATask() {
+        fill(LogTestBed.simulated(1));
+        CutTask task = bed.log.cuts().begin(2, CutFile.Reason.DIVERGED, bed.nowMs);
+        bed.append("new");
+        assertThat(bed.log.cuts().isCurrent(task)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retention.ms, -1, 604800000", "retention.ms, 5000, 5000", "cleanup.policy, compact, 86400000"})
+    void filesExpire(String key, String value, long keptMs) {
+        fill(LogTestBed.simulated(1).with(key, value));
+        cut(10, CutFile.Reason.DIVERGED);
+        bed.nowMs += keptMs;
+        assertThat(hasFilesAfterRetention()).isTrue();
+        bed.nowMs++;
+        assertThat(hasFilesAfterRetention()).isFalse();
+    }
+
+    @Test
+    void filesGoWhenTheStartOfTheLogPassesThem() {
+        fill(LogTestBed.simulated(1));
+        cut(10, CutFile.Reason.DIVERGED);
+        bed.append("a", "b");
+        bed.log.advanceLogStartOffset(bed.log.updateHighWatermark(RECORDS));
+        assertThat(hasFilesAfterRetention()).isFalse();
+    }
+
+    private boolean hasFilesAfterRetention() {
+        bed.log.applyRetention(bed.nowMs);
+        bed.deleteDue();
+        return bed.names().stream().anyMatch(name -> name.contains(".cut-"));
+    }
+}
