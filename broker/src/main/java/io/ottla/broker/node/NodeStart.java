@@ -11,6 +11,7 @@ import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.node.machine.RealMachine;
+import io.ottla.broker.node.machine.Threads;
 import io.ottla.broker.observe.console.ConsoleEndpoint;
 import io.ottla.broker.observe.health.ClusterEvents;
 import io.ottla.broker.observe.health.ClusterHealth;
@@ -37,7 +38,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -278,12 +278,17 @@ public final class NodeStart {
     }
 
     private Controller openController(LogDirs dirs, Disk disk, Optional<QuorumEndpoint> quorum) throws IOException {
-        ExecutorService snapshots = node.threads().startWorker("metadata-snapshots");
-        node.parts().add("The writer of metadata snapshots", snapshots::shutdown);
+        Threads.Worker snapshots = node.threads().startWorker("metadata-snapshots");
+        node.parts().add("The writer of metadata snapshots", snapshots.end()::run);
         ControllerSettings controller = ControllerSetup.settings(
                 settings, dirs, quorum.map(QuorumEndpoint::listeners).orElse(List.of()));
         ControllerEnvironment environment = new ControllerEnvironment(
-                disk, node.clockMs(), node.random(), snapshots, ControllerSetup.rules(settings), node.onFatal());
+                disk,
+                node.clockMs(),
+                node.random(),
+                snapshots.tasks(),
+                ControllerSetup.rules(settings),
+                node.onFatal());
         if (quorum.isEmpty()) {
             Controller opened = asPartOfNode(ControllerStart.open(controller, environment));
             beforeStop = opened.image().topics();

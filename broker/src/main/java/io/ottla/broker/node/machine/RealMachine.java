@@ -108,8 +108,9 @@ public final class RealMachine implements Machine, Threads {
     }
 
     @Override
-    public ExecutorService startWorker(String name) {
-        return Executors.newSingleThreadExecutor(task -> new Thread(task, "ottla-" + name));
+    public Worker startWorker(String name) {
+        ExecutorService thread = Executors.newSingleThreadExecutor(task -> new Thread(task, "ottla-" + name));
+        return new Worker(thread, thread::shutdown);
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.QuorumNetwork;
 import io.ottla.controller.image.ClusterImage;
 import java.io.IOException;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Starts the owners of a node's state. The caller ends what it has started. */
@@ -18,13 +18,16 @@ public interface Threads extends Waiting {
     /** The highest number of messages that wait for a shard. Enough for all partitions of all requests in flight. */
     int SHARD_INBOX_CAPACITY = 1 << 20;
 
+    /** @param end lets the thread end after its waiting tasks */
+    record Worker(Executor tasks, Runnable end) {}
+
     /** @param name a part of the names of the threads */
     Shards startShards(String name, int count);
 
     RunningDiskThreads startDiskThreads(StorageSettings storage);
 
     /** Starts a thread for occasional work. */
-    ExecutorService startWorker(String name);
+    Worker startWorker(String name);
 
     /**
      * Opens and starts a controller whose quorum may have other members.

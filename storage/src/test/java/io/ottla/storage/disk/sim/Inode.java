@@ -1,5 +1,6 @@
 package io.ottla.storage.disk.sim;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Random;
@@ -39,13 +40,14 @@ final class Inode {
         return modifiedMs;
     }
 
-    int read(long position, byte[] target, int offset, int length) {
-        if (position >= cachedBytes) {
-            return 0;
-        }
-        int count = (int) Math.min(length, cachedBytes - position);
-        System.arraycopy(cached, (int) position, target, offset, count);
-        return count;
+    ByteBuffer content() {
+        return ByteBuffer.wrap(cached, 0, cachedBytes);
+    }
+
+    /** The bytes from {@code position} on, {@code length} at most. */
+    ByteBuffer read(long position, long length) {
+        int start = (int) Math.min(position, cachedBytes);
+        return ByteBuffer.wrap(cached, start, (int) Math.min(length, cachedBytes - start));
     }
 
     void write(long position, byte[] source, int length, long nowMs) {

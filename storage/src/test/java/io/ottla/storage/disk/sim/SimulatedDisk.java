@@ -8,6 +8,7 @@ import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.ReadOnlyDiskException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.NoSuchFileException;
@@ -53,6 +54,7 @@ public final class SimulatedDisk implements Disk {
     private final TreeSet<Path> locks = new TreeSet<>();
     private Fault fault = NO_FAULT;
     private long capacityBytes = Long.MAX_VALUE;
+    private long volumeBytes = Long.MAX_VALUE;
     private long operations;
     private long crashIn = Long.MAX_VALUE;
     private boolean dead;
@@ -115,6 +117,16 @@ public final class SimulatedDisk implements Disk {
      */
     public void limitSpace(long bytes) {
         this.capacityBytes = bytes;
+    }
+
+    /** Sets the size that {@link #space} reports. Other programs seem to use what {@link #limitSpace} takes away. */
+    public void setVolumeSize(long bytes) {
+        this.volumeBytes = bytes;
+    }
+
+    /** Leaves space for this many more bytes. */
+    public void leaveRoomFor(long bytes) {
+        limitSpace(root.sizeBytes() + bytes);
     }
 
     /** Leaves no space for another byte or another name. */
@@ -182,6 +194,16 @@ public final class SimulatedDisk implements Disk {
     /** Flips one bit of a file, in the page cache and on disk. This also forces the whole file to disk. */
     public void flipBit(Path file, long bit) throws IOException {
         inode(file).flipBit(bit);
+    }
+
+    /** True once the process that uses this disk has died. */
+    public boolean isDead() {
+        return dead;
+    }
+
+    /** The bytes of a file, until its next change. No fault strikes here. */
+    public ByteBuffer content(Path file) throws IOException {
+        return inode(file).content();
     }
 
     /** Sets the modification time that files get from now on. */
@@ -299,7 +321,8 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public Space space(Path folder) {
-        return new Space(capacityBytes, capacityBytes - root.sizeBytes());
+        long totalBytes = volumeBytes == Long.MAX_VALUE ? capacityBytes : volumeBytes;
+        return new Space(totalBytes, Math.min(totalBytes, capacityBytes) - root.sizeBytes());
     }
 
     @Override

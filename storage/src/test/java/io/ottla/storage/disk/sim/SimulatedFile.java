@@ -46,9 +46,9 @@ final class SimulatedFile implements DiskFile {
     public int read(long position, ByteBuffer target) throws IOException {
         checkOpen();
         disk.beforeRead(path);
-        byte[] bytes = new byte[target.remaining()];
-        int count = inode.read(position, bytes, 0, bytes.length);
-        target.put(bytes, 0, count);
+        ByteBuffer bytes = inode.read(position, target.remaining());
+        int count = bytes.remaining();
+        target.put(bytes);
         return count;
     }
 
@@ -74,9 +74,7 @@ final class SimulatedFile implements DiskFile {
     public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
         checkOpen();
         disk.beforeRead(path);
-        byte[] bytes = new byte[(int) Math.min(count, Math.max(0, inode.size() - position))];
-        inode.read(position, bytes, 0, bytes.length);
-        return target.write(ByteBuffer.wrap(bytes));
+        return target.write(inode.read(position, count));
     }
 
     @Override

@@ -1,0 +1,42 @@
+package io.ottla.broker.node.simulation;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The cases in which a partition may get a leader that lacks committed records, although another disk has them. */
+final class AcceptedLosses {
+    private final SimulatedCluster cluster;
+
+    /** The nodes whose logs an election may leave out. */
+    private final Set<SimulatedHost> unheard = new HashSet<>();
+
+    /** The nodes that a fault has taken committed records from. */
+    private final Set<SimulatedHost> shortened = new HashSet<>();
+
+    AcceptedLosses(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Notes that the next election need not wait for these nodes, for example because the operator has asked for it. */
+    void mayLeaveOut(List<SimulatedHost> hosts) {
+        unheard.addAll(hosts);
+    }
+
+    void shortened(SimulatedHost host) {
+        shortened.add(host);
+    }
+
+    void led(SimulatedHost leader) {
+        shortened.remove(leader);
+    }
+
+    /** @param hasMore tells if a node has committed records that the new leader lacks */
+    boolean allows(SimulatedHost leader, Predicate<SimulatedHost> hasMore) {
+        if (!cluster.plan().comparesLogs()) {
+            return shortened.contains(leader) || !unheard.isEmpty();
+        }
+        return cluster.hosts().stream().filter(hasMore).allMatch(unheard::contains);
+    }
+}

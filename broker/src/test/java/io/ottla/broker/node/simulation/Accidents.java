@@ -1,0 +1,219 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.controller.image.PartitionRegistration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * Causes one accident in a sound cluster of three nodes with the usual timeouts. While the fault is still there, writes
+ * must go on within a stated time. An instance serves one run.
+ */
+final class Accidents {
+    private static final int AFTER_SILENCE_MS = 6_000;
+    private static final int AFTER_KILL_MS = 6_000;
+    private static final int AFTER_BAD_DISK_MS = 15_000;
+    private static final int AFTER_LOSS_MS = 20_000;
+    private static final int FOR_GOOD_MS = 3_600_000;
+    private static final int LOAD_PAUSE_MAX_MS = 800;
+
+    private final SimulatedCluster cluster;
+    private final RandomGenerator random;
+    private final DiskFaults disks;
+
+    /** The nodes in random order. */
+    private final List<SimulatedHost> hosts;
+
+    private final SimulatedHost victim;
+
+    enum Kind {
+        LOAD,
+        SILENCE,
+        FULL_DISK,
+        HUNG_SHARD,
+        ALL_KILLED,
+        POWER_FAILURE,
+        ONE_DAMAGED,
+        ALL_DOWN_AND_DAMAGED,
+        ONE_NEVER_RETURNS,
+        ONE_SURVIVOR
+    }
+
+    Accidents(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.random = cluster.random();
+        this.disks = new DiskFaults(cluster);
+        this.hosts = new ArrayList<>(cluster.hosts());
+        Collections.shuffle(hosts, random);
+        this.victim = hosts.getFirst();
+    }
+
+    void cause(Kind kind) {
+        write();
+        hosts.forEach(disks::backUp);
+        cluster.run(random.nextInt(2_000));
+        write();
+        cluster.log().trace(kind + " with node " + victim.id);
+        int withinMs = switch (kind) {
+            case LOAD -> load();
+            case SILENCE -> silence();
+            case FULL_DISK -> fillDisk();
+            case HUNG_SHARD -> hangShard();
+            case ALL_KILLED -> killAll();
+            case POWER_FAILURE -> failPower();
+            case ONE_DAMAGED -> damageOne();
+            case ALL_DOWN_AND_DAMAGED -> damageWhileAllAreDown();
+            case ONE_NEVER_RETURNS -> loseOne();
+            case ONE_SURVIVOR -> loseTwo();
+        };
+        cluster.runUntil(
+                "writes go on after " + kind, withinMs, cluster.clients().progress(SimulatedWriter.class));
+    }
+
+    /** Lets the clients fill a few segments quickly. */
+    private void write() {
+        for (int steps = random.nextInt(5, 20); steps > 0; steps--) {
+            cluster.step(random.nextInt(1, 25));
+        }
+    }
+
+    /** Processes and disks are slow, but no node may be fenced, and no replica may step aside. */
+    private int load() {
+        List<PartitionId> partitions = cluster.metadata().partitions();
+        List<PartitionRegistration> before =
+                partitions.stream().map(cluster.metadata()::of).toList();
+        for (int round = 0; round < 10; round++) {
+            cluster.anyOf(cluster.running()).threads().slowDisk(random.nextInt(LOAD_PAUSE_MAX_MS));
+            cluster.running().forEach(node -> node.pause(random.nextInt(LOAD_PAUSE_MAX_MS)));
+            cluster.run(LOAD_PAUSE_MAX_MS);
+        }
+        assertThat(partitions.stream().map(cluster.metadata()::of))
+                .as("the partitions after mere load")
+                .isEqualTo(before);
+        return AFTER_SILENCE_MS;
+    }
+
+    private int silence() {
+        if (random.nextBoolean()) {
+            victim.losePower();
+        } else {
+            victim.process().orElseThrow().pause(FOR_GOOD_MS);
+        }
+        return cluster.plan().passesForKafka(victim.id) ? AFTER_LOSS_MS : AFTER_SILENCE_MS;
+    }
+
+    private int fillDisk() {
+        victim.disk().leaveRoomFor(random.nextBoolean() ? 0 : random.nextInt(SimulatedHost.VOLUME_BYTES / 32));
+        // A broker measures the free space once a second.
+        cluster.run(1_000);
+        return AFTER_BAD_DISK_MS - 1_000;
+    }
+
+    private int hangShard() {
+        cluster.log().expectFindings();
+        victim.process().orElseThrow().threads().hangShard(FOR_GOOD_MS);
+        cluster.run(1_000);
+        return AFTER_BAD_DISK_MS - 1_000;
+    }
+
+    /** Nothing is lost. So two nodes are enough, if they can compare their logs. */
+    private int killAll() {
+        hosts.forEach(SimulatedHost::kill);
+        if (cluster.plan().comparesLogs() && random.nextBoolean()) {
+            victim.neverReturn();
+        }
+        hosts.forEach(SimulatedHost::start);
+        return cluster.plan().comparesLogs() && !victim.isGone() ? AFTER_KILL_MS : AFTER_LOSS_MS;
+    }
+
+    private int failPower() {
+        endAll(SimulatedHost::losePower);
+        return startOneByOne();
+    }
+
+    /** The node then leads, if it may, and dies in the middle of its repair. Consumers must get all records. */
+    private int damageOne() {
+        end(victim);
+        cluster.runUntil(
+                "the node has stopped", AFTER_LOSS_MS, () -> victim.process().isEmpty());
+        disks.strike(victim);
+        victim.start();
+        if (random.nextBoolean()) {
+            victim.disk().crashIn(victim.disk().operations() + 1 + random.nextInt(300));
+        }
+        cluster.run(2_000);
+        cluster.metadata().partitions().forEach(id -> cluster.operator().prefer(id, victim.id));
+        cluster.step();
+        for (CommittedRecords records : cluster.checks().all()) {
+            long end = records.end();
+            cluster.clients().readAgain(records);
+            cluster.runUntil(
+                    "a consumer gets past the damage",
+                    AFTER_LOSS_MS,
+                    () -> cluster.clients().hasReadTo(records.id, end));
+        }
+        return AFTER_LOSS_MS;
+    }
+
+    private int damageWhileAllAreDown() {
+        endAll(this::end);
+        hosts.subList(0, random.nextInt(1, hosts.size() + 1)).forEach(disks::strike);
+        return startOneByOne();
+    }
+
+    /** After a power failure, the operator gives up on one node. The longer one of the other logs must win. */
+    private int loseOne() {
+        endAll(SimulatedHost::losePower);
+        victim.neverReturn();
+        hosts.forEach(SimulatedHost::start);
+        cluster.runUntil(
+                "two nodes serve",
+                AFTER_LOSS_MS,
+                () -> cluster.running().stream().allMatch(SimulatedProcess::isServing)
+                        && !cluster.metadata().image().nodes().isActive(victim.id));
+        new ElectionFaults(cluster).electByHand(List.of(victim));
+        return AFTER_LOSS_MS;
+    }
+
+    private int loseTwo() {
+        endAll(SimulatedHost::kill);
+        hosts.subList(1, hosts.size()).forEach(disks::empty);
+        return startOneByOne();
+    }
+
+    private void end(SimulatedHost host) {
+        if (random.nextBoolean()) {
+            host.kill();
+        } else {
+            host.process().orElseThrow().stop();
+        }
+    }
+
+    /** Ends the nodes at once, or shortly after each other. */
+    private void endAll(Consumer<SimulatedHost> how) {
+        int gapMaxMs = cluster.anyOf(List.of(1, 1, 30, 500));
+        for (SimulatedHost host : hosts) {
+            how.accept(host);
+            cluster.run(random.nextInt(gapMaxMs));
+        }
+        cluster.runUntil(
+                "all nodes have stopped",
+                2 * AFTER_LOSS_MS,
+                () -> cluster.running().isEmpty());
+        Collections.shuffle(hosts, random);
+    }
+
+    private int startOneByOne() {
+        int gapMaxMs = cluster.anyOf(List.of(1, 500, 3_000, 20_000));
+        Collections.shuffle(hosts, random);
+        for (SimulatedHost host : hosts) {
+            cluster.run(random.nextInt(gapMaxMs));
+            host.start();
+        }
+        return AFTER_LOSS_MS;
+    }
+}

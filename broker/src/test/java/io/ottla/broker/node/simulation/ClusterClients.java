@@ -1,0 +1,165 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * The clients of a simulated cluster. They remember the answers that they got, and {@link #check} compares these with
+ * the logs at the end.
+ */
+final class ClusterClients {
+    /** The topic that producers without transactions write to. */
+    static final String PLAIN = "one";
+
+    private static final int FIRST_ADDRESS = 100;
+
+    private final SimulatedCluster cluster;
+    private final TransactionHistory transactions = new TransactionHistory();
+    private final Map<PartitionId, SimulatedReader> readers = new LinkedHashMap<>();
+    private final List<SimulatedClient> writers = new ArrayList<>();
+
+    /** The partitions that transactions write to. */
+    private List<PartitionId> ledger = List.of();
+
+    /** True once records of transactions are lost. Transactions may then be half done, or stay open for good. */
+    private boolean areTransactionsTorn;
+
+    private boolean writing = true;
+    private int addresses;
+
+    ClusterClients(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    int newAddress() {
+        return FIRST_ADDRESS + addresses++;
+    }
+
+    /** The addresses of all clients that there ever were. */
+    List<Integer> addresses() {
+        return IntStream.range(FIRST_ADDRESS, FIRST_ADDRESS + addresses).boxed().toList();
+    }
+
+    /** Starts the clients of a partition. */
+    void begin(CommittedRecords records) {
+        readAgain(records);
+        if (records.id.topic().equals(PLAIN)) {
+            writers.add(new SimulatedWriter(cluster, records.id));
+            writers.add(new SimulatedWriter(cluster, records.id));
+        }
+    }
+
+    /** Replaces the partition's consumer by one that reads from the beginning. */
+    void readAgain(CommittedRecords records) {
+        forget(records.id);
+        if (!records.isBeyondRepair()) {
+            readers.put(records.id, new SimulatedReader(cluster, records.id, records));
+        }
+    }
+
+    /**
+     * Writes transactions, and commits offsets of a group.
+     *
+     * @param offsets the partition that stores committed offsets
+     * @param states the partition that stores the states of transactions
+     * @param written the partitions that transactions write to
+     */
+    void coordinate(PartitionId offsets, PartitionId states, List<PartitionId> written) {
+        ledger = written;
+        for (String id : List.of("a", "b")) {
+            writers.add(new TransactionalWriter(cluster, id, states, ledger, transactions));
+        }
+        writers.add(new OffsetCommitter(cluster, "group", offsets, ledger.getFirst()));
+    }
+
+    /** Ends the reader of a partition. The writers of a deleted topic go on until {@link #progress} removes them. */
+    void forget(PartitionId partition) {
+        Optional.ofNullable(readers.remove(partition)).ifPresent(SimulatedClient::end);
+    }
+
+    /** Runs {@code loss}, which shortens the partition's history, and replaces the clients that rely on that history. */
+    void lose(CommittedRecords records, Runnable loss) {
+        checkWriters(records);
+        loss.run();
+        areTransactionsTorn |= ledger.contains(records.id) || records.id.topic().equals("__transaction_state");
+        for (SimulatedClient writer : List.copyOf(writers)) {
+            if (writer instanceof TransactionalWriter
+                    ? areTransactionsTorn
+                    : writer.target().equals(records.id)) {
+                writer.end();
+                writers.remove(writer);
+            }
+        }
+        forget(records.id);
+        if (!records.isBeyondRepair()) {
+            begin(records);
+        }
+    }
+
+    boolean mayStayOpen(PartitionId partition) {
+        return areTransactionsTorn && ledger.contains(partition);
+    }
+
+    void step() {
+        if (writing) {
+            writers.forEach(SimulatedClient::step);
+        }
+        readers.values().forEach(SimulatedClient::step);
+    }
+
+    /** Returns a condition: each of these writers has had a success with a request that it sent after this call. */
+    BooleanSupplier progress(Class<? extends SimulatedClient> kind) {
+        writers.removeIf(writer -> cluster.metadata().of(writer.target()) == null);
+        long sinceMs = cluster.network().nowMs();
+        return () -> writers.stream()
+                .filter(kind::isInstance)
+                .allMatch(writer ->
+                        writer.hasSucceededSince(sinceMs) || cluster.metadata().of(writer.target()) == null);
+    }
+
+    /** Stops all writers at once, even within a transaction. */
+    void stopWriting() {
+        writing = false;
+    }
+
+    boolean hasReadTo(PartitionId partition, long end) {
+        return !readers.containsKey(partition)
+                || mayStayOpen(partition)
+                || readers.get(partition).position() >= end;
+    }
+
+    private void checkWriters(CommittedRecords records) {
+        for (SimulatedClient client : writers) {
+            if (client instanceof SimulatedWriter writer && writer.target().equals(records.id)) {
+                writer.check(records.batches());
+            }
+        }
+    }
+
+    /** Checks that the logs agree with the answers that the clients got. Called after {@link #stopWriting}. */
+    void check(List<CommittedRecords> logs) {
+        Map<PartitionId, Map<Long, ByteBuffer>> ofLedger = new LinkedHashMap<>();
+        for (CommittedRecords records : logs) {
+            checkWriters(records);
+            if (!mayStayOpen(records.id)) {
+                assertThat(readers.get(records.id).consumed())
+                        .as("batches that a consumer of %s got", records.id)
+                        .isEqualTo(TransactionHistory.committed(records.batches()));
+            }
+            if (ledger.contains(records.id)) {
+                ofLedger.put(records.id, records.batches());
+            }
+        }
+        if (!areTransactionsTorn) {
+            transactions.check(ofLedger);
+        }
+    }
+}

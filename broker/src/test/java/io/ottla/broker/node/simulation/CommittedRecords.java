@@ -1,0 +1,245 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.broker.api.Records;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.epoch.EpochEndOffset;
+import io.ottla.storage.log.AtLeast;
+import io.ottla.storage.log.LogSlice;
+import io.ottla.wire.batch.RecordBatch;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The committed batches of one partition. Brokers and readers add the batches that they see. The test fails if two
+ * batches have the same offset, if a leader lacks one, or if a broker removes the last copy of one.
+ *
+ * <p>The history gets shorter in two ways only. A fault destroys the last copy of a batch. Or a leader lacks a batch
+ * for a reason that {@link AcceptedLosses} lists; the batch must then stay in a file of cut records.
+ */
+final class CommittedRecords {
+    final PartitionId id;
+    final AcceptedLosses accepted;
+    private final SimulatedCluster cluster;
+    private final KnownBatches history = new KnownBatches();
+
+    /** Batches that have left the history, but are still on some disk. */
+    private final List<KnownBatches> dropped = new ArrayList<>();
+
+    private final Map<Partition, Long> checkedTo = new HashMap<>();
+
+    /** The nodes on which a fault has made a hole in the log. Only their files are compared, at the end. */
+    private final Set<Integer> spoiled = new TreeSet<>();
+
+    private long end;
+
+    /** The newest epoch in which a leader has acted. */
+    private int ledEpoch = -1;
+
+    /** Replicas that were last in sync before this epoch may hold batches that have left the history. */
+    private int firstEpoch;
+
+    private boolean isBeyondRepair;
+
+    CommittedRecords(PartitionId id, SimulatedCluster cluster) {
+        this.id = id;
+        this.cluster = cluster;
+        this.accepted = new AcceptedLosses(cluster);
+    }
+
+    /** The offset after the last committed record. */
+    long end() {
+        return end;
+    }
+
+    Map<Long, ByteBuffer> batches() {
+        return history.all();
+    }
+
+    /** True if the longest log has a hole that no other replica can fill by copying. Its batches must still be kept. */
+    boolean isBeyondRepair() {
+        return isBeyondRepair;
+    }
+
+    void spoil(SimulatedHost host) {
+        spoiled.add(host.id);
+    }
+
+    boolean isSpoiled() {
+        return !spoiled.isEmpty();
+    }
+
+    /** Adds the batches that a broker has committed since its last check, or compares them with those known already. */
+    void see(SimulatedProcess node, Partition partition) {
+        int epoch = partition.leadership().epoch();
+        if (isBeyondRepair || epoch < firstEpoch) {
+            return;
+        }
+        if (partition.leadership().leads() && epoch > ledEpoch) {
+            ledEpoch = epoch;
+            checkNewLeader(node, partition);
+        }
+        long at = spoiled.contains(node.id) ? end : checkedTo.getOrDefault(partition, 0L);
+        if (isBeyondRepair || at >= partition.highWatermark() || (firstEpoch > 0 && !seemsInSync(node, partition))) {
+            return;
+        }
+        while (at < partition.highWatermark()) {
+            if (!(partition.log().read(at, 1 << 20, AtLeast.ONE_BATCH, partition.highWatermark())
+                            instanceof LogSlice slice)
+                    || slice.sizeInBytes() == 0) {
+                throw new AssertionError("broker " + node.id + " cannot read the committed offset " + at + " of " + id);
+            }
+            for (RecordBatch batch : Records.batches(slice)) {
+                take("broker " + node.id, batch);
+                at = batch.nextOffset();
+            }
+        }
+        checkedTo.put(partition, at);
+    }
+
+    private boolean seemsInSync(SimulatedProcess node, Partition partition) {
+        PartitionRegistration now = cluster.metadata().of(id);
+        return partition.leadership().leads()
+                || (now.leaderEpoch() == ledEpoch && now.isr().contains(node.id));
+    }
+
+    private void checkNewLeader(SimulatedProcess node, Partition partition) {
+        long reach = reachOf(node, partition);
+        if (reach < end) {
+            if (!accepted.allows(node.host, host -> intactTo(host) > reach)) {
+                throw new AssertionError("broker " + node.id + " leads without committed records: " + id + " from "
+                        + reach + cluster.checks().describe());
+            }
+            dropFrom(reach, ledEpoch);
+            if (intactTo(node.host) < end) {
+                giveUp();
+            }
+        }
+        accepted.led(node.host);
+    }
+
+    /** The offset at which a log ends, or leaves the history. Holes before it do not count. */
+    private long reachOf(SimulatedProcess node, Partition partition) {
+        if (!spoiled.contains(node.id)) {
+            return intactTo(node.host);
+        }
+        for (ByteBuffer bytes : history.all().descendingMap().values()) {
+            RecordBatch batch = RecordBatch.at(bytes, 0);
+            EpochEndOffset own = partition.log().endOffsetForEpoch(batch.partitionLeaderEpoch());
+            if (own.epoch() == batch.partitionLeaderEpoch() && own.endOffset() >= batch.nextOffset()) {
+                return Math.max(batch.nextOffset(), intactTo(node.host));
+            }
+        }
+        return intactTo(node.host);
+    }
+
+    /** Notes a committed batch. If a batch is already known at its offset, the two must be equal. */
+    void take(String source, RecordBatch batch) {
+        if (batch.baseOffset() == end) {
+            history.all().put(end, batch.bytes());
+            end = batch.nextOffset();
+        } else if (!batch.bytes().equals(history.all().get(batch.baseOffset()))) {
+            throw new AssertionError(source + " has another committed batch: " + id + " " + batch);
+        }
+    }
+
+    /** The offset up to which the host's log has all committed batches. */
+    long intactTo(SimulatedHost host) {
+        return history.firstMissingIn(filesOn(host, StoredFiles::isSegment));
+    }
+
+    private List<ByteBuffer> filesOn(SimulatedHost host, Predicate<Path> wanted) {
+        StoredFiles files = host.files();
+        return cluster.plan().logDirs().stream()
+                .flatMap(dir -> files.in(dir).stream())
+                .filter(this::isOwnFolder)
+                .flatMap(folder -> files.in(folder).stream())
+                .filter(wanted)
+                .map(files::content)
+                .toList();
+    }
+
+    /** At the end of a move between data folders, the copy is the only log for a moment. */
+    private boolean isOwnFolder(Path folder) {
+        String name = folder.getFileName().toString();
+        return name.startsWith(id.folderName()) && (name.equals(id.folderName()) || name.endsWith("-future"));
+    }
+
+    private List<SimulatedHost> replicas() {
+        return cluster.metadata().of(id).replicas().toList().stream()
+                .map(cluster::host)
+                .toList();
+    }
+
+    /** The segments and the files of cut records. */
+    private List<ByteBuffer> keptOn(List<SimulatedHost> hosts) {
+        return hosts.stream()
+                .flatMap(host ->
+                        filesOn(
+                                host,
+                                file -> file.toString().contains(".log")
+                                        && !file.toString().endsWith(".deleted"))
+                                .stream())
+                .toList();
+    }
+
+    /** Checks that each batch is still on some disk. */
+    void checkKept() {
+        List<ByteBuffer> files = keptOn(cluster.hosts());
+        Stream.concat(Stream.of(history), dropped.stream()).forEach(batches -> {
+            long missing = batches.firstMissingIn(files);
+            if (missing < batches.end()) {
+                throw new AssertionError("the last copy of a committed batch was removed: " + id + " at " + missing
+                        + cluster.checks().describe());
+            }
+        });
+    }
+
+    /** Forgets the batches whose last copy a fault has just destroyed. */
+    void countSurvivors() {
+        long intact = replicas().stream().mapToLong(this::intactTo).max().orElseThrow();
+        if (intact < end && isSpoiled()) {
+            giveUp();
+        } else if (intact < end) {
+            // What a power failure leaves behind a torn page is no part of any log.
+            cluster.clients().lose(this, () -> history.cutAt(intact));
+            restartAt(ledEpoch + 1);
+        }
+        forgetDestroyed();
+    }
+
+    /** Forgets the dropped batches that no replica has. An operator who removes a replica removes its cut records too. */
+    void forgetDestroyed() {
+        dropped.forEach(batches -> batches.all().keySet().retainAll(batches.foundIn(keptOn(replicas()))));
+    }
+
+    private void dropFrom(long offset, int epoch) {
+        cluster.clients().lose(this, () -> dropped.add(history.cutAt(offset)));
+        restartAt(epoch);
+    }
+
+    private void restartAt(int epoch) {
+        cluster.log().trace(id + " loses the offsets from " + history.end() + " to " + end);
+        end = history.end();
+        firstEpoch = epoch;
+        checkedTo.clear();
+    }
+
+    private void giveUp() {
+        isBeyondRepair = true;
+        dropFrom(0, ledEpoch);
+    }
+
+    /** True if the replicas that the metadata calls in sync must have the whole history. */
+    boolean bindsInSync(PartitionRegistration now) {
+        return !isBeyondRepair && now.leaderEpoch() <= ledEpoch;
+    }
+}

@@ -1,0 +1,167 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.wire.batch.RecordBatch;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/** Damages the files of a node that is not running. An instance serves one run. */
+final class DiskFaults {
+    /** A batch's offset, length, leader epoch and magic. */
+    private static final int BEFORE_CRC_BYTES = 17;
+
+    private final SimulatedCluster cluster;
+    private final RandomGenerator random;
+    private final Map<SimulatedHost, Map<Path, byte[]>> backups = new HashMap<>();
+
+    DiskFaults(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.random = cluster.random();
+    }
+
+    void strike(SimulatedHost host) {
+        switch (random.nextInt(8)) {
+            case 0 -> empty(host);
+            case 1 -> restore(host);
+            case 2 -> deleteOtherFile(host);
+            case 3 ->
+                inAnyLog(
+                        host,
+                        (records, segments) -> delete(host, segments.getFirst().getParent()));
+            case 4 ->
+                inAnyLog(host, (records, segments) -> {
+                    records.spoil(host);
+                    delete(host, cluster.anyOf(segments));
+                });
+            case 5 -> cutTail(host);
+            default -> flipBit(host);
+        }
+    }
+
+    private void harm(SimulatedHost host, String what, Runnable fault) {
+        cluster.log().expectFindings();
+        cluster.checks().harm(host, what, fault);
+    }
+
+    private void inAnyLog(SimulatedHost host, BiConsumer<CommittedRecords, List<Path>> fault) {
+        if (!cluster.checks().all().isEmpty()) {
+            CommittedRecords records = cluster.anyOf(cluster.checks().all());
+            cluster.plan().logDirs().stream()
+                    .map(dir -> host.files().segmentsIn(dir.resolve(records.id.folderName())))
+                    .filter(segments -> !segments.isEmpty())
+                    .findFirst()
+                    .ifPresent(segments -> fault.accept(records, segments));
+        }
+    }
+
+    private void delete(SimulatedHost host, Path path) {
+        harm(host, "the loss of " + path, () -> host.files().delete(path));
+    }
+
+    /** Deletes an index, a checkpoint or the like. A node refuses to start without its ids or its metadata log. */
+    private void deleteOtherFile(SimulatedHost host) {
+        List<Path> files = host.files()
+                .below(StoredFiles.ROOT)
+                .filter(file -> !StoredFiles.isSegment(file)
+                        && !file.startsWith(cluster.plan().metadataLog())
+                        && !file.endsWith("meta.properties"))
+                .toList();
+        if (!files.isEmpty()) {
+            delete(host, cluster.anyOf(files));
+        }
+    }
+
+    /** A power failure on a disk that has only claimed to have forced the end of a log. */
+    private void cutTail(SimulatedHost host) {
+        host.losePower();
+        inAnyLog(host, (records, segments) -> {
+            byte[] bytes = host.files().copyOf(segments.getLast());
+            int left = random.nextInt(bytes.length + 1);
+            harm(
+                    host,
+                    "a cut of " + segments.getLast() + " to " + left + " bytes",
+                    () -> host.files().write(segments.getLast(), Arrays.copyOf(bytes, left)));
+        });
+    }
+
+    /** Flips a bit of a committed batch. Half of the time it is in the fields that the CRC leaves out. */
+    void flipBit(SimulatedHost host) {
+        inAnyLog(host, (records, segments) -> {
+            Path segment = cluster.anyOf(segments);
+            List<RecordBatch> batches = host.files().batches(segment).stream()
+                    .filter(batch -> batch.bytes().equals(records.batches().get(batch.baseOffset())))
+                    .toList();
+            if (!batches.isEmpty()) {
+                RecordBatch batch = cluster.anyOf(batches);
+                int bit = random.nextInt(Byte.SIZE * (random.nextBoolean() ? BEFORE_CRC_BYTES : batch.sizeInBytes()));
+                records.spoil(host);
+                harm(
+                        host,
+                        "a flip of bit %d of byte %d at offset %d in %s"
+                                .formatted(bit % Byte.SIZE, bit / Byte.SIZE, batch.baseOffset(), segment),
+                        () -> host.files().flipBit(segment, (long) Byte.SIZE * batch.position() + bit));
+            }
+        });
+    }
+
+    /** The number of other voters that have all committed metadata. */
+    private long otherHolders(SimulatedHost host) {
+        cluster.metadata().compareLogs();
+        return cluster.hosts().stream()
+                .filter(other -> other != host
+                        && other.id <= ClusterPlan.VOTERS
+                        && cluster.metadata().isStoredOn(other))
+                .count();
+    }
+
+    /** Empties the disk and repeats the founding command, unless that destroys the last copy of the metadata. */
+    void empty(SimulatedHost host) {
+        if (otherHolders(host) > 0) {
+            backups.remove(host);
+            harm(host, "an empty disk", () -> {
+                host.files().in(StoredFiles.ROOT).forEach(host.files()::delete);
+                host.format();
+            });
+        }
+    }
+
+    /** Takes a snapshot of the disk. The node may be running. */
+    void backUp(SimulatedHost host) {
+        cluster.log().trace("node " + host.id + " is backed up");
+        Map<Path, byte[]> backup = new TreeMap<>();
+        host.files()
+                .below(StoredFiles.ROOT)
+                .forEach(file -> backup.put(file, host.files().copyOf(file)));
+        backups.put(host, backup);
+    }
+
+    /**
+     * Puts the last snapshot back, after a reboot. Raft cannot tell that a voter has gone back in time. So the metadata
+     * log goes back only where the other voters have all of it, and no vote is under way.
+     */
+    void restore(SimulatedHost host) {
+        Map<Path, byte[]> backup = backups.remove(host);
+        if (backup == null) {
+            return;
+        }
+        boolean isWhole = host.id > ClusterPlan.VOTERS
+                || (cluster.plan().pace() == Pace.USUAL && otherHolders(host) == ClusterPlan.VOTERS - 1);
+        Predicate<Path> goesBack =
+                path -> isWhole || !path.startsWith(cluster.plan().metadataLog());
+        host.losePower();
+        StoredFiles files = host.files();
+        harm(host, isWhole ? "an old disk" : "old logs", () -> {
+            files.in(StoredFiles.ROOT).stream()
+                    .flatMap(dir -> files.in(dir).stream())
+                    .filter(goesBack)
+                    .forEach(files::delete);
+            backup.keySet().stream().filter(goesBack).forEach(file -> files.write(file, backup.get(file)));
+        });
+    }
+}

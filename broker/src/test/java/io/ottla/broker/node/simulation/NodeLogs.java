@@ -1,0 +1,86 @@
+package io.ottla.broker.node.simulation;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.AppenderBase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.slf4j.LoggerFactory;
+
+/** Takes what the simulated nodes log, until {@link #close}. An error fails the test, unless a fault explains it. */
+final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+    static final boolean TRACES = Boolean.getBoolean("ottla.trace");
+    private static final List<String> EXPECTED =
+            List.of("No space left on device", SimulatedHost.DISK_FAILED, "a data folder that is offline");
+
+    private final Logger logger = (Logger) LoggerFactory.getLogger("io.ottla");
+    private final Level levelBefore = logger.getLevel();
+    private final LongSupplier clockMs;
+    private final List<String> errors = new ArrayList<>();
+    private SimulatedProcess source;
+    private boolean expectsFindings;
+
+    NodeLogs(LongSupplier clockMs) {
+        this.clockMs = clockMs;
+        start();
+        logger.setLevel(TRACES ? Level.INFO : Level.ERROR);
+        logger.setAdditive(false);
+        logger.addAppender(this);
+    }
+
+    void comesFrom(SimulatedProcess process) {
+        source = process;
+    }
+
+    /** Files were damaged, or a disk hangs. Nodes may report that as errors, but without exceptions. */
+    void expectFindings() {
+        expectsFindings = true;
+    }
+
+    void trace(String line) {
+        if (TRACES) {
+            System.out.println(clockMs.getAsLong() + " " + line);
+        }
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+        if (source != null && !source.hasEnded()) {
+            IThrowableProxy cause = event.getThrowableProxy();
+            trace("  [" + source.id + "] " + event.getLevel() + " " + event.getFormattedMessage());
+            if (event.getLevel() == Level.ERROR && (cause != null || !expectsFindings)) {
+                note(event.getFormattedMessage(), cause);
+            }
+        }
+    }
+
+    void fatal(int node, Throwable cause) {
+        trace("node " + node + " has failed: " + cause);
+        note("node " + node + " has failed: " + cause.getMessage(), new ThrowableProxy(cause));
+    }
+
+    private void note(String message, IThrowableProxy cause) {
+        String text = message + (cause == null ? "" : "\n" + ThrowableProxyUtil.asString(cause));
+        if (EXPECTED.stream().noneMatch(text::contains)) {
+            errors.add(text);
+        }
+    }
+
+    void check() {
+        if (!errors.isEmpty()) {
+            throw new AssertionError("error in the log: " + errors.getFirst());
+        }
+    }
+
+    @Override
+    public void close() {
+        logger.detachAppender(this);
+        logger.setAdditive(true);
+        logger.setLevel(levelBefore);
+    }
+}

@@ -1,0 +1,93 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.controller.CommandReply;
+import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.decide.Command;
+import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.decide.DeleteTopics;
+import io.ottla.controller.decide.partition.AlterPartitionReassignments;
+import io.ottla.controller.decide.partition.ElectLeaders;
+import io.ottla.controller.image.PartitionRegistration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Gives commands to the node that seems to be the active controller. A command may be refused or get lost. */
+record Operator(SimulatedCluster cluster) {
+    private static final int REPLICAS = 3;
+
+    /** A few batches fill a segment. */
+    private static final Map<String, String> CONFIGS = Map.of("internal.segment.bytes", "1500");
+
+    /** A node that believes that it leads the quorum. */
+    Optional<SimulatedProcess> activeController() {
+        return cluster.running().stream()
+                .filter(node -> node.threads()
+                        .controller()
+                        .filter(own -> own.quorum().leaderId().orElse(-1) == node.id)
+                        .isPresent())
+                .findFirst();
+    }
+
+    private <R> void submit(Command<R> command) {
+        activeController().ifPresent(node -> {
+            cluster.log().trace("node " + node.id + " gets " + command);
+            node.threads().controller().orElseThrow().submit(command, new CommandReply<>() {
+                @Override
+                public void done(R result) {
+                    cluster.log().trace("the operator is told " + result);
+                }
+
+                @Override
+                public void refused(ApiError error) {
+                    cluster.log().trace("the operator is told " + error);
+                }
+            });
+            node.wake();
+        });
+    }
+
+    void createTopic(String name, int partitions) {
+        int nodes = cluster.plan().nodes();
+        List<CreateTopics.Assignment> assignments = new ArrayList<>();
+        for (int i = 0; i < partitions; i++) {
+            int first = cluster.random().nextInt(nodes);
+            assignments.add(new CreateTopics.Assignment(
+                    i,
+                    IntStream.range(first, first + REPLICAS)
+                            .mapToObj(k -> 1 + k % nodes)
+                            .toList()));
+        }
+        submit(new CreateTopics(List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, CONFIGS)), false));
+    }
+
+    void deleteTopic(String name) {
+        submit(new DeleteTopics(List.of(new DeleteTopics.ByName(name))));
+    }
+
+    /** Gives a partition these replicas. The first is the preferred leader, and is elected if it is in sync. */
+    void reassign(PartitionId id, List<Integer> replicas) {
+        submit(new AlterPartitionReassignments(
+                List.of(new AlterPartitionReassignments.Target(id.topic(), id.partition(), Optional.of(replicas))),
+                false));
+        elect(ElectLeaders.Kind.PREFERRED, id);
+    }
+
+    /** Makes a replica the leader, if it is in sync. */
+    void prefer(PartitionId id, int leader) {
+        PartitionRegistration now = cluster.metadata().of(id);
+        if (now != null && now.replicas().contains(leader)) {
+            List<Integer> replicas = new ArrayList<>(now.replicas().toList());
+            Collections.swap(replicas, 0, replicas.indexOf(leader));
+            reassign(id, replicas);
+        }
+    }
+
+    void elect(ElectLeaders.Kind kind, PartitionId id) {
+        submit(new ElectLeaders(
+                kind, Optional.of(List.of(new ElectLeaders.Wanted(id.topic(), List.of(id.partition()))))));
+    }
+}

@@ -1,0 +1,33 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class OutdatedLeaderTest {
+    private static final int STARTED_MS = 500;
+    private static final int LATE_MS = 3_000;
+
+    @Test
+    void followersMayWaitWhileTheLeaderLacksMetadata() {
+        try (SimulatedCluster cluster =
+                new SimulatedCluster(new ClusterPlan(Pace.HURRIED, 3, 2, Set.of()), new SplittableRandom(1))) {
+            cluster.found();
+            List<PartitionId> partitions = cluster.metadata().partitions();
+            int first = cluster.operator().activeController().orElseThrow().id;
+            int next = 1 + first % 3;
+            partitions.forEach(id -> cluster.operator().prefer(id, first));
+            cluster.run(STARTED_MS);
+
+            cluster.running(next).orElseThrow().threads().slowMetadata(LATE_MS);
+            partitions.forEach(id -> cluster.operator().prefer(id, next));
+            cluster.run(LATE_MS);
+
+            assertThat(partitions).allMatch(id -> cluster.metadata().leads(next, id));
+            new Healing(cluster).run();
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.broker.config.StorageSettings;
+import io.ottla.broker.data.logs.RunningDiskThreads;
+import io.ottla.broker.node.machine.Machine;
+import io.ottla.broker.node.machine.Threads;
+import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.Shards;
+import io.ottla.controller.Controller;
+import io.ottla.controller.ControllerEnvironment;
+import io.ottla.controller.ControllerSettings;
+import io.ottla.controller.QuorumNetwork;
+import io.ottla.controller.driver.ControllerTurns;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.storage.disk.DiskCall;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/** The threads of a {@link SimulatedProcess}, and the faults that hold up some of them. */
+final class ProcessThreads implements Threads {
+    final MainThread main;
+    private final Machine machine;
+    private final ClusterPlan plan;
+    private final int shardCount;
+    private final List<Owner> owners = new ArrayList<>();
+    private final List<ShardOwner> dataShards = new ArrayList<>();
+    private final TaskQueue keeper;
+    private final TaskQueue pools;
+    private Optional<ControllerOwner> controller = Optional.empty();
+    private long diskIsSlowUntilMs;
+    private Owner last;
+
+    /** @param shardCount the number of shards for partitions, whatever cores the real machine has */
+    ProcessThreads(Machine machine, ClusterPlan plan, int shardCount) {
+        this.plan = plan;
+        this.machine = machine;
+        this.shardCount = shardCount;
+        main = add(new MainThread(machine::steadyMs));
+        keeper = newQueue();
+        pools = newQueue();
+    }
+
+    private <T extends Owner> T add(T owner) {
+        owners.add(owner);
+        return owner;
+    }
+
+    TaskQueue newQueue() {
+        return add(new TaskQueue(machine::steadyMs));
+    }
+
+    /** Lets a random thread do a piece of work. Returns false if none has work now. */
+    boolean work() {
+        long nowMs = machine.steadyMs();
+        int first = machine.random().nextInt(owners.size());
+        for (int i = 0; i < owners.size(); i++) {
+            Owner owner = owners.get((first + i) % owners.size());
+            if (owner.dueMs() <= nowMs) {
+                last = owner;
+                owner.work();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** True if the last piece of work was the turn of a shard with partitions. */
+    boolean hasTurnedShard() {
+        return dataShards.contains(last);
+    }
+
+    long dueMs() {
+        long dueMs = Owner.NEVER;
+        for (Owner owner : owners) {
+            dueMs = Math.min(dueMs, owner.dueMs());
+        }
+        return dueMs;
+    }
+
+    Optional<ControllerOwner> controller() {
+        return controller;
+    }
+
+    /** Delays all work that needs the disk, except for that of the shards and the controller. */
+    void slowDisk(long ms) {
+        keeper.holdUntil(machine.steadyMs() + ms);
+        pools.holdUntil(machine.steadyMs() + ms);
+        diskIsSlowUntilMs = Math.max(diskIsSlowUntilMs, machine.steadyMs() + ms);
+    }
+
+    void slowMetadata(long ms) {
+        controller.ifPresent(owner -> owner.holdUntil(machine.steadyMs() + ms));
+    }
+
+    /** Lets one shard hang in its next write, until {@code ms} from now. */
+    void hangShard(long ms) {
+        if (!dataShards.isEmpty()) {
+            dataShards.get(machine.random().nextInt(dataShards.size())).hangUntil(machine.steadyMs() + ms);
+            diskIsSlowUntilMs = Math.max(diskIsSlowUntilMs, machine.steadyMs() + ms);
+        }
+    }
+
+    boolean isDiskSlow() {
+        return machine.steadyMs() < diskIsSlowUntilMs;
+    }
+
+    /** Called within each write to the disk. */
+    void writes(Path file) {
+        dataShards.forEach(shard -> shard.writes(file));
+    }
+
+    List<DiskCall> pendingDiskCalls() {
+        return dataShards.stream()
+                .flatMap(shard -> shard.pendingCalls().stream())
+                .toList();
+    }
+
+    void heal() {
+        owners.forEach(owner -> owner.holdUntil(0));
+        dataShards.forEach(shard -> shard.hangUntil(0));
+        diskIsSlowUntilMs = 0;
+    }
+
+    void kill() {
+        main.kill();
+        dataShards.forEach(ShardOwner::kill);
+    }
+
+    @Override
+    public Shards startShards(String name, int count) {
+        boolean isForData = name.equals("shard");
+        Shards shards = Shards.withoutThreads(isForData ? shardCount : count, SHARD_INBOX_CAPACITY);
+        for (Shard shard : shards.all()) {
+            ShardOwner owner = add(new ShardOwner(shard, machine));
+            if (isForData) {
+                dataShards.add(owner);
+            }
+        }
+        return shards;
+    }
+
+    @Override
+    public RunningDiskThreads startDiskThreads(StorageSettings storage) {
+        return new SimulatedDiskThreads(machine, main, keeper, pools);
+    }
+
+    @Override
+    public Worker startWorker(String name) {
+        return new Worker(pools, () -> {});
+    }
+
+    @Override
+    public Controller startController(
+            ControllerSettings settings,
+            ControllerEnvironment environment,
+            QuorumNetwork network,
+            Consumer<ClusterImage> ownCopy)
+            throws IOException {
+        ControllerTurns turns = new ControllerTurns(settings, environment, network, ownCopy, machine::steadyMs);
+        controller = Optional.of(add(new ControllerOwner(turns, main, plan)));
+        return controller.get();
+    }
+
+    @Override
+    public void runUndisturbed(String name, Runnable task) {
+        task.run();
+    }
+
+    @Override
+    public void await(CompletableFuture<?> done, long patienceMs)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        main.await(done::isDone, patienceMs);
+        done.get(0, TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,163 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.broker.peer.PeerAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/** Nodes with replicas of the same partitions, and their clients, in virtual time. One seed decides everything. */
+final class SimulatedCluster implements AutoCloseable {
+    private static final int FOUNDING_MAX_MS = 20_000;
+
+    private final RandomGenerator random;
+    private final ClusterPlan plan;
+    private final SimulatedNetwork network;
+    private final NodeLogs log;
+    private final List<SimulatedHost> hosts = new ArrayList<>();
+    private final CommittedMetadata metadata = new CommittedMetadata(this);
+    private final ClusterChecks checks = new ClusterChecks(this);
+    private final ClusterClients clients = new ClusterClients(this);
+    private final Operator operator = new Operator(this);
+
+    SimulatedCluster(ClusterPlan plan, RandomGenerator random) {
+        this.plan = plan;
+        this.random = random;
+        this.network = new SimulatedNetwork(random);
+        this.log = new NodeLogs(network::nowMs);
+    }
+
+    /** Formats and starts the nodes, and creates the topics with their clients. */
+    void found() {
+        log.trace(plan.toString());
+        for (int id = 1; id <= plan.nodes(); id++) {
+            hosts.add(new SimulatedHost(id, this));
+        }
+        hosts.forEach(SimulatedHost::start);
+        runUntil("all nodes serve", FOUNDING_MAX_MS, () -> running().stream().allMatch(SimulatedProcess::isServing));
+        create(ClusterClients.PLAIN, 2);
+        if (plan.has(ClusterPlan.Trait.COORDINATORS)) {
+            clients.coordinate(
+                    create("__consumer_offsets", 1).getFirst(),
+                    create("__transaction_state", 1).getFirst(),
+                    create("ledger", 2));
+        }
+    }
+
+    private List<PartitionId> create(String topic, int partitions) {
+        runUntil(topic + " exists", FOUNDING_MAX_MS, () -> {
+            operator.createTopic(topic, partitions);
+            network.advance(20);
+            return metadata.image().topics().topic(topic) != null;
+        });
+        return metadata.partitions().stream()
+                .filter(id -> id.topic().equals(topic))
+                .toList();
+    }
+
+    RandomGenerator random() {
+        return random;
+    }
+
+    <T> T anyOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    ClusterPlan plan() {
+        return plan;
+    }
+
+    SimulatedNetwork network() {
+        return network;
+    }
+
+    NodeLogs log() {
+        return log;
+    }
+
+    CommittedMetadata metadata() {
+        return metadata;
+    }
+
+    ClusterChecks checks() {
+        return checks;
+    }
+
+    ClusterClients clients() {
+        return clients;
+    }
+
+    Operator operator() {
+        return operator;
+    }
+
+    List<SimulatedHost> hosts() {
+        return hosts;
+    }
+
+    SimulatedHost host(int id) {
+        return hosts.get(id - 1);
+    }
+
+    List<Integer> brokers() {
+        return hosts.stream().map(host -> host.id).toList();
+    }
+
+    List<SimulatedProcess> running() {
+        return hosts.stream().flatMap(host -> host.process().stream()).toList();
+    }
+
+    /** Empty if the node is not running, or if {@code id} stands for no leader. */
+    Optional<SimulatedProcess> running(int id) {
+        return id < 0 ? Optional.empty() : host(id).process();
+    }
+
+    Optional<SimulatedProcess> anyRunning() {
+        return anyOf(hosts).process();
+    }
+
+    SimulatedPort portAt(PeerAddress address) {
+        SimulatedHost host = host(Integer.parseInt(address.host().substring(ClusterPlan.HOST.length())));
+        return address.port() == ClusterPlan.BROKER_PORT ? host.brokerPort : host.quorumPort;
+    }
+
+    void step() {
+        step(1 + random.nextInt(plan.pace().stepMs));
+    }
+
+    /** Lets the clients send, lets time pass, and checks the cluster. */
+    void step(long ms) {
+        clients.step();
+        network.advance(ms);
+        log.check();
+        checks.afterStep();
+    }
+
+    void run(long ms) {
+        long endMs = network.nowMs() + ms;
+        while (network.nowMs() < endMs) {
+            step(Math.min(endMs - network.nowMs(), plan.pace().stepMs));
+        }
+    }
+
+    /** Fails unless the condition holds in time. The longer that takes, the more rarely the clients send. */
+    void runUntil(String what, long patienceMs, BooleanSupplier condition) {
+        log.trace("waiting until " + what);
+        long beganMs = network.nowMs();
+        while (!condition.getAsBoolean()) {
+            long waitedMs = network.nowMs() - beganMs;
+            if (waitedMs >= patienceMs) {
+                throw new AssertionError("over " + patienceMs + " ms until " + what + checks.describe());
+            }
+            step(Math.min(plan.pace().stepMs + waitedMs / 50, plan.pace().requestTimeoutMs / 2));
+        }
+    }
+
+    @Override
+    public void close() {
+        try (log) {
+            hosts.forEach(SimulatedHost::kill);
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.broker.peer.Outcome;
+import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.PeerCall;
+import io.ottla.broker.peer.PeerCalls;
+import io.ottla.broker.peer.Refusal;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.io.WireWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Connections of a simulated node to the other nodes. Calls may overtake each other, as after a reconnect. */
+final class SimulatedConnections implements PeerCalls {
+    private static final Refusal CLOSED_PORT = new Refusal(Refusal.Cause.UNREACHABLE, "connection refused", 50);
+
+    private final SimulatedLoop loop;
+    private final SimulatedNetwork network;
+    private final List<Pending<?>> open = new ArrayList<>();
+
+    /** The last fetch response from each node, until {@link #freeAnswers} is called for the node. */
+    private final Map<PeerAddress, ByteBuffer> fetched = new HashMap<>();
+
+    private boolean isClosed;
+
+    SimulatedConnections(SimulatedLoop loop) {
+        this.loop = loop;
+        this.network = loop.process().cluster.network();
+    }
+
+    @Override
+    public <R> void call(PeerAddress node, PeerCall<R> call, Consumer<Outcome<R>> then) {
+        loop.execute(() -> {
+            if (isClosed) {
+                then.accept(new Outcome.Closed<>());
+            } else {
+                new Pending<>(node, call, then).send();
+            }
+        });
+    }
+
+    /**
+     * Overwrites the node's last fetch response. A real connection may reuse its memory. A test fails if a log still
+     * needs these records.
+     */
+    @Override
+    public void freeAnswers(PeerAddress node) {
+        ByteBuffer last = fetched.remove(node);
+        if (last != null) {
+            Arrays.fill(last.array(), (byte) -1);
+        }
+    }
+
+    @Override
+    public void lookAgain(PeerAddress node) {
+        // No address changes here.
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        List.copyOf(open).forEach(pending -> pending.end(new Outcome.Closed<>()));
+    }
+
+    /** A call, until its first outcome. */
+    private final class Pending<R> {
+        private final PeerAddress node;
+        private final SimulatedPort port;
+        private final PeerCall<R> call;
+        private final int version;
+        private final Consumer<Outcome<R>> then;
+
+        Pending(PeerAddress node, PeerCall<R> call, Consumer<Outcome<R>> then) {
+            this.node = node;
+            this.port = loop.process().cluster.portAt(node);
+            this.call = call;
+            this.version = call.versions().highest();
+            this.then = then;
+        }
+
+        void send() {
+            open.add(this);
+            SentRequest request = new SentRequest(
+                    SimulatedConnections.this,
+                    call.api(),
+                    version,
+                    call.body().apply(version),
+                    this::answer,
+                    () -> back(this::broken));
+            Optional<SimulatedListener> connected = port.accepting();
+            network.later(call.timeoutMs(), () -> end(new Outcome.TimedOut<>()));
+            network.send(
+                    loop.address(),
+                    port.address,
+                    () -> port.connect(listener -> {
+                        if (listener.isEmpty()) {
+                            back(() -> end(new Outcome.Refused<>(CLOSED_PORT)));
+                        } else if (listener.equals(connected) || isAwaited()) {
+                            // Only over a connection that was open can a request arrive after its sender has given up.
+                            listener.get().receive(request);
+                        }
+                    }),
+                    this::broken);
+        }
+
+        private boolean isAwaited() {
+            return open.contains(this) && !loop.process().hasEnded();
+        }
+
+        private void back(Runnable delivery) {
+            network.send(port.address, loop.address(), delivery, this::broken);
+        }
+
+        private void answer(ApiMessage response) {
+            ByteBuffer bytes = ByteBuffer.allocate(response.size(version));
+            response.write(new WireWriter(bytes), version);
+            back(() -> {
+                if (isAwaited()) {
+                    if (call.api() == ApiKey.FETCH) {
+                        fetched.put(node, bytes);
+                    }
+                    end(new Outcome.Answered<>(call.reader().read(new WireReader(bytes.flip()), version), version));
+                }
+            });
+        }
+
+        private void broken() {
+            end(new Outcome.Disconnected<>("the connection broke"));
+        }
+
+        void end(Outcome<R> outcome) {
+            if (open.remove(this)) {
+                loop.arrive(() -> then.accept(outcome));
+            }
+        }
+    }
+}

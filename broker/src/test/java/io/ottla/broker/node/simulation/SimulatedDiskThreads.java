@@ -1,0 +1,101 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.broker.data.cleaner.CleanerWork;
+import io.ottla.broker.data.logs.CopyWork;
+import io.ottla.broker.data.logs.KeeperThread;
+import io.ottla.broker.data.logs.RunningDiskThreads;
+import io.ottla.broker.data.partition.DiskWork;
+import io.ottla.broker.node.machine.Machine;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** The disk threads of a simulated node. Tasks of the pools take a random time, and so may overtake each other. */
+final class SimulatedDiskThreads implements RunningDiskThreads, KeeperThread {
+    private static final int TASK_MAX_MS = 3;
+
+    private final Machine machine;
+    private final MainThread main;
+    private final TaskQueue keeper;
+    private final TaskQueue pools;
+
+    SimulatedDiskThreads(Machine machine, MainThread main, TaskQueue keeper, TaskQueue pools) {
+        this.machine = machine;
+        this.main = main;
+        this.keeper = keeper;
+        this.pools = pools;
+    }
+
+    private void submit(Runnable task, Consumer<Optional<Throwable>> done) {
+        pools.after(machine.random().nextInt(TASK_MAX_MS), () -> DiskWork.run(task, done));
+    }
+
+    @Override
+    public KeeperThread keeper() {
+        return this;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        keeper.execute(task);
+    }
+
+    @Override
+    public void later(long delayMs, Runnable task) {
+        keeper.after(delayMs, task);
+    }
+
+    @Override
+    public long nowMs() {
+        return machine.nowMs();
+    }
+
+    /** Logs are recovered at once, since the keeper blocks until they are. */
+    @Override
+    public Executor recoverers() {
+        return Runnable::run;
+    }
+
+    @Override
+    public DiskWork flushers() {
+        return this::submit;
+    }
+
+    @Override
+    public DiskWork readers() {
+        return this::submit;
+    }
+
+    @Override
+    public DiskWork closers() {
+        return this::submit;
+    }
+
+    @Override
+    public CleanerWork cleaners() {
+        return new CleanerWork(this::submit, threads -> {}, bytesPerSecond -> bytes -> {});
+    }
+
+    @Override
+    public CopyWork copiers() {
+        return new CopyWork(this::submit, bytesPerSecond -> bytes -> {});
+    }
+
+    @Override
+    public void endRecoveries() {
+        // None is running.
+
+    }
+
+    @Override
+    public void endFlushes() {
+        main.await(() -> pools.workAtMs() == Owner.NEVER, Owner.NEVER);
+    }
+
+    @Override
+    public void endRest() {
+        endFlushes();
+        main.await(() -> keeper.workAtMs() > machine.steadyMs(), Owner.NEVER);
+        keeper.clear();
+    }
+}

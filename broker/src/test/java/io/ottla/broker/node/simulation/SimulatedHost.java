@@ -1,0 +1,142 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.storage.disk.sim.SimulatedDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The computer of one node: its disk, its ports, and at times a process. */
+final class SimulatedHost {
+    /** The message of the exceptions that a failed data folder throws. */
+    static final String DISK_FAILED = "the simulated disk has failed";
+
+    static final int VOLUME_BYTES = 8 << 20;
+
+    final int id;
+    final SimulatedPort brokerPort;
+    final SimulatedPort quorumPort;
+    private final SimulatedCluster cluster;
+    private final Set<Path> failedDirs = new TreeSet<>();
+    private SimulatedDisk disk;
+    private Optional<SimulatedProcess> process = Optional.empty();
+
+    /** The process that a power failure has ended. Its peers learn of that when the computer is back. */
+    private Optional<SimulatedProcess> vanished = Optional.empty();
+
+    private boolean isGone;
+
+    SimulatedHost(int id, SimulatedCluster cluster) {
+        this.id = id;
+        this.cluster = cluster;
+        this.brokerPort = new SimulatedPort(id);
+        this.quorumPort = new SimulatedPort(-id);
+        this.disk = SimulatedBroker.emptyDisk(cluster.random().nextLong());
+        format();
+    }
+
+    /** Runs the command that has founded the cluster. It leaves out folders that are formatted. */
+    void format() {
+        cluster.plan().format(id, disk, cluster.random(), cluster.network().nowMs());
+    }
+
+    SimulatedDisk disk() {
+        return disk;
+    }
+
+    StoredFiles files() {
+        return new StoredFiles(disk);
+    }
+
+    Optional<SimulatedProcess> process() {
+        return process;
+    }
+
+    /** Starts the node, unless it is running or gone. */
+    void start() {
+        if (process.isEmpty() && !isGone) {
+            cluster.log().trace("node " + id + " starts");
+            vanished.ifPresent(SimulatedProcess::resetConnections);
+            vanished = Optional.empty();
+            disk.setVolumeSize(VOLUME_BYTES);
+            disk.inject(this::strike);
+            process = Optional.of(new SimulatedProcess(this, cluster));
+        }
+    }
+
+    private Optional<IOException> strike(SimulatedDisk.Operation operation, Path path) {
+        if (!process.orElseThrow().isWorking()) {
+            return Optional.empty();
+        }
+        switch (operation) {
+            case WRITE -> process.get().threads().writes(path);
+            case DELETE, RENAME, TRUNCATE -> cluster.checks().mayRemove(path);
+            case CREATE, FORCE, READ -> {}
+        }
+        return hasFailedDir() && failedDirs.stream().anyMatch(path::startsWith)
+                ? Optional.of(new IOException(DISK_FAILED))
+                : Optional.empty();
+    }
+
+    /** Makes a data folder fail until the node's next start. */
+    void failDir(Path dir) {
+        cluster.log().trace("node " + id + " loses " + dir);
+        failedDirs.add(dir);
+    }
+
+    boolean hasFailedDir() {
+        return !failedDirs.isEmpty();
+    }
+
+    /** Notes that the process has ended by itself. Only a full or failed disk is a reason for a fatal error. */
+    void exited(Optional<Throwable> fatal) {
+        kill();
+        fatal.ifPresent(cause -> cluster.log().fatal(id, cause));
+    }
+
+    void kill() {
+        process.ifPresent(running -> {
+            end(running);
+            running.resetConnections();
+        });
+    }
+
+    /** Ends the process without a word to its peers. The disk keeps what was forced, and a random part of the rest. */
+    void losePower() {
+        process.ifPresent(running -> {
+            end(running);
+            vanished = Optional.of(running);
+        });
+        brokerPort.fallSilent();
+        quorumPort.fallSilent();
+        cluster.checks().harm(this, "a power failure", () -> disk = disk.afterPowerLoss());
+    }
+
+    private void end(SimulatedProcess running) {
+        cluster.log().trace("node " + id + " ends");
+        cluster.log().comesFrom(running);
+        disk = disk.afterKill();
+        running.threads().kill();
+        process = Optional.empty();
+        failedDirs.forEach(
+                dir -> RepairedDir.removeDoubles(disk, dir, cluster.plan().logDirs()));
+        failedDirs.clear();
+    }
+
+    /** From now on, the node does not start again. */
+    void neverReturn() {
+        isGone = true;
+    }
+
+    boolean isGone() {
+        return isGone;
+    }
+
+    void heal() {
+        disk.limitSpace(Long.MAX_VALUE);
+        disk.crashIn(Long.MAX_VALUE);
+        process.ifPresent(SimulatedProcess::heal);
+    }
+}

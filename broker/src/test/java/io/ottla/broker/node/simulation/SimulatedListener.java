@@ -1,0 +1,130 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.broker.dispatch.Access;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Authorizer;
+import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.PermittedCall;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.RequestQuota;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.net.BoundListener;
+import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.broker.net.ListenAddress;
+import io.ottla.broker.net.ServerSettings;
+import io.ottla.broker.net.session.Principal;
+import io.ottla.broker.node.machine.Server;
+import io.ottla.broker.peer.PeerLoop;
+import io.ottla.wire.io.ApiMessage;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The listener of a simulated node for clients and brokers, or its listener for the quorum. */
+final class SimulatedListener implements Server {
+    private static final InetSocketAddress ANYWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+
+    private final SimulatedProcess process;
+    private final SimulatedPort port;
+    private final List<BoundListener> bound;
+    private final SimulatedLoop loop;
+    private final ReceivedRequests requests;
+    private final Map<Object, ConnectionInfo> connections = new HashMap<>();
+    private HandlerTable handlers;
+    private Optional<String> refusal = Optional.empty();
+
+    SimulatedListener(SimulatedProcess process, SimulatedPort port, List<ListenAddress> addresses, int memoryBytes) {
+        this.process = process;
+        this.port = port;
+        this.bound = addresses.stream()
+                .map(one -> new BoundListener(one.name(), InetSocketAddress.createUnresolved(one.host(), one.port())))
+                .toList();
+        TaskQueue tasks = process.threads().newQueue();
+        this.loop = new SimulatedLoop(process, tasks, port.address);
+        this.requests = new ReceivedRequests(process, tasks, memoryBytes, this::handle);
+        port.bind();
+    }
+
+    void receive(SentRequest request) {
+        requests.add(request);
+        process.wake();
+    }
+
+    @SuppressWarnings("unchecked")
+    private void handle(SentRequest request, Responder<ApiMessage> responder) {
+        if (refusal.isPresent()) {
+            responder.closeConnection(refusal.get());
+            return;
+        }
+        ConnectionInfo connection = connections.computeIfAbsent(
+                request.connection(),
+                any -> new ConnectionInfo(connections.size(), bound.getFirst().name(), ANYWHERE, ANYWHERE));
+        RequestContext context = new RequestContext(
+                connection,
+                Principal.ANONYMOUS,
+                (short) request.version(),
+                1,
+                "simulated",
+                100,
+                process.nowMs(),
+                Access.UNLIMITED);
+        PermittedCall.handle(
+                (ApiHandler<ApiMessage, ApiMessage>) handlers.find(request.api()), context, request.body(), responder);
+    }
+
+    @Override
+    public List<BoundListener> listeners() {
+        return bound;
+    }
+
+    @Override
+    public PeerLoop loop() {
+        return loop;
+    }
+
+    @Override
+    public void serve(HandlerTable table, Authorizer authorizer, RequestQuota quota) {
+        handlers = table;
+    }
+
+    @Override
+    public void refuseRequests(Optional<String> reason) {
+        refusal = reason;
+    }
+
+    @Override
+    public void accept() {
+        port.accept(this);
+    }
+
+    @Override
+    public void limit(ServerSettings.Connections limits) {
+        // There are few connections.
+    }
+
+    @Override
+    public void drain(Duration patience) {
+        if (!process.hasEnded()) {
+            port.close();
+            requests.breakUnread();
+            process.threads().main.await(requests::areAnswered, patience.toMillis());
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!process.hasEnded()) {
+            reset();
+        }
+    }
+
+    /** Closes the port and all connections, as the kernel does for a process that has ended. */
+    void reset() {
+        port.close();
+        requests.breakAll();
+    }
+}

@@ -1,0 +1,104 @@
+package io.ottla.broker.node.simulation;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * The network and the clock of a simulated cluster. Each message takes a random time, and does not pass where the
+ * network is cut. Addresses are numbers: a node's id for its broker, the negative id for its part in the quorum, and
+ * higher numbers for clients.
+ */
+final class SimulatedNetwork {
+    private static final int DELAY_MAX_MS = 4;
+    private static final int LONG_DELAY_MAX_MS = 200;
+
+    private final RandomGenerator random;
+    private final TaskQueue events = new TaskQueue(this::nowMs);
+    private final Set<Link> cuts = new HashSet<>();
+
+    /** What becomes of the messages that wait at a cut. */
+    private final List<Runnable> whenMended = new ArrayList<>();
+
+    private long nowMs = 1_000_000;
+    private boolean isLossy;
+
+    private record Link(int from, int to) {}
+
+    SimulatedNetwork(RandomGenerator random) {
+        this.random = random;
+    }
+
+    long nowMs() {
+        return nowMs;
+    }
+
+    void later(long delayMs, Runnable action) {
+        events.after(delayMs, action);
+    }
+
+    /** Sends a message. If it is lost, its connection breaks sooner or later, and {@code broken} runs instead. */
+    void send(int from, int to, Runnable delivery, Runnable broken) {
+        if (isLossy && random.nextInt(50) == 0) {
+            later(random.nextInt(LONG_DELAY_MAX_MS), broken);
+            return;
+        }
+        int longestMs = isLossy && random.nextInt(20) == 0 ? LONG_DELAY_MAX_MS : DELAY_MAX_MS;
+        later(1 + random.nextInt(longestMs), () -> {
+            if (isOpen(from, to)) {
+                delivery.run();
+            } else {
+                whenMended.add(random.nextInt(4) == 0 ? delivery : broken);
+            }
+        });
+    }
+
+    /** True if messages pass from one address to another. */
+    boolean isOpen(int from, int to) {
+        return cuts.isEmpty() || !cuts.contains(new Link(from, to));
+    }
+
+    /** Lets no message pass from one address to another, in this direction. */
+    void cut(int from, int to) {
+        cuts.add(new Link(from, to));
+    }
+
+    /** Cuts one side off from the other. */
+    void separate(List<Integer> side, List<Integer> otherSide) {
+        for (int one : side) {
+            for (int other : otherSide) {
+                cut(one, other);
+                cut(other, one);
+            }
+        }
+    }
+
+    void mend() {
+        cuts.clear();
+        whenMended.forEach(events::execute);
+        whenMended.clear();
+    }
+
+    /** From now on, some messages are lost, and some take long. */
+    void becomeLossy() {
+        isLossy = true;
+    }
+
+    /** Ends all faults. */
+    void heal() {
+        isLossy = false;
+        mend();
+    }
+
+    /** Advances the clock from one event to the next. */
+    void advance(long ms) {
+        long endMs = nowMs + ms;
+        while (events.workAtMs() <= endMs) {
+            nowMs = Math.max(nowMs, events.workAtMs());
+            events.work();
+        }
+        nowMs = endMs;
+    }
+}

@@ -1,0 +1,116 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.wire.batch.RecordBatch;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads and changes the files of a simulated disk from outside, as an operator would. Each change is forced. */
+record StoredFiles(SimulatedDisk disk) {
+    static final Path ROOT = Path.of("/data");
+
+    private interface Call<T> {
+        T run() throws IOException;
+    }
+
+    private static <T> T unchecked(Call<T> call) {
+        try {
+            return call.run();
+        } catch (IOException refused) {
+            throw new UncheckedIOException(refused);
+        }
+    }
+
+    private boolean isFolder(Path path) {
+        return unchecked(() -> disk.stat(path)).kind() == Disk.Kind.FOLDER;
+    }
+
+    /** The sorted entries of a folder; none if there is no such folder. */
+    List<Path> in(Path folder) {
+        return isFolder(folder)
+                ? unchecked(() -> disk.list(folder)).stream()
+                        .map(folder::resolve)
+                        .toList()
+                : List.of();
+    }
+
+    List<Path> segmentsIn(Path folder) {
+        return in(folder).stream().filter(StoredFiles::isSegment).toList();
+    }
+
+    static boolean isSegment(Path file) {
+        return file.toString().endsWith(".log");
+    }
+
+    /** All files at or below {@code path}. */
+    Stream<Path> below(Path path) {
+        return isFolder(path) ? in(path).stream().flatMap(this::below) : Stream.of(path);
+    }
+
+    ByteBuffer content(Path file) {
+        return unchecked(() -> disk.content(file));
+    }
+
+    /** The batches of a segment, up to the first that is not intact. */
+    List<RecordBatch> batches(Path segment) {
+        ByteBuffer bytes = content(segment);
+        List<RecordBatch> batches = new ArrayList<>();
+        for (int at = 0;
+                at + RecordBatch.HEADER_SIZE <= bytes.limit();
+                at += batches.getLast().sizeInBytes()) {
+            RecordBatch batch = RecordBatch.at(bytes, at);
+            if (batch.sizeInBytes() < RecordBatch.HEADER_SIZE
+                    || batch.sizeInBytes() > bytes.limit() - at
+                    || !batch.isCrcValid()) {
+                break;
+            }
+            batches.add(batch);
+        }
+        return batches;
+    }
+
+    byte[] copyOf(Path file) {
+        ByteBuffer bytes = content(file);
+        return Arrays.copyOf(bytes.array(), bytes.limit());
+    }
+
+    void write(Path file, byte[] bytes) {
+        unchecked(() -> {
+            disk.createFolders(file.getParent());
+            try (DiskFile opened = disk.open(file, Disk.Mode.CREATE)) {
+                opened.truncate(0);
+                opened.write(0, ByteBuffer.wrap(bytes));
+                opened.force();
+            }
+            for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {
+                disk.forceDirectory(folder);
+            }
+            return file;
+        });
+    }
+
+    void flipBit(Path file, long bit) {
+        unchecked(() -> {
+            disk.flipBit(file, bit);
+            return file;
+        });
+    }
+
+    /** Deletes a file, or a folder with all that is in it. */
+    void delete(Path path) {
+        in(path).forEach(this::delete);
+        unchecked(() -> {
+            disk.delete(path);
+            disk.forceDirectory(path.getParent());
+            return path;
+        });
+    }
+}
