@@ -5,6 +5,7 @@ import io.ottla.broker.control.membership.RegisteredDirs;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.repair.Repairs;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.client.NodeClient;
@@ -119,7 +120,8 @@ final class BrokerRole {
 
     /** Prepares the reading of lags for the metrics. It gets connections of its own, since old batches are slow to read. */
     GroupLags groupLags() {
-        PeerCalls peers = network.connections(network.toBrokers());
+        // Under this name, its errors are not shown as those of clients.
+        PeerCalls peers = network.connections(network.toBrokers().named(RequestErrors.CONSOLE_CLIENT_ID));
         node.parts().add("The connections for the lags of groups", peers::close);
         var brokers = new NodeClient(
                 peers, id -> replication.others().flatMap(others -> others.addressOf(id)), GroupLags.ANSWER_TIMEOUT_MS);

@@ -59,6 +59,11 @@ public record PeerSettings(
         return new PeerSettings(clientId, limits, times, encryption, login);
     }
 
+    /** The same settings with another client id. */
+    public PeerSettings named(String id) {
+        return new PeerSettings(id, limits, times, tls, login);
+    }
+
     /** The same settings with a login. */
     public PeerSettings withLogin(Optional<ClientLogin> used) {
         return new PeerSettings(clientId, limits, times, tls, used);

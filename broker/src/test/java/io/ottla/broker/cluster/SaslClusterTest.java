@@ -3,6 +3,7 @@ package io.ottla.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.net.tls.TestStores;
 import io.ottla.broker.node.format.FirstUser;
 import io.ottla.broker.observe.scrape.Scrapes;
@@ -20,6 +21,13 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +82,7 @@ class SaslClusterTest {
 
     /** Each broker leads one partition, so the coordinator reads its own and asks both others. */
     @Test
+    @Tag("long")
     void lagsAreMeasuredWithTlsLoginsAndRights() throws Exception {
         Map<String, String> tls = tls();
         Map<String, String> settings = new HashMap<>(tls);
@@ -96,6 +105,51 @@ class SaslClusterTest {
         }
     }
 
+    /** Each refusal is a line in the leader's audit log. */
+    @Test
+    @Tag("long")
+    void brokersWithoutRightsOnATopicDoNotAskForItsLagAtEachScrape() throws Exception {
+        Map<String, String> settings = new HashMap<>();
+        settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        settings.put("super.users", "User:admin");
+        settings.put("allow.everyone.if.no.acl.found", "true");
+        settings.put(
+                "listener.name.inside.plain.sasl.jaas.config",
+                PLAIN + " required username=node password=word user_node=word user_admin=secret;");
+        settings.put("offsets.topic.num.partitions", "1");
+        settings.put("ottla.metrics.listener", "localhost:0");
+        try (ThreeNodes cluster = cluster("PLAIN", "SASL_PLAINTEXT", settings);
+                Admin admin = Admin.create(client(cluster, "PLAIN", "SASL_PLAINTEXT"))) {
+            Map<String, Object> client = client(cluster, "PLAIN", "SASL_PLAINTEXT");
+            AclBinding onlyAlice = new AclBinding(
+                    new ResourcePattern(ResourceType.TOPIC, "t", PatternType.LITERAL),
+                    new AccessControlEntry("User:alice", "*", AclOperation.READ, AclPermissionType.ALLOW));
+            admin.createAcls(List.of(onlyAlice)).all().get();
+            admin.createTopics(List.of(new NewTopic("open", 1, (short) 1)))
+                    .all()
+                    .get();
+            create(client);
+            produce(client);
+            Ottla coordinator = cluster.nodes.get(commitStarts(client) - 1).running();
+
+            for (String group : List.of("first", "second")) {
+                var start = Map.of(new TopicPartition("open", 0), new OffsetAndMetadata(0));
+                admin.alterConsumerGroupOffsets(group, start).all().get();
+                Scrapes.await(coordinator, "ottla_group_lag_records{group=\"" + group);
+            }
+
+            assertThat(refusals(cluster, "request_errors_total")).isEqualTo(2);
+            assertThat(refusals(cluster, "console_request_errors_total")).isEqualTo(2);
+        }
+    }
+
+    private static long refusals(ThreeNodes cluster, String counter) {
+        MetricName name = new MetricName(counter, Map.of("api", "ListOffsets", "error", "TOPIC_AUTHORIZATION_FAILED"));
+        return cluster.nodes.stream()
+                .mapToLong(node -> node.running().metrics().counter(name).sum())
+                .sum();
+    }
+
     /** Commits offset 0 in each partition, for a group of its own. Returns the id of the groups' coordinator. */
     private static int commitStarts(Map<String, Object> client) throws Exception {
         try (Admin admin = Admin.create(client)) {
@@ -115,7 +169,6 @@ class SaslClusterTest {
     /** Starts a cluster with logins by this mechanism on all listeners. */
     private ThreeNodes cluster(String mechanism, String protocol, Map<String, String> more) throws Exception {
         ThreeNodes cluster = new ThreeNodes(folder);
-        cluster.more.putAll(more);
         cluster.more.put("listener.security.protocol.map", "INSIDE:" + protocol + ",CONTROLLER:" + protocol);
         cluster.more.put("inter.broker.listener.name", "INSIDE");
         cluster.more.put("sasl.enabled.mechanisms", mechanism);
@@ -127,6 +180,7 @@ class SaslClusterTest {
                     "listener.name." + listener + "." + mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config",
                     MODULES.get(mechanism) + LOGIN);
         }
+        cluster.more.putAll(more);
         if (!mechanism.equals("PLAIN")) {
             cluster.nodes.forEach(node ->
                     node.users.add(FirstUser.parse(mechanism + "=[name=admin,password=secret]", new Random(node.id))));

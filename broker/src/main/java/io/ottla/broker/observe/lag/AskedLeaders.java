@@ -4,7 +4,6 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -12,18 +11,18 @@ import java.util.Map;
 /** The leaders of partitions, asked over the network by ListOffsets and Fetch. */
 public record AskedLeaders(BrokerCalls brokers) implements PartitionLeaders {
     @Override
-    public Map<TopicPartition, Long> ends(int leader, List<TopicPartition> partitions) throws IOException {
-        return PartitionReads.offsets(brokers, Map.of(leader, partitions), PartitionReads.LATEST);
+    public PartitionReads.Offsets ends(int leader, List<TopicPartition> partitions) throws IOException {
+        return PartitionReads.offsetsAt(brokers, leader, partitions, PartitionReads.LATEST);
     }
 
     @Override
-    public long timestamp(LedPartition source, long offset) throws IOException {
+    public BatchHeader header(LedPartition source, long offset) throws IOException {
         Map<Integer, List<TopicPartition>> led = Map.of(source.leader(), List.of(source.partition()));
         long start =
                 PartitionReads.offsets(brokers, led, PartitionReads.EARLIEST).getOrDefault(source.partition(), offset);
         return PartitionReads.fetch(brokers, source, Math.max(start, offset), 1)
                 .batches()
-                .map(PartitionLeaders::timestampIn)
-                .orElse(RecordBatch.NO_TIMESTAMP);
+                .map(BatchHeader::in)
+                .orElse(BatchHeader.UNKNOWN);
     }
 }

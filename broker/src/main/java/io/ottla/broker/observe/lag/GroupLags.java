@@ -7,6 +7,7 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
@@ -41,6 +42,7 @@ public final class GroupLags {
     private final PartitionLeaders own;
     private final PartitionLeaders others;
     private final LagAges ages;
+    private final RefusedTopics refused = new RefusedTopics();
 
     /**
      * The lag of a group in a topic. It covers the partitions in which the group has committed an offset, and whose
@@ -60,7 +62,7 @@ public final class GroupLags {
         this.groups = new OwnGroups(coordinators);
         this.own = new OwnPartitions(service.partitions());
         this.others = new AskedLeaders(brokers);
-        this.ages = new LagAges((source, offset) -> at(source.leader()).timestamp(source, offset), AGES_OF_ROUND);
+        this.ages = new LagAges((source, offset) -> at(source.leader()).header(source, offset), AGES_OF_ROUND);
     }
 
     private PartitionLeaders at(int leader) {
@@ -75,6 +77,7 @@ public final class GroupLags {
     public List<Lag> read(long nowMs) throws IOException {
         Map<String, Map<TopicPartition, Long>> committed = groups.committed();
         Map<TopicPartition, LedPartition> sources = sources(committed.values());
+        refused.begin(nowMs);
         Map<TopicPartition, Long> ends = ends(sources.values());
         ages.begin(nowMs);
         List<Lag> lags = new ArrayList<>();
@@ -117,12 +120,16 @@ public final class GroupLags {
     private Map<TopicPartition, Long> ends(Collection<LedPartition> sources) {
         Map<Integer, List<TopicPartition>> wanted = sources.stream()
                 .filter(source -> source.leader() >= 0)
+                .filter(source -> at(source.leader()) == own
+                        || !refused.contains(source.partition().topic()))
                 .collect(Collectors.groupingBy(
                         LedPartition::leader, Collectors.mapping(LedPartition::partition, Collectors.toList())));
         Map<TopicPartition, Long> ends = new HashMap<>();
         wanted.forEach((leader, partitions) -> {
             try {
-                ends.putAll(at(leader).ends(leader, partitions));
+                PartitionReads.Offsets answer = at(leader).ends(leader, partitions);
+                ends.putAll(answer.found());
+                answer.refusedTopics().forEach(refused::add);
             } catch (IOException e) {
                 LOG.debug("Broker {} does not tell where its partitions end", leader, e);
             }

@@ -22,7 +22,10 @@ public final class LagAges {
     /** The longest pause between failed look-ups of the same record. */
     private static final long PAUSE_MAX_MS = 3_600_000;
 
-    private final Timestamps timestamps;
+    /** A look-up skips at most this many blank batches. The next one then counts like a record. */
+    private static final int SKIPS_MAX = 10;
+
+    private final Headers headers;
 
     /** The brokers that have not answered in this round. Each further look-up would wait for them again. */
     private final Set<Integer> silent = new HashSet<>();
@@ -45,34 +48,50 @@ public final class LagAges {
     private record Reader(String group, TopicPartition partition) {}
 
     /**
-     * @param timestamp of the batch with the record at {@code offset}; {@link RecordBatch#NO_TIMESTAMP} if unknown
+     * @param batch the first one from {@code offset} on that has records for consumers. If it is blank, the partition had none
      * @param atMs the time of the look-up
      * @param pauseMs the time after which a failed look-up is repeated
      */
-    private record Found(long offset, long timestamp, long atMs, long pauseMs) {
-        boolean isFresh(long committed, long nowMs) {
+    private record Found(long offset, BatchHeader batch, long atMs, long pauseMs) {
+        boolean hasFailed() {
+            return !batch.isBlank() && batch.timestamp() == RecordBatch.NO_TIMESTAMP;
+        }
+
+        boolean isFresh(long committed, long endOffset, long nowMs) {
             if (offset != committed) {
                 return nowMs - atMs < FRESH_MS;
             }
-            return timestamp != RecordBatch.NO_TIMESTAMP || nowMs - atMs < pauseMs;
+            if (batch.isBlank()) {
+                return endOffset <= batch.nextOffset();
+            }
+            return !hasFailed() || nowMs - atMs < pauseMs;
+        }
+
+        OptionalLong ageMs(long committed, long nowMs) {
+            if (hasFailed()) {
+                return OptionalLong.empty();
+            }
+            // If the look-up was for another offset, the result is the lag at the time of the look-up.
+            long untilMs = offset == committed ? nowMs : atMs;
+            return OptionalLong.of(batch.isBlank() ? 0 : Math.max(0, untilMs - batch.timestamp()));
         }
     }
 
-    /** Reads the timestamps of batches. */
+    /** Reads the headers of batches. */
     @FunctionalInterface
-    public interface Timestamps {
+    public interface Headers {
         /**
-         * Returns the timestamp of the batch with the record at an offset. If retention has deleted it, the oldest batch that is left counts.
+         * Returns the header of the batch with the record at an offset. If that is deleted, the next batch counts.
          *
-         * @return {@link RecordBatch#NO_TIMESTAMP} if there is no such batch, or the leader refuses the read
+         * @return {@link BatchHeader#UNKNOWN} if there is no such batch, or the leader refuses the read
          * @throws IOException when the leader does not answer
          */
-        long timestamp(LedPartition source, long offset) throws IOException;
+        BatchHeader header(LedPartition source, long offset) throws IOException;
     }
 
     /** @param lookupsOfRound the number of look-ups in a round. Each may read a batch of a megabyte */
-    public LagAges(Timestamps timestamps, int lookupsOfRound) {
-        this.timestamps = timestamps;
+    public LagAges(Headers headers, int lookupsOfRound) {
+        this.headers = headers;
         this.lookupsOfRound = lookupsOfRound;
     }
 
@@ -98,35 +117,30 @@ public final class LagAges {
             return new Position(source.partition(), committed, OptionalLong.empty(), OptionalLong.empty());
         }
         long lag = Math.max(0, endOffset - committed);
-        OptionalLong lagMs = lag == 0 ? OptionalLong.of(0) : lagMs(group, source, committed);
+        OptionalLong lagMs = lag == 0 ? OptionalLong.of(0) : lagMs(group, source, committed, endOffset);
         return new Position(source.partition(), committed, OptionalLong.of(lag), lagMs);
     }
 
     /**
-     * The age of the batch with the record at {@code committed}. The record itself may be a little younger.
+     * The age of the batch with the first record from {@code committed} on. The record itself may be a little younger.
      *
      * @return empty if it is not known yet
      */
-    OptionalLong lagMs(String group, LedPartition source, long committed) {
+    OptionalLong lagMs(String group, LedPartition source, long committed, long endOffset) {
         Reader reader = new Reader(group, source.partition());
         Found found = known.get(reader);
-        boolean isFresh = found != null && found.isFresh(committed, nowMs);
+        boolean isFresh = found != null && found.isFresh(committed, endOffset, nowMs);
         calls++;
         if (!isFresh && source.leader() >= 0 && !silent.contains(source.leader()) && takeLookup()) {
-            boolean hasFailed = found != null && found.offset() == committed;
+            boolean hasFailed = found != null && found.offset() == committed && found.hasFailed();
             long pauseMs = hasFailed ? Math.min(2 * found.pauseMs(), PAUSE_MAX_MS) : FRESH_MS;
-            found = new Found(committed, lookUp(source, committed), nowMs, pauseMs);
+            found = new Found(committed, lookUp(source, committed, endOffset), nowMs, pauseMs);
         }
         if (found == null) {
             return OptionalLong.empty();
         }
         next.put(reader, found);
-        if (found.timestamp() == RecordBatch.NO_TIMESTAMP) {
-            return OptionalLong.empty();
-        }
-        // If the look-up was for another offset, the result is the lag at the time of the look-up.
-        long untilMs = found.offset() == committed ? nowMs : found.atMs();
-        return OptionalLong.of(Math.max(0, untilMs - found.timestamp()));
+        return found.ageMs(committed, nowMs);
     }
 
     private boolean takeLookup() {
@@ -141,12 +155,20 @@ public final class LagAges {
         return true;
     }
 
-    private long lookUp(LedPartition source, long offset) {
+    /** Skips blank batches. A group that has read all records of a transaction often stands before its marker. */
+    private BatchHeader lookUp(LedPartition source, long offset, long endOffset) {
         try {
-            return timestamps.timestamp(source, offset);
+            BatchHeader batch = headers.header(source, offset);
+            for (int skipped = 0; batch.isBlank() && batch.nextOffset() < endOffset; skipped++) {
+                if (skipped == SKIPS_MAX) {
+                    return new BatchHeader(batch.timestamp(), batch.nextOffset(), false);
+                }
+                batch = headers.header(source, batch.nextOffset());
+            }
+            return batch;
         } catch (IOException e) {
             silent.add(source.leader());
-            return RecordBatch.NO_TIMESTAMP;
+            return BatchHeader.UNKNOWN;
         }
     }
 }

@@ -7,6 +7,7 @@ import io.ottla.broker.data.partition.PartitionReceiver;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.AtLeast;
@@ -21,6 +22,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The partitions that this broker leads, asked on their shards. */
@@ -31,7 +33,7 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
     private static final int PARTITIONS_OF_QUERY = 2_000;
 
     @Override
-    public Map<TopicPartition, Long> ends(int leader, List<TopicPartition> names) throws IOException {
+    public PartitionReads.Offsets ends(int leader, List<TopicPartition> names) throws IOException {
         PartitionQuery<TopicPartition, OptionalLong> query = new PartitionQuery<>(
                 partitions, name -> name, (partition, name, turn) -> endOf(partition), error -> OptionalLong.empty());
         Map<TopicPartition, Long> ends = new HashMap<>();
@@ -42,7 +44,7 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
             Iterator<OptionalLong> found = ShardAnswers.await(answer).iterator();
             some.forEach(name -> found.next().ifPresent(end -> ends.put(name, end)));
         }
-        return ends;
+        return new PartitionReads.Offsets(ends, Set.of());
     }
 
     /** Empty while a new leader does not know yet how much of its log is replicated. */
@@ -54,7 +56,7 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
     }
 
     @Override
-    public long timestamp(LedPartition source, long offset) throws IOException {
+    public BatchHeader header(LedPartition source, long offset) throws IOException {
         TopicPartition name = source.partition();
         PartitionTable table = partitions.tableOf(name);
         HeaderReader reader = new HeaderReader(offset, new CompletableFuture<>());
@@ -66,11 +68,11 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
                                 partition -> table.read(
                                         name, reader.startIn(partition), RecordBatch.HEADER_SIZE, turn, reader),
                                 reader::failed)));
-        return ShardAnswers.await(reader.timestamp());
+        return ShardAnswers.await(reader.header());
     }
 
-    /** Reads the timestamp from the header of a batch, once the batch is in memory. */
-    private record HeaderReader(long offset, CompletableFuture<Long> timestamp) implements PartitionReader {
+    /** Reads the header of a batch, once the batch is in memory. */
+    private record HeaderReader(long offset, CompletableFuture<BatchHeader> header) implements PartitionReader {
         long startIn(Partition partition) {
             return Math.max(offset, partition.log().logStartOffset());
         }
@@ -79,16 +81,16 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
         public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
             ReadResult result =
                     partition.log().read(startIn(partition), maxBytes, AtLeast.ONE_BATCH, partition.highWatermark());
-            timestamp.complete(result instanceof LogSlice slice ? timestampIn(slice) : RecordBatch.NO_TIMESTAMP);
+            header.complete(result instanceof LogSlice slice ? headerIn(slice) : BatchHeader.UNKNOWN);
         }
 
-        private static long timestampIn(LogSlice slice) {
+        private static BatchHeader headerIn(LogSlice slice) {
             ByteBuffer header = ByteBuffer.allocate(Math.min(RecordBatch.HEADER_SIZE, slice.sizeInBytes()));
             try {
                 slice.copyTo(header, 0, header.capacity());
-                return PartitionLeaders.timestampIn(header.flip());
+                return BatchHeader.in(header.flip());
             } catch (IOException unreadable) {
-                return RecordBatch.NO_TIMESTAMP;
+                return BatchHeader.UNKNOWN;
             } finally {
                 slice.release();
             }
@@ -106,12 +108,12 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
 
         @Override
         public void passOver(Partition partition) {
-            timestamp.complete(RecordBatch.NO_TIMESTAMP);
+            header.complete(BatchHeader.UNKNOWN);
         }
 
         @Override
         public void failed(ErrorCode error) {
-            timestamp.complete(RecordBatch.NO_TIMESTAMP);
+            header.complete(BatchHeader.UNKNOWN);
         }
     }
 }

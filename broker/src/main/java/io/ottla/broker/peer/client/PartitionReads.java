@@ -16,7 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Asks the leaders of partitions for offsets and batches, like a consumer without a group. */
 public final class PartitionReads {
@@ -44,14 +46,25 @@ public final class PartitionReads {
             BrokerCalls brokers, Map<Integer, List<TopicPartition>> leaders, long timestamp) throws IOException {
         Map<TopicPartition, Long> found = new HashMap<>();
         for (Map.Entry<Integer, List<TopicPartition>> led : leaders.entrySet()) {
-            List<TopicPartition> partitions = led.getValue();
-            for (int from = 0; from < partitions.size(); from += PARTITIONS_OF_REQUEST_MAX) {
-                int to = Math.min(partitions.size(), from + PARTITIONS_OF_REQUEST_MAX);
-                ListOffsetsRequest request = request(partitions.subList(from, to), timestamp);
-                addTo(found, brokers.ask(led.getKey(), ApiKey.LIST_OFFSETS, request, ListOffsetsResponse::read));
-            }
+            found.putAll(
+                    offsetsAt(brokers, led.getKey(), led.getValue(), timestamp).found());
         }
         return found;
+    }
+
+    /** @param refusedTopics the topics that the caller may not describe */
+    public record Offsets(Map<TopicPartition, Long> found, Set<String> refusedTopics) {}
+
+    /** Like {@link #offsets}, for one leader. */
+    public static Offsets offsetsAt(BrokerCalls brokers, int leader, List<TopicPartition> partitions, long timestamp)
+            throws IOException {
+        Offsets offsets = new Offsets(new HashMap<>(), new TreeSet<>());
+        for (int from = 0; from < partitions.size(); from += PARTITIONS_OF_REQUEST_MAX) {
+            int to = Math.min(partitions.size(), from + PARTITIONS_OF_REQUEST_MAX);
+            ListOffsetsRequest request = request(partitions.subList(from, to), timestamp);
+            addTo(offsets, brokers.ask(leader, ApiKey.LIST_OFFSETS, request, ListOffsetsResponse::read));
+        }
+        return offsets;
     }
 
     private static ListOffsetsRequest request(Collection<TopicPartition> partitions, long timestamp) {
@@ -68,11 +81,14 @@ public final class PartitionReads {
         return new ListOffsetsRequest().replicaId(-1).topics(asked).timeoutMs(LIST_OFFSETS_TIMEOUT_MS);
     }
 
-    private static void addTo(Map<TopicPartition, Long> found, ListOffsetsResponse answer) {
+    private static void addTo(Offsets offsets, ListOffsetsResponse answer) {
         for (ListOffsetsResponse.ListOffsetsTopicResponse topic : answer.topics()) {
             for (ListOffsetsResponse.ListOffsetsPartitionResponse partition : topic.partitions()) {
                 if (partition.errorCode() == ErrorCode.NONE.code()) {
-                    found.put(new TopicPartition(topic.name(), partition.partitionIndex()), partition.offset());
+                    offsets.found()
+                            .put(new TopicPartition(topic.name(), partition.partitionIndex()), partition.offset());
+                } else if (partition.errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
+                    offsets.refusedTopics().add(topic.name());
                 }
             }
         }
