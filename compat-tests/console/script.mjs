@@ -89,4 +89,13 @@ await check('the readers of a topic are unknown while groups are missing', async
   match(show('topics()', { found: 1, topics, groupsMissing: 'a reason' }), /Groups may be missing: a reason.*orders.*unknown/)
 })
 
+await check('the start page lists faults and repairs, and only if there are any', async () => {
+  const { show } = await open(503)
+  const page = findings => show('now()', { level: 'bad', sentence: '', recordsPerS: 0, refused: 'no right', findings })
+  const replicas = [{ topic: 'orders', partition: 2, state: 'repairing', since: 0, damage: [{ first: 10, last: 19 }] }]
+  const kept = [{ topic: 'bills', partition: 0, committed: 7, unconfirmed: 3 }]
+  match(page({ replicas, replicaCount: 5, kept, keptCount: 1 }), /orders 2 under repair.*10 to 19 4 more.*bills 0 7 3.*salvage/)
+  doesNotMatch(page({ replicas: [], replicaCount: 0, kept: [], keptCount: 0 }), /repaired|cut off/)
+})
+
 process.exit(failures === 0 ? 0 : 1)

@@ -2,10 +2,12 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.control.membership.RegisteredDirs;
+import io.ottla.broker.data.follow.CopiedPartitions;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.repair.Repairs;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.metrics.RequestErrors;
+import io.ottla.broker.observe.console.Findings;
 import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.client.NodeClient;
@@ -104,6 +106,14 @@ final class BrokerRole {
     /** Empty if no other node can join this one. Called after {@link #serve}. */
     Optional<Repairs> repairs() {
         return repair.repairs();
+    }
+
+    /** The faults and repairs that the console shows. Called after {@link #serve}. */
+    Findings.Source findings() {
+        return new Findings.Source(
+                () -> stalls.trouble().isPresent(),
+                () -> repairs().map(Repairs::snapshot).orElse(List.of()),
+                () -> replication.copied().map(CopiedPartitions::kept).orElse(List.of()));
     }
 
     StallWiring stalls() {

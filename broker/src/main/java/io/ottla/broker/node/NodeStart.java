@@ -246,7 +246,8 @@ public final class NodeStart {
         console.serve(
                 node.id(),
                 broker.network().ownAddress(settings.consoleSource().name()),
-                () -> controller.image().security());
+                () -> controller.image().security(),
+                broker.findings());
         InetSocketAddress bound = console.address();
         String host = bound.getAddress().isAnyLocalAddress()
                 ? "localhost"

@@ -40,10 +40,11 @@ final class StallWiring implements BrokerPart {
         this.partitions = partitions;
     }
 
-    /** Disks are watched if other brokers may take over, or if the node is asked whether it is ready. */
+    /** Disks are watched if other brokers may take over, or if the metrics or the console can tell of a hang. */
     static boolean isNeeded(Settings settings) {
         return settings.controller().quorum().isOpen()
-                || settings.metricsListener().isPresent();
+                || settings.metricsListener().isPresent()
+                || settings.consoleListener().isPresent();
     }
 
     @Override

@@ -73,6 +73,13 @@ public final class CopiedPartitions implements AutoCloseable {
         metrics.gauge(MetricName.of("cut_records", "state", "unconfirmed"), () -> sum(KeptRecords.Counts::unconfirmed));
     }
 
+    /** The partitions with records in cut files, a few seconds ago. Safe from any thread, after {@link #start}. */
+    public List<KeptOffsets> kept() {
+        return followers.stream()
+                .flatMap(follower -> follower.kept().byPartition().stream())
+                .toList();
+    }
+
     private long sum(ToLongFunction<KeptRecords.Counts> count) {
         return followers.stream()
                 .map(follower -> follower.kept().counts())

@@ -7,6 +7,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.CutTask;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -29,6 +30,7 @@ final class KeptRecords {
     private final LineLimit notes =
             new LineLimit(more -> LOG.info("{} more partitions have cut off unconfirmed records", more));
     private volatile Counts counts = new Counts(0, 0);
+    private volatile List<KeptOffsets> byPartition = List.of();
 
     /** The offsets in the files that the leaders lacked: those below the high watermark, and the others. */
     record Counts(long committed, long unconfirmed) {
@@ -52,6 +54,16 @@ final class KeptRecords {
         return counts;
     }
 
+    /** The result of the last count. Safe from any thread. */
+    List<KeptOffsets> byPartition() {
+        return byPartition;
+    }
+
+    private static KeptOffsets offsetsOf(Partition partition) {
+        Counts own = Counts.of(partition.log().cuts().files().stream());
+        return new KeptOffsets(partition.name(), own.committed(), own.unconfirmed());
+    }
+
     /** Counts the files of a partition from now on, if it has any. */
     void watch(Partition partition, ShardTurn turn) {
         if (!partition.log().cuts().files().isEmpty() && withFiles.add(partition) && withFiles.size() == 1) {
@@ -64,6 +76,10 @@ final class KeptRecords {
             withFiles.removeIf(one ->
                     table.online(one.name()) != one || one.log().cuts().files().isEmpty());
             counts = Counts.of(withFiles.stream().flatMap(one -> one.log().cuts().files().stream()));
+            byPartition = withFiles.stream()
+                    .map(KeptRecords::offsetsOf)
+                    .filter(kept -> kept.committed() + kept.unconfirmed() > 0)
+                    .toList();
             if (!withFiles.isEmpty()) {
                 countLater(turn);
             }

@@ -35,6 +35,7 @@ final class Api {
 
     private final ClusterClient.Home home;
     private final LongSupplier clockMs;
+    private final Findings.Source findings;
     private final Watch watch;
     private final SharedAnswers shared;
 
@@ -44,8 +45,9 @@ final class Api {
     private final SharedAnswers clusterPage;
 
     /** @param threads runs the {@link Watch}, which looks at the cluster each second while the console is in use */
-    Api(ClusterClient.Home home, Metrics metrics, Executor threads, LongSupplier clockMs) {
+    Api(ClusterClient.Home home, Metrics metrics, Findings.Source findings, Executor threads, LongSupplier clockMs) {
         this.home = home;
+        this.findings = findings;
         this.clockMs = clockMs;
         this.watch = new Watch(home, metrics, threads, clockMs);
         this.shared = new SharedAnswers(clockMs, SharedAnswers.UNTIL_NEXT_REQUEST_MS);
@@ -89,10 +91,7 @@ final class Api {
                 + (parts.size() > 1 ? "/NAME" : "")
                 + parts.stream().skip(2).map(part -> "/" + part).collect(Collectors.joining());
         return switch (kind) {
-            case "now" -> {
-                View view = watch.view();
-                yield view.pages().get(address, () -> Pages.now(view, home.brokerId()));
-            }
+            case "now" -> now(address);
             case "topics" -> seen(watch.view(), address, view -> Pages.topics(view, query));
             case "topics/NAME" -> {
                 View view = watch.viewWith(name);
@@ -129,6 +128,17 @@ final class Api {
         };
     }
 
+    /** A disk that hangs also holds up the watch. The start page then tells of the disk, beside the last view. */
+    private byte[] now(String address) throws Exception {
+        View view = watch.viewUnless(findings.isDiskHanging());
+        String key = findings.isDiskHanging().getAsBoolean() ? "hanging " + address : address;
+        return view.pages()
+                .get(
+                        key,
+                        () -> Pages.now(
+                                view, findings.in(view.snapshot().topics().keySet()), home.brokerId()));
+    }
+
     @FunctionalInterface
     private interface Check {
         void with(ClusterClient client) throws IOException, Refusal;
@@ -149,7 +159,7 @@ final class Api {
 
     /** Waits until the pages may have changed. */
     void awaitNext() throws Refusal, InterruptedException {
-        watch.awaitNext();
+        watch.awaitNextUnless(findings.isDiskHanging());
     }
 
     @FunctionalInterface

@@ -1,6 +1,8 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.data.repair.ReplicaStatus.State;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -22,51 +24,68 @@ record Condition(Level level, String sentence) {
     }
 
     /** @param problem the reason why the snapshot is outdated; empty if it is current */
-    static Condition of(Snapshot snapshot, String problem) {
+    static Condition of(Snapshot snapshot, Findings findings, String problem) {
+        return outage(snapshot, findings, problem)
+                .map(sentence -> new Condition(Level.BAD, sentence))
+                .or(() -> warning(snapshot, findings).map(sentence -> new Condition(Level.WARNING, sentence)))
+                .orElseGet(() -> well(snapshot, findings.count(State.REPAIRED)));
+    }
+
+    private static Optional<String> outage(Snapshot snapshot, Findings findings, String problem) {
+        if (findings.isDiskHanging()) {
+            return Optional.of("A disk of this broker hangs: the broker's log names it");
+        }
         if (!problem.isEmpty()) {
-            return new Condition(Level.BAD, problem);
+            return Optional.of(problem);
         }
         long leaderless = count(snapshot, partition -> partition.leader() < 0);
         if (leaderless > 0) {
-            return new Condition(
-                    Level.BAD, some(leaderless, "partition") + " without a leader: neither read nor written");
+            return Optional.of(some(leaderless, "partition") + " without a leader: neither read nor written");
         }
         for (Snapshot.Folder folder : snapshot.folders()) {
             if (folder.error() != null) {
-                return new Condition(
-                        Level.BAD,
-                        "Data folder " + folder.path() + " of broker " + folder.brokerId() + " has failed: "
-                                + folder.error());
+                return Optional.of("Data folder " + folder.path() + " of broker " + folder.brokerId() + " has failed: "
+                        + folder.error());
             }
         }
         if (!snapshot.unreachable().isEmpty()) {
-            return new Condition(
-                    Level.BAD,
+            return Optional.of(
                     (snapshot.unreachable().size() == 1 ? "No answer from broker " : "No answer from brokers ")
                             + join(List.copyOf(snapshot.unreachable().keySet())));
         }
+        return ifAny(findings.count(State.DAMAGED), "damaged replica", "on this broker, not repaired yet");
+    }
+
+    /** Records that were cut off come last. They stay for a week, and would hide newer problems. */
+    private static Optional<String> warning(Snapshot snapshot, Findings findings) {
         long behind = count(
                 snapshot,
                 partition -> partition.inSync().size() < partition.replicas().size());
-        if (behind > 0) {
-            return new Condition(
-                    Level.WARNING, some(behind, "partition") + " with a replica that is missing or behind");
-        }
-        for (Snapshot.Folder folder : snapshot.folders()) {
-            if (folder.totalBytes() > 0 && folder.usableBytes() < folder.totalBytes() * FREE_MIN) {
-                long free = folder.usableBytes() * PERCENT / folder.totalBytes();
-                return new Condition(
-                        Level.WARNING,
-                        "The disk of " + folder.path() + " on broker " + folder.brokerId() + " has " + free
-                                + " % left");
-            }
-        }
-        return snapshot.groupsMissing().isEmpty()
-                ? well(snapshot)
-                : new Condition(Level.WARNING, "Groups may be missing: " + snapshot.groupsMissing());
+        return ifAny(findings.count(State.FULL), "replica", "of this broker set aside: the disk is full")
+                .or(() -> ifAny(findings.count(State.REPAIRING), "replica", "of this broker under repair"))
+                .or(() -> ifAny(behind, "partition", "with a replica that is missing or behind"))
+                .or(() -> lowSpace(snapshot))
+                .or(() -> missingGroups(snapshot.groupsMissing()))
+                .or(() -> ifAny(findings.committedKept(), "committed record", "cut off, and kept on this broker"));
     }
 
-    private static Condition well(Snapshot snapshot) {
+    private static Optional<String> lowSpace(Snapshot snapshot) {
+        return snapshot.folders().stream()
+                .filter(folder -> folder.totalBytes() > 0 && folder.usableBytes() < folder.totalBytes() * FREE_MIN)
+                .findFirst()
+                .map(folder -> "The disk of " + folder.path() + " on broker " + folder.brokerId() + " has "
+                        + folder.usableBytes() * PERCENT / folder.totalBytes() + " % left");
+    }
+
+    private static Optional<String> missingGroups(String reason) {
+        return reason.isEmpty() ? Optional.empty() : Optional.of("Groups may be missing: " + reason);
+    }
+
+    private static Optional<String> ifAny(long count, String thing, String rest) {
+        return count == 0 ? Optional.empty() : Optional.of(some(count, thing) + " " + rest);
+    }
+
+    private static Condition well(Snapshot snapshot, long repairs) {
         long topics = snapshot.topics().values().stream()
                 .filter(topic -> !topic.isInternal())
                 .count();
@@ -75,7 +94,8 @@ record Condition(Level level, String sentence) {
                 (snapshot.sight().hasTopics() ? "All is well: " : "All is well in what you may see: ")
                         + some(snapshot.brokers().size(), "broker") + ", "
                         + some(topics, "topic") + ", "
-                        + some(snapshot.groups().size(), "group"));
+                        + some(snapshot.groups().size(), "group")
+                        + (repairs == 0 ? "" : "; " + some(repairs, "repair") + " on this broker"));
     }
 
     private static long count(Snapshot snapshot, Predicate<Snapshot.Partition> matching) {

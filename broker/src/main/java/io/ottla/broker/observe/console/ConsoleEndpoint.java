@@ -118,6 +118,9 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private final Semaphore liveAnswers = new Semaphore(LIVE_MAX);
     private final AtomicReference<ClusterClient.Home> home = new AtomicReference<>();
 
+    /** Set before {@link #home}. */
+    private final AtomicReference<Findings.Source> findings = new AtomicReference<>();
+
     /** The API for all viewers of a broker without logins. */
     private final AtomicReference<Api> api = new AtomicReference<>();
 
@@ -210,7 +213,9 @@ public final class ConsoleEndpoint implements AutoCloseable {
      * @param listener the local address of the listener that the console uses
      * @param security returns the cluster's current users
      */
-    public void serve(int brokerId, InetSocketAddress listener, Supplier<SecurityImage> security) {
+    public void serve(
+            int brokerId, InetSocketAddress listener, Supplier<SecurityImage> security, Findings.Source found) {
+        findings.set(found);
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
         if (logins.isPresent()) {
             users.set(new Users<>(new PasswordLogins(logins.get(), security), new UserApis(known), clockMs));
@@ -234,7 +239,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
         @Override
         public Api create(ClientLogin login) {
-            return new Api(known.as(login), metrics, threads, clockMs);
+            return new Api(known.as(login), metrics, findings.get(), threads, clockMs);
         }
 
         @Override
@@ -397,7 +402,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         }
         ClusterClient.Home known = home();
         if (api.get() == null) {
-            api.compareAndSet(null, new Api(known, metrics, threads, clockMs));
+            api.compareAndSet(null, new Api(known, metrics, findings.get(), threads, clockMs));
         }
         return api.get();
     }

@@ -22,16 +22,17 @@ final class Pages {
 
     private Pages() {}
 
-    /** The start page: the most urgent problem of the cluster, if any, and this broker's traffic and errors. */
-    static JsonObject now(View view, int brokerId) {
+    /** The start page: the most urgent problem of the cluster, if any, and this broker's findings, traffic and errors. */
+    static JsonObject now(View view, Findings findings, int brokerId) {
         Snapshot snapshot = view.snapshot();
-        Condition condition = Condition.of(snapshot, view.problem());
+        Condition condition = Condition.of(snapshot, findings, view.problem());
         JsonObject json = new JsonObject()
                 .put("time", snapshot.takenAtMs())
                 .put("broker", brokerId)
                 .put("cluster", snapshot.clusterId())
                 .put("level", condition.level().name().toLowerCase(Locale.ROOT))
                 .put("sentence", condition.sentence())
+                .put("findings", findings.toJson())
                 .put(
                         "recordsPerS",
                         snapshot.topics().values().stream()

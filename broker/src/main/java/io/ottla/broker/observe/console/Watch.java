@@ -4,6 +4,7 @@ import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.peer.client.ClusterClient;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +31,7 @@ final class Watch {
     private static final long INTERVAL_MS = 1_000;
     private static final long IDLE_MS = 10_000;
     private static final long PATIENCE_MS = 20_000;
+    private static final long STUCK_CHECK_MS = 2_000;
 
     private static final int OPEN_TOPICS_MAX = 20;
 
@@ -74,12 +77,17 @@ final class Watch {
 
     /** The latest view. If the thread has just been started, this waits for its first view. */
     View view() throws Refusal, InterruptedException {
+        return viewUnless(() -> false);
+    }
+
+    /** Like {@link #view}, but returns an empty view if the first one is late and the broker is known to be stuck. */
+    View viewUnless(BooleanSupplier isStuck) throws Refusal, InterruptedException {
         askedAtMs.set(clockMs.getAsLong());
         CompletableFuture<View> wanted = latest.get();
         if (isRunning.compareAndSet(false, true)) {
             threads.execute(this::run);
         }
-        return await(wanted);
+        return await(wanted, isStuck).orElseGet(this::emptyView);
     }
 
     /**
@@ -93,21 +101,31 @@ final class Watch {
         return view();
     }
 
-    /** Waits until there is another view. */
-    void awaitNext() throws Refusal, InterruptedException {
+    /** Waits until there is another view, or only for a moment if the broker is known to be stuck. */
+    void awaitNextUnless(BooleanSupplier isStuck) throws Refusal, InterruptedException {
         CompletableFuture<View> wanted = next.get();
-        view();
-        await(wanted);
+        viewUnless(isStuck);
+        await(wanted, isStuck);
     }
 
-    private static View await(CompletableFuture<View> wanted) throws Refusal, InterruptedException {
-        try {
-            return wanted.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | ExecutionException e) {
-            throw Refusal.unavailable("the broker does not answer");
-        } catch (CancellationException e) {
-            throw Refusal.unavailable("the console could not look at the broker: try again");
+    private static Optional<View> await(CompletableFuture<View> wanted, BooleanSupplier isStuck)
+            throws Refusal, InterruptedException {
+        for (long waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += STUCK_CHECK_MS) {
+            try {
+                return Optional.of(wanted.get(STUCK_CHECK_MS, TimeUnit.MILLISECONDS));
+            } catch (TimeoutException late) {
+                if (isStuck.getAsBoolean()) {
+                    return Optional.empty();
+                }
+            } catch (CancellationException | ExecutionException e) {
+                throw Refusal.unavailable("the console could not look at the broker: try again");
+            }
         }
+        throw Refusal.unavailable("the broker does not answer");
+    }
+
+    private View emptyView() {
+        return new View(Snapshot.none(Snapshot.Sight.atFirst(home)), List.of(), List.of(), "");
     }
 
     private void run() {
@@ -135,7 +153,7 @@ final class Watch {
     /** Takes views until there are no more viewers, or until the clock is set back. */
     private void watch(Census census) throws InterruptedException {
         Traffic traffic = new Traffic(metrics, home.answerBytes());
-        View view = new View(Snapshot.none(Snapshot.Sight.atFirst(home)), List.of(), List.of(), "");
+        View view = emptyView();
         long censusDueMs = 0;
         long tookBeforeMs = 0;
         long lastMs = 0;

@@ -19,7 +19,7 @@ const now = () => ({
   show: it => {
     if (it.refused) {
       return [h('h1', { class: `state ${it.level}` }, it.sentence), figures(['Records in', perS(it.recordsPerS)]),
-        section('Traffic, disk and errors', refused(it))]
+        findings(it.findings), section('Traffic, disk and errors', refused(it))]
     }
     const errors = it.errors.filter(error => error.total > 0).sort((a, b) => b.recent - a.recent || b.total - a.total)
     const left = Math.min(...it.folders.map(folder => folder.usableBytes))
@@ -29,6 +29,7 @@ const now = () => ({
       figures(['Records in', perS(it.recordsPerS)],
         ['Produced', `${bytes(it.traffic.at(-1)?.inBytesPerS ?? 0)}/s`, 'in'], ['Sent', `${bytes(it.traffic.at(-1)?.outBytesPerS ?? 0)}/s`, 'out'],
         ['Disk left', left < Infinity ? bytes(left) : 'unknown'], ['Errors in 5 s', whole.format(recent), recent > 0 ? 'warning' : null]),
+      findings(it.findings),
       chart(it.traffic, it.broker),
       h('div', { class: 'halves' },
         section('Disk', folders(it.folders)),
@@ -40,6 +41,31 @@ const now = () => ({
     ]
   }
 })
+
+/** The words for each state of a replica, and their class. */
+const REPLICA_STATES = {
+  damaged: ['damaged, not repaired yet', 'bad'],
+  repairing: ['under repair', 'warning'],
+  full: ['set aside: the disk is full', 'warning'],
+  repaired: ['repaired', 'good']
+}
+
+/** This broker's faults and repairs. Empty on a broker that has had none. */
+function findings (it) {
+  const place = [['Topic', row => topicLink(row.topic)], ['Partition', row => row.partition, 'number']]
+  const state = ([words, kind]) => h('span', { class: kind }, words)
+  const ranges = damage => damage.map(({ first, last }) => `${whole.format(first)} to ${whole.format(last)}`).join('; ')
+  return h('div', null,
+    it.replicaCount > 0 && section('Found and repaired on this broker',
+      table([...place, ['State', row => state(REPLICA_STATES[row.state])], ['Since', row => time(row.since)], ['Damaged offsets', row => ranges(row.damage)]],
+        it.replicas, row => `${row.topic} ${row.partition} ${row.state} ${row.since}`),
+      more(it.replicaCount - it.replicas.length, '')),
+    it.keptCount > 0 && section('Records that were cut off on this broker',
+      table([...place, ['Committed', row => whole.format(row.committed), 'number'], ['Unconfirmed', row => whole.format(row.unconfirmed), 'number']],
+        it.kept, row => `${row.topic} ${row.partition}`),
+      more(it.keptCount - it.kept.length, ''),
+      h('p', { class: 'none' }, "Their leaders lack them, which is usual for unconfirmed ones after a failover. They are kept for up to a week, and 'ottla salvage' prints them.")))
+}
 
 function chart (points, broker) {
   const highest = Math.max(1, ...points.flatMap(point => [point.inBytesPerS, point.outBytesPerS]))

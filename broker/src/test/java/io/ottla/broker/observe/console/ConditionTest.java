@@ -27,6 +27,7 @@ class ConditionTest {
                         Map.of(),
                         "",
                         Snapshot.Sight.ALL),
+                Findings.NONE,
                 "");
     }
 
@@ -65,6 +66,7 @@ class ConditionTest {
                                         unreachable,
                                         "",
                                         Snapshot.Sight.ALL),
+                                Findings.NONE,
                                 "")
                         .sentence())
                 .isEqualTo("No answer from brokers 2, 3");
@@ -72,11 +74,12 @@ class ConditionTest {
 
     @Test
     void aBrokerThatDoesNotAnswerIsTheProblem() {
-        assertThat(Condition.of(Snapshot.NONE, "No answer").level()).isEqualTo(Condition.Level.BAD);
+        assertThat(Condition.of(Snapshot.NONE, Findings.NONE, "No answer").level())
+                .isEqualTo(Condition.Level.BAD);
     }
 
     @Test
     void missingGroupsAreAWarning() {
-        assertThat(Condition.of(Snapshot.NONE, "").sentence()).startsWith("Groups may be missing: ");
+        assertThat(Condition.of(Snapshot.NONE, Findings.NONE, "").sentence()).startsWith("Groups may be missing: ");
     }
 }

@@ -1,0 +1,87 @@
+package io.ottla.broker.observe.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.data.follow.KeptOffsets;
+import io.ottla.broker.data.repair.ReplicaStatus;
+import io.ottla.broker.data.repair.ReplicaStatus.State;
+import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.OffsetRange;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The start page tells what this broker has found and repaired. */
+class FindingsTest {
+    private static final Snapshot HEALTHY =
+            new Snapshot(0, "c", List.of(), Map.of(), Map.of(), List.of(), Map.of(), "", Snapshot.Sight.ALL);
+
+    private static ReplicaStatus replica(String topic, int partition, State state) {
+        return new ReplicaStatus(new TopicPartition(topic, partition), state, 7, List.of(new OffsetRange(10, 20)));
+    }
+
+    private static KeptOffsets kept(String topic, long committed) {
+        return new KeptOffsets(new TopicPartition(topic, 0), committed, 5);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DAMAGED   | 3 | BAD     | 1 damaged replica on this broker, not repaired yet
+            FULL      | 3 | WARNING | 1 replica of this broker set aside: the disk is full
+            REPAIRING | 3 | WARNING | 1 replica of this broker under repair
+            REPAIRED  | 3 | WARNING | 3 committed records cut off, and kept on this broker
+            REPAIRED  | 0 | GOOD    | All is well: 0 brokers, 0 topics, 0 groups; 1 repair on this broker
+            """)
+    void theSentenceNamesTheMostUrgentFinding(State state, long committed, Condition.Level level, String sentence) {
+        Findings findings = new Findings(false, List.of(replica("t", 0, state)), List.of(kept("t", committed)));
+
+        assertThat(Condition.of(HEALTHY, findings, "")).isEqualTo(new Condition(level, sentence));
+    }
+
+    @Test
+    void hiddenTopicsAreNeitherNamedNorCounted() {
+        Findings.Source source = new Findings.Source(
+                () -> false,
+                () -> List.of(replica("secret", 0, State.DAMAGED), replica("t", 1, State.REPAIRING)),
+                () -> List.of(kept("secret", 9), kept("t", 3)));
+
+        assertThat(source.in(Set.of("t")).toJson().toString()).isEqualToIgnoringWhitespace("""
+                {"diskHanging": false, "replicaCount": 1, "replicas": [
+                  {"topic": "t", "partition": 1, "state": "repairing", "since": 7, "damage": [{"first": 10, "last": 19}]}],
+                 "keptCount": 1, "kept": [{"topic": "t", "partition": 0, "committed": 3, "unconfirmed": 5}]}
+                """);
+    }
+
+    @Test
+    void aLongListKeepsTheDamagedReplica() {
+        List<ReplicaStatus> replicas = IntStream.range(0, 100)
+                .mapToObj(partition -> replica("t", partition, partition == 99 ? State.DAMAGED : State.FULL))
+                .toList();
+
+        assertThat(new Findings(false, replicas, List.of()).toJson().toString())
+                .contains("\"replicaCount\":100", "\"partition\":99")
+                .doesNotContain("\"partition\":98");
+    }
+
+    @Test
+    @Tag("full")
+    void aHangingDiskIsShownAlthoughItHoldsUpTheWatch() throws Exception {
+        var home =
+                new ClusterClient.Home(1, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), new LongAdder());
+        var hanging = new Findings.Source(() -> true, List::of, List::of);
+        Api api = new Api(home, new MetricsRegistry(), hanging, neverRun -> {}, () -> 0);
+
+        assertThat(new String(api.get("now", null), StandardCharsets.UTF_8)).contains("A disk of this broker hangs");
+    }
+}
