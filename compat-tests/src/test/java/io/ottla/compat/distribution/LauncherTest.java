@@ -206,4 +206,13 @@ class LauncherTest {
             running.destroyForcibly();
         }
     }
+
+    @Test
+    void aRelativePathWorksWithAnExportedCdpath() {
+        String script = "cd \"$0\" && CDPATH=. sh bin/ottla check --help";
+        ToolResult help = ToolProcess.run(
+                List.of("sh", "-c", script, Installation.ottlaHome().toString()), null, AT_MOST);
+
+        assertThat(help.exitCode()).as(help.toString()).isZero();
+    }
 }
