@@ -36,8 +36,19 @@ groups:
         annotations:
           summary: "{{ $value }} partitions can be neither read nor written"
           description: >-
-            Start the brokers that had their last in-sync replicas; 'ottla topics --describe --unavailable-partitions'
-            names the partitions. If the disks are lost, see "Replicas are missing" in docs/recovery.md.
+            Start the brokers that have their replicas; 'ottla topics --describe --unavailable-partitions' names the
+            partitions. See "A partition has no leader" in docs/recovery.md.
+
+      - alert: OttlaPartitionsAwaitLogs
+        expr: sum by (job) (ottla_cluster_partitions_awaiting_logs) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} partitions wait for a replica that may have more records"
+          description: >-
+            Start the brokers that are down. If they will not return, an unclean election lets the best of the running
+            replicas lead. See "A partition has no leader" in docs/recovery.md.
 
       - alert: OttlaWritesRefused
         expr: sum by (job) (ottla_partitions_under_min_isr) > 0
@@ -47,8 +58,8 @@ groups:
         annotations:
           summary: "{{ $value }} partitions refuse writes with acks=all"
           description: >-
-            They have fewer in-sync replicas than min.insync.replicas. Start the brokers that are down;
-            'ottla topics --describe --under-min-isr-partitions' names the partitions.
+            They have fewer in-sync replicas than min.insync.replicas. Start the brokers that are down, and look for disks
+            that are full or hang; 'ottla topics --describe --under-min-isr-partitions' names the partitions.
 
       - alert: OttlaReplicasMissing
         expr: sum by (job) (ottla_partitions_under_replicated) > 0
@@ -58,8 +69,8 @@ groups:
         annotations:
           summary: "{{ $value }} partitions have lacked a replica for a while"
           description: >-
-            Start the brokers that are down. If all run, ottla_follower_lag_records says which one is behind: look at its
-            disk and its network.
+            Start the brokers that are down. If all run, ottla_replicas_aside or ottla_follower_lag_records says which one
+            is behind: look at its disk and its network. See "Replicas are missing" in docs/recovery.md.
 
       # Remove this rule while the controllers are Apache Kafka's, which lack the metric. The term with ALERTS keeps the
       # alert up after a day without any node, as long as the job has targets.
@@ -78,7 +89,19 @@ groups:
           summary: "No controller is active"
           description: >-
             Most of the controllers must run and reach each other. Until then, no partition gets a new leader, and topics
-            cannot be created or changed. Start the controllers that are down.
+            cannot be created or changed. Start the controllers that are down. See "No controller is active" in
+            docs/recovery.md.
+
+      - alert: OttlaControllerWaits
+        expr: ottla_cluster_catching_up_controllers > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has started with empty or damaged metadata, and has not caught up"
+          description: >-
+            Its vote is missing until it has heard the other controllers. Start those that its log names. See "No
+            controller is active" in docs/recovery.md.
 
       - alert: OttlaSeveralActiveControllers
         expr: sum by (job) (ottla_cluster_active_controllers) > 1
@@ -97,9 +120,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} registered brokers are stopped or cut off"
+          summary: "{{ $value }} registered brokers are stopped, cut off or held up by a disk"
           description: >-
-            Start them, or look at their network. Remove those that will not return by 'ottla kafka-cluster unregister'.
+            Start them, or look at their network and their disks. Remove those that will not return by 'ottla
+            kafka-cluster unregister'.
 
       # The counter has risen between two scrapes, or during a long gap, or before the first scrape of a young process.
       - alert: OttlaUncleanElection
@@ -117,8 +141,21 @@ groups:
         annotations:
           summary: "A replica that may lack committed records has become leader"
           description: >-
-            Records may be lost. Compare the offsets of consumers with the ends of their partitions, and look for the
-            topics that have unclean.leader.election.enable=true.
+            No replica was known to be complete, as after a power failure. The active controller's log names the
+            partitions. Replicas that had more records than the new leader keep them, and ottla_cut_records counts them.
+            See "Records that were cut off" in docs/recovery.md.
+
+      # Unconfirmed records are cut off after most crashes of a leader, and raise no alert.
+      - alert: OttlaCommittedRecordsCutOff
+        expr: ottla_cut_records{state="committed"} > 0
+        for: 0s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has cut off {{ $value }} committed records that their leaders lack"
+          description: >-
+            Consumers no longer get them. They are kept for up to a week: print them by 'ottla salvage', and delete their
+            files to end this alert. See "Records that were cut off" in docs/recovery.md.
 
       - alert: OttlaDiskFillsUp
         expr: >-
@@ -141,8 +178,9 @@ groups:
         annotations:
           summary: "The volume of {{ $labels.log_dir }} on {{ $labels.instance }} has {{ $value | humanizePercentage }} left"
           description: >-
-            The broker will refuse records soon. Delete topics, shorten retention.ms or retention.bytes, or enlarge the
-            volume. No restart is needed.
+            Its replicas will soon step aside, or refuse records if no others can take over. Delete topics, shorten
+            retention.ms or retention.bytes, or enlarge the volume. No restart is needed. See "A full disk" in
+            docs/recovery.md.
 
       - alert: OttlaDataFolderFailed
         expr: ottla_log_dir_online == 0
@@ -153,9 +191,59 @@ groups:
           summary: "{{ $labels.instance }} no longer uses its data folder {{ $labels.log_dir }}"
           description: >-
             Reading or writing has failed there, and the broker's log says why. Replace the disk, and start the broker
-            again: it copies the partitions from the others.
+            again: it copies the partitions from the others. See "A lost disk" in docs/recovery.md.
+
+      - alert: OttlaDiskHangs
+        expr: ottla_disk_hanging > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A disk of {{ $labels.instance }} does not answer"
+          description: >-
+            Partitions without a replica on another broker stand still. The page /readyz names the file. Check the device
+            and the kernel's log. See "A disk that hangs" in docs/recovery.md.
+
+      # Faults that the broker overcomes by itself are too short for the other alerts.
+      - alert: OttlaDiskUnreliable
+        expr: >-
+          count by (job, instance) (
+            (ottla_disk_hangs_total > 0 unless ottla_disk_hangs_total == ottla_disk_hangs_total offset 1h)
+            or (ottla_replica_repairs_total > 0 unless ottla_replica_repairs_total == ottla_replica_repairs_total offset 1h)
+          )
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "A disk of {{ $labels.instance }} has hung, or has needed a repair of records"
+          description: >-
+            The broker's log names the folder. Check the device, and replace it if this happens again. This alert ends
+            after an hour.
+
+      - alert: OttlaDamageWaits
+        expr: ottla_replicas_damaged > 0
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} replicas on {{ $labels.instance }} are damaged, and not repaired yet"
+          description: >-
+            Consumers may wait at the damage. A repair needs the other replicas in sync, and room for a copy of the log.
+            The broker's console and its log name the partitions. See "Damaged records" in docs/recovery.md.
+
+      - alert: OttlaReplicasAside
+        expr: ottla_replicas_aside > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} replicas on {{ $labels.instance }} have stepped aside, for the reason: {{ $labels.reason }}"
+          description: >-
+            Other replicas serve their partitions. After damage, they return when they are copied again. On a full disk,
+            they return when you make room. See "Damaged records" and "A full disk" in docs/recovery.md.
 
       # A series begins with its first errors. They are new if the node was scraped without them, or has just started.
+      # A few errors are usual before a repair, so the alert pauses after one that has left no damage.
       - alert: OttlaStorageErrors
         expr: >-
           count by (job, instance) (
@@ -164,6 +252,10 @@ groups:
               unless ottla_request_errors_total offset 5m and on (job, instance) ottla_build_info offset 5m)
             or (ottla_request_errors_total{error=~"KAFKA_STORAGE_ERROR|CORRUPT_MESSAGE"} > 0
               and on (job, instance) time() - process_start_time_seconds < 600)
+          )
+          unless on (job, instance) (
+            ottla_replicas_damaged == 0 and ottla_replica_repairs_total > 0
+            unless ottla_replica_repairs_total == ottla_replica_repairs_total offset 10m
           )
         for: 2m
         labels:
@@ -179,7 +271,9 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} partitions in {{ $labels.log_dir }} on {{ $labels.instance }} are no longer compacted"
-          description: "Their logs are damaged, and only grow. The log of the broker names them."
+          description: >-
+            Their logs are damaged, and only grow until they are repaired. The log of the broker names them. See "Damaged
+            records" in docs/recovery.md.
 
       - alert: OttlaGroupFallsBehind
         expr: >-

@@ -73,9 +73,9 @@ public final class Ledgers {
 
     /** Turns the ledgers on. Called on any thread, before the partitions are started. */
     public void keep(Metrics metrics) {
-        metrics.gauge(MetricName.of("unsure_logs"), () -> unsureLogs);
-        metrics.gauge(MetricName.of("short_logs"), () -> shortLogs);
-        shortenedLogs = metrics.counter(MetricName.of("shortened_logs_total"));
+        metrics.gauge(MetricName.of("logs_unsure"), () -> unsureLogs);
+        metrics.gauge(MetricName.of("logs_short"), () -> shortLogs);
+        shortenedLogs = metrics.counter(MetricName.of("logs_shortened_total"));
         areKept = true;
     }
 

@@ -64,6 +64,20 @@ final class HelpTexts {
             entry("log_dir_volume_bytes", "Size of the volume of the data folder"),
             entry("disk_hanging", "1 while a disk does not answer and holds up the broker"),
             entry("disk_hangs_total", "Times that a disk did not answer and held up the broker"),
+            entry("log_damage_found_total", "Times that the running broker has found damaged records"),
+            entry("replicas_damaged", "Replicas on this broker with records that they cannot read"),
+            entry(
+                    "replicas_aside",
+                    "Replicas on this broker that are out of sync for a repair, or because their disk is full"),
+            entry("replica_repairs_total", "Damaged replicas that were copied again, and are back in sync"),
+            entry("scrub_bytes_total", "Bytes of logs that were checked for damage in the background"),
+            entry("scrub_rounds_total", "Completed checks of all logs in the background"),
+            entry("logs_unsure", "Logs that may have lost their end in a crash, and are not back in sync"),
+            entry("logs_short", "Logs that are new or known to lack records, and are not in sync yet"),
+            entry("logs_shortened_total", "Logs that a start has found missing, or without their end"),
+            entry(
+                    "cut_records",
+                    "Offsets that this broker has cut off because their leaders lack them, and keeps in files"),
             entry("build_info", "Always 1; the labels have the versions of Ottla and Java"),
             entry("process_cpu_us_total", "CPU time that the process has taken"),
             entry("process_start_time_ms", "Start of the process, in seconds since 1970"),
@@ -78,7 +92,7 @@ final class HelpTexts {
             entry("cluster_active_controllers", "1 at the active controller, 0 at the other controllers"),
             entry(
                     "cluster_fenced_brokers",
-                    "Registered brokers that are stopped or cut off; only the active controller counts them"),
+                    "Registered brokers that are stopped, cut off or held up by a disk; only the active controller counts them"),
             entry(
                     "cluster_offline_partitions",
                     "Partitions of the cluster that have no leader; only the active controller counts them"),

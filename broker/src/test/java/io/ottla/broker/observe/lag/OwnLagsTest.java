@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A single node with TLS reads the lags of its groups from logs that it has not read since its start. */
 @Timeout(120)
-@Tag("full")
+@Tag("long")
 class OwnLagsTest {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
     private static final long HOUR_MS = 3_600_000;

@@ -22,6 +22,7 @@ import io.ottla.broker.security.sasl.SaslSettings;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.SecurityImage;
+import io.ottla.testkit.FreePorts;
 import io.ottla.wire.message.AddPartitionsToTxnRequest;
 import io.ottla.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -74,8 +75,12 @@ class MetricsPageTest {
     @Test
     void thePageListsAllMetrics() throws Exception {
         Map<MetricName, Sample> samples = new HashMap<>();
+        int controllerPort = FreePorts.pick();
+        // Only a node that others can join has the metrics of faults and repairs.
         Settings settings = Settings.builder()
-                .listen("localhost", 0)
+                .set("listeners", "PLAINTEXT://localhost:0,CONTROLLER://localhost:" + controllerPort)
+                .set("controller.listener.names", "CONTROLLER")
+                .set("controller.quorum.voters", "1@localhost:" + controllerPort)
                 .temporaryData()
                 .set("ottla.metrics.listener", "localhost:0")
                 .build();
@@ -84,6 +89,7 @@ class MetricsPageTest {
             RequestErrors.count(broker.metrics(), "Fetch", "OFFSET_OUT_OF_RANGE", RequestErrors.CONSOLE_CLIENT_ID);
             add(broker.metrics(), samples);
         }
+        samples.keySet().removeIf(name -> name.name().startsWith("controller_"));
         GroupTraffic groups = new GroupTraffic();
         groups.run();
         add(groups.metrics, samples);
