@@ -195,7 +195,9 @@ final class Absence {
         if (attempts == 0 || isForRoom || now.blocksWrites()) {
             return 0;
         }
-        return now.leads() ? Math.min(doubled(FIRST_PAUSE_MS), LONGEST_PAUSE_OF_LEADER_MS) : doubled(FIRST_PAUSE_MS);
+        long pauseMs = doubled(FIRST_PAUSE_MS);
+        // With equal pauses, two followers that have left together would do so for ever.
+        return now.leads() ? Math.min(pauseMs, LONGEST_PAUSE_OF_LEADER_MS) : pauseMs + now.rank() * pauseMs / 2;
     }
 
     private long doubled(long firstMs) {

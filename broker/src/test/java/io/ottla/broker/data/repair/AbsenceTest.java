@@ -15,13 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The replica of broker 1, in a partition on the brokers 1, 2 and 3. */
+/** One replica of a partition on the brokers 1, 2 and 3. */
 class AbsenceTest {
     private static final Uuid FOLDER = new Uuid(7, 7);
     private static final long STEP_MS = 250;
 
-    private final Absence absence = new Absence(0);
+    private Absence absence = new Absence(0);
     private PartitionRegistration partition = partition(FOLDER, 1, 2, 3);
+    private int self = 1;
     private int minInSync = 2;
     private Damage damage = Damage.NONE;
     private Room room = Room.ENOUGH;
@@ -30,12 +31,12 @@ class AbsenceTest {
     /** The first in-sync replica leads. */
     private static PartitionRegistration partition(Uuid folder, int... inSync) {
         return PartitionRegistration.created(
-                ReplicaList.of(1, 2, 3), List.of(folder, FOLDER, FOLDER), ReplicaList.of(inSync));
+                ReplicaList.of(1, 2, 3), List.of(folder, folder, FOLDER), ReplicaList.of(inSync));
     }
 
     private Stage step() {
         nowMs += STEP_MS;
-        absence.step(new Situation(1, partition, minInSync, damage, room), nowMs);
+        absence.step(new Situation(self, partition, minInSync, damage, room), nowMs);
         return absence.stage();
     }
 
@@ -144,6 +145,23 @@ class AbsenceTest {
             comeBack(1, 2, 3);
         }
         assertThat(pauses).isSorted().endsWith(16_000L, 32_000L, 60_000L, 60_000L);
+    }
+
+    @Test
+    void twoFollowersThatHaveLeftTogetherTryAgainAtDifferentTimes() {
+        assertThat(fifthPauseOfFollower(2)).isGreaterThan(fifthPauseOfFollower(1) + 1_000);
+    }
+
+    private long fifthPauseOfFollower(int broker) {
+        self = broker;
+        absence = new Absence(nowMs);
+        damage = Damage.REPAIRABLE;
+        for (int round = 0; round < 5; round++) {
+            report();
+            lostBeside(3);
+            comeBack(3, 1, 2);
+        }
+        return awaitChange();
     }
 
     @Test
