@@ -30,7 +30,7 @@ class CutLinksTest {
     private static final int CUTS = Integer.getInteger("cluster.cuts", 1);
 
     /**
-     * About half of the cuts last longer than a broker's session. If such a cut separates a broker from the active
+     * Most cuts last longer than a broker's session. If such a cut separates a broker from the active
      * controller, the broker loses its leaderships.
      */
     private static final int LONGEST_MS = 18_000;
