@@ -18,7 +18,11 @@ final class Accidents {
     private static final int AFTER_KILL_MS = 6_000;
     private static final int AFTER_BAD_DISK_MS = 15_000;
     private static final int AFTER_LOSS_MS = 20_000;
-    private static final int FOR_GOOD_MS = 3_600_000;
+    
+/** An election of the controller, the session of the missing broker, and the wait for its logs. */
+private static final int AFTER_KILL_WITHOUT_ONE_MS = 30_000;
+
+private static final int FOR_GOOD_MS = 3_600_000;
     private static final int LOAD_PAUSE_MAX_MS = 800;
 
     private final SimulatedCluster cluster;
@@ -127,7 +131,8 @@ final class Accidents {
             victim.neverReturn();
         }
         hosts.forEach(SimulatedHost::start);
-        return cluster.plan().comparesLogs() && !victim.isGone() ? AFTER_KILL_MS : AFTER_LOSS_MS;
+        if (victim.isGone()) { return AFTER_KILL_WITHOUT_ONE_MS; }
+return cluster.plan().comparesLogs() ? AFTER_KILL_MS : AFTER_LOSS_MS;
     }
 
     private int failPower() {

@@ -27,7 +27,7 @@ final class SimulatedConnections implements PeerCalls {
     private final List<Pending<?>> open = new ArrayList<>();
 
     /** The last fetch response from each node, until {@link #freeAnswers} is called for the node. */
-    private final Map<PeerAddress, ByteBuffer> fetched = new HashMap<>();
+    private final Map<PeerAddress, byte[]> fetched = new HashMap<>();
 
     private boolean isClosed;
 
@@ -53,9 +53,9 @@ final class SimulatedConnections implements PeerCalls {
      */
     @Override
     public void freeAnswers(PeerAddress node) {
-        ByteBuffer last = fetched.remove(node);
+        byte[] last = fetched.remove(node);
         if (last != null) {
-            Arrays.fill(last.array(), (byte) -1);
+            Arrays.fill(last, (byte) -1);
         }
     }
 
@@ -125,7 +125,7 @@ final class SimulatedConnections implements PeerCalls {
             back(() -> {
                 if (isAwaited()) {
                     if (call.api() == ApiKey.FETCH) {
-                        fetched.put(node, bytes);
+                        fetched.put(node, bytes.array());
                     }
                     end(new Outcome.Answered<>(call.reader().read(new WireReader(bytes.flip()), version), version));
                 }

@@ -79,7 +79,9 @@ record StoredFiles(SimulatedDisk disk) {
 
     byte[] copyOf(Path file) {
         ByteBuffer bytes = content(file);
-        return Arrays.copyOf(bytes.array(), bytes.limit());
+        byte[] copy = new byte[bytes.limit()];
+bytes.get(copy);
+return copy;
     }
 
     void write(Path file, byte[] bytes) {
