@@ -16,7 +16,6 @@ import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageBuilder;
 import io.ottla.controller.image.ImageDelta;
-import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.DataFolderException;
@@ -337,11 +336,6 @@ public final class SimulatedBroker {
         settle();
     }
 
-    /** Notes how far the metadata log is applied. */
-    public void appliedTo(OffsetAndEpoch last) {
-        images.setApplied(last);
-    }
-
     /** Applies a record that {@link #publishWithoutSettling} will publish. */
     public void apply(ApiMessage record) {
         images.apply(record);
@@ -470,13 +464,6 @@ public final class SimulatedBroker {
             threads.wakeKeeper();
             settle();
         }
-    }
-
-    /** Sets the clock, and runs nothing yet. */
-    public void setTime(long ms) {
-        nowMs = ms;
-        disk.setTime(ms);
-        threads.wakeKeeper();
     }
 
     public long nowMs() {

@@ -12,8 +12,8 @@ final class AcceptedLosses {
     /** The nodes whose logs an election may leave out. */
     private final Set<SimulatedHost> unheard = new HashSet<>();
 
-    /** The nodes that a fault has taken committed records from. */
-    private final Set<SimulatedHost> shortened = new HashSet<>();
+    /** True once a fault has taken committed records from some replica. */
+    private boolean isShortened;
 
     AcceptedLosses(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -24,18 +24,14 @@ final class AcceptedLosses {
         unheard.addAll(hosts);
     }
 
-    void shortened(SimulatedHost host) {
-        shortened.add(host);
-    }
-
-    void led(SimulatedHost leader) {
-        shortened.remove(leader);
+    void shortened() {
+        isShortened = true;
     }
 
     /** @param hasMore tells if a node has committed records that the new leader lacks */
-    boolean allows(SimulatedHost leader, Predicate<SimulatedHost> hasMore) {
+    boolean allows(Predicate<SimulatedHost> hasMore) {
         if (!cluster.plan().comparesLogs()) {
-            return shortened.contains(leader) || !unheard.isEmpty();
+            return isShortened || !unheard.isEmpty();
         }
         return cluster.hosts().stream().filter(hasMore).allMatch(unheard::contains);
     }

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Causes one accident in a sound cluster of three nodes with the usual timeouts. While the fault is still there, writes
@@ -18,12 +19,15 @@ final class Accidents {
     private static final int AFTER_KILL_MS = 6_000;
     private static final int AFTER_BAD_DISK_MS = 15_000;
     private static final int AFTER_LOSS_MS = 20_000;
-    
-/** An election of the controller, the session of the missing broker, and the wait for its logs. */
-private static final int AFTER_KILL_WITHOUT_ONE_MS = 30_000;
 
-private static final int FOR_GOOD_MS = 3_600_000;
+    /** An election of the controller, the session of the missing broker, and the wait for its logs. */
+    private static final int AFTER_KILL_WITHOUT_ONE_MS = 30_000;
+
+    private static final int FOR_GOOD_MS = 3_600_000;
     private static final int LOAD_PAUSE_MAX_MS = 800;
+
+    /** About the number of disk operations from stepping aside to being in sync again. */
+    private static final int REPAIR_OPERATIONS = 100;
 
     private final SimulatedCluster cluster;
     private final RandomGenerator random;
@@ -35,16 +39,24 @@ private static final int FOR_GOOD_MS = 3_600_000;
     private final SimulatedHost victim;
 
     enum Kind {
-        LOAD,
-        SILENCE,
-        FULL_DISK,
-        HUNG_SHARD,
-        ALL_KILLED,
-        POWER_FAILURE,
-        ONE_DAMAGED,
-        ALL_DOWN_AND_DAMAGED,
-        ONE_NEVER_RETURNS,
-        ONE_SURVIVOR
+        LOAD(1),
+        SILENCE(1),
+        FULL_DISK(1),
+        HUNG_SHARD(1),
+        ALL_KILLED(1),
+        TAILS_CUT(1),
+        POWER_FAILURE(1),
+        ONE_DAMAGED(3),
+        ALL_DOWN_AND_DAMAGED(4),
+        ONE_NEVER_RETURNS(1),
+        ONE_SURVIVOR(1),
+        SERIES(4);
+
+        private final int weight;
+
+        Kind(int weight) {
+            this.weight = weight;
+        }
     }
 
     Accidents(SimulatedCluster cluster) {
@@ -54,6 +66,12 @@ private static final int FOR_GOOD_MS = 3_600_000;
         this.hosts = new ArrayList<>(cluster.hosts());
         Collections.shuffle(hosts, random);
         this.victim = hosts.getFirst();
+    }
+
+    void causeAny() {
+        cause(cluster.anyOf(Stream.of(Kind.values())
+                .flatMap(kind -> Collections.nCopies(kind.weight, kind).stream())
+                .toList()));
     }
 
     void cause(Kind kind) {
@@ -68,14 +86,19 @@ private static final int FOR_GOOD_MS = 3_600_000;
             case FULL_DISK -> fillDisk();
             case HUNG_SHARD -> hangShard();
             case ALL_KILLED -> killAll();
+            case TAILS_CUT -> cutTails();
             case POWER_FAILURE -> failPower();
             case ONE_DAMAGED -> damageOne();
             case ALL_DOWN_AND_DAMAGED -> damageWhileAllAreDown();
             case ONE_NEVER_RETURNS -> loseOne();
             case ONE_SURVIVOR -> loseTwo();
+            case SERIES -> series();
         };
         cluster.runUntil(
                 "writes go on after " + kind, withinMs, cluster.clients().progress(SimulatedWriter.class));
+        if (random.nextBoolean()) {
+            victim.returnAfterAll();
+        }
     }
 
     /** Lets the clients fill a few segments quickly. */
@@ -131,8 +154,46 @@ private static final int FOR_GOOD_MS = 3_600_000;
             victim.neverReturn();
         }
         hosts.forEach(SimulatedHost::start);
-        if (victim.isGone()) { return AFTER_KILL_WITHOUT_ONE_MS; }
-return cluster.plan().comparesLogs() ? AFTER_KILL_MS : AFTER_LOSS_MS;
+        if (victim.isGone()) {
+            return AFTER_KILL_WITHOUT_ONE_MS;
+        }
+        return cluster.plan().comparesLogs() ? AFTER_KILL_MS : AFTER_LOSS_MS;
+    }
+
+    /** No reboot tells the nodes of their loss. */
+    private int cutTails() {
+        hosts.forEach(SimulatedHost::kill);
+        hosts.subList(0, random.nextInt(1, hosts.size())).forEach(disks::cutTail);
+        hosts.forEach(SimulatedHost::start);
+        return AFTER_LOSS_MS;
+    }
+
+    /** Each fault meets the recovery from the one before. */
+    private int series() {
+        for (int left = random.nextInt(2, 6); left > 0; left--) {
+            SimulatedHost host = cluster.anyOf(hosts);
+            switch (random.nextInt(6)) {
+                case 0 -> endAll(SimulatedHost::losePower);
+                case 1 -> host.losePower();
+                case 2 -> crashSoon(host);
+                default -> {
+                    host.kill();
+                    disks.strike(host);
+                }
+            }
+            hosts.forEach(SimulatedHost::start);
+            cluster.run(random.nextInt(3_000));
+            cluster.metadata().partitions().forEach(id -> cluster.operator().prefer(id, host.id));
+            cluster.checks().all().forEach(cluster.clients()::readAgain);
+            write();
+        }
+        hosts.forEach(SimulatedHost::heal);
+        hosts.forEach(SimulatedHost::start);
+        return AFTER_LOSS_MS;
+    }
+
+    private void crashSoon(SimulatedHost host) {
+        host.disk().crashIn(host.disk().operations() + 1 + random.nextInt(REPAIR_OPERATIONS));
     }
 
     private int failPower() {
@@ -148,7 +209,7 @@ return cluster.plan().comparesLogs() ? AFTER_KILL_MS : AFTER_LOSS_MS;
         disks.strike(victim);
         victim.start();
         if (random.nextBoolean()) {
-            victim.disk().crashIn(victim.disk().operations() + 1 + random.nextInt(300));
+            cluster.metadata().whenNextAside(() -> crashSoon(victim));
         }
         cluster.run(2_000);
         cluster.metadata().partitions().forEach(id -> cluster.operator().prefer(id, victim.id));
@@ -180,6 +241,8 @@ return cluster.plan().comparesLogs() ? AFTER_KILL_MS : AFTER_LOSS_MS;
                 AFTER_LOSS_MS,
                 () -> cluster.running().stream().allMatch(SimulatedProcess::isServing)
                         && !cluster.metadata().image().nodes().isActive(victim.id));
+        // The command is refused until the two have reported their logs.
+        cluster.run(500);
         new ElectionFaults(cluster).electByHand(List.of(victim));
         return AFTER_LOSS_MS;
     }
@@ -213,7 +276,7 @@ return cluster.plan().comparesLogs() ? AFTER_KILL_MS : AFTER_LOSS_MS;
     }
 
     private int startOneByOne() {
-        int gapMaxMs = cluster.anyOf(List.of(1, 500, 3_000, 20_000));
+        int gapMaxMs = cluster.anyOf(List.of(1, 1, 500, 500, 3_000, 3_000, 20_000));
         Collections.shuffle(hosts, random);
         for (SimulatedHost host : hosts) {
             cluster.run(random.nextInt(gapMaxMs));

@@ -73,7 +73,7 @@ final class ClusterChecks {
         fault.run();
         for (int i = 0; i < all.size(); i++) {
             if (all.get(i).intactTo(host) < before.get(i)) {
-                all.get(i).accepted.shortened(host);
+                all.get(i).accepted.shortened();
             }
             all.get(i).countSurvivors();
         }

@@ -68,7 +68,7 @@ final class ClusterFaults {
         });
         add(2, () -> disks.backUp(cluster.anyOf(cluster.hosts())));
         add(
-                2,
+                6,
                 () -> end(cluster.anyOf(cluster.hosts()), host -> {
                     host.kill();
                     disks.strike(host);

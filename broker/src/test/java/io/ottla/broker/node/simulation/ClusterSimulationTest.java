@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -31,7 +30,7 @@ class ClusterSimulationTest {
         try (SimulatedCluster cluster = new SimulatedCluster(ClusterPlan.random(pace, random), random)) {
             cluster.found();
             switch (pace) {
-                case USUAL -> new Accidents(cluster).cause(cluster.anyOf(List.of(Accidents.Kind.values())));
+                case USUAL -> new Accidents(cluster).causeAny();
                 case HURRIED -> storm(cluster);
             }
             new Healing(cluster).run();

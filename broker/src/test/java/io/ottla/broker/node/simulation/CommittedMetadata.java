@@ -20,6 +20,7 @@ final class CommittedMetadata {
     private ClusterImage image = ClusterImage.empty(ClusterPlan.CLUSTER_ID);
     private Map<PartitionId, PartitionRegistration> partitions = Map.of();
     private long lastChangeOffset;
+    private Runnable whenAside = () -> {};
 
     CommittedMetadata(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -89,10 +90,14 @@ final class CommittedMetadata {
         partitions.forEach((id, now) -> {
             if (!now.equals(before.get(id))) {
                 lastChangeOffset = image.applied().offset();
-                if (NodeLogs.TRACES) {
+                if (cluster.log().traces) {
                     cluster.log().trace("metadata " + lastChangeOffset + ": " + describe(id));
                 }
                 cluster.checks().changed(id, now);
+                if (now.directories().contains(DirectoryIds.LOST)) {
+                    whenAside.run();
+                    whenAside = () -> {};
+                }
             }
             if (now.hasLeader()
                     && (image.nodes().broker(now.leader()).fenced()
@@ -114,6 +119,11 @@ final class CommittedMetadata {
                         now.elr(),
                         now.lastKnownElr(),
                         aside(id));
+    }
+
+    /** Runs an action once, when a replica steps aside. */
+    void whenNextAside(Runnable action) {
+        whenAside = action;
     }
 
     /** The replicas that have reported their logs as lost. */

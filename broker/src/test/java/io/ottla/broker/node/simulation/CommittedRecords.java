@@ -114,7 +114,7 @@ final class CommittedRecords {
     private void checkNewLeader(SimulatedProcess node, Partition partition) {
         long reach = reachOf(node, partition);
         if (reach < end) {
-            if (!accepted.allows(node.host, host -> intactTo(host) > reach)) {
+            if (!accepted.allows(host -> intactTo(host) > reach)) {
                 throw new AssertionError("broker " + node.id + " leads without committed records: " + id + " from "
                         + reach + cluster.checks().describe());
             }
@@ -123,7 +123,6 @@ final class CommittedRecords {
                 giveUp();
             }
         }
-        accepted.led(node.host);
     }
 
     /** The offset at which a log ends, or leaves the history. Holes before it do not count. */
@@ -201,6 +200,14 @@ final class CommittedRecords {
                         + cluster.checks().describe());
             }
         });
+    }
+
+    /** True if the host has cut off committed batches to follow a leader. */
+    boolean areCutOn(SimulatedHost host) {
+        return dropped.stream()
+                .anyMatch(batches -> !batches.foundIn(
+                                filesOn(host, file -> file.toString().endsWith(".diverged")))
+                        .isEmpty());
     }
 
     /** Forgets the batches whose last copy a fault has just destroyed. */

@@ -23,6 +23,9 @@ final class ControllerOwner extends Owner implements Controller {
     private final MainThread main;
     private final ClusterPlan plan;
 
+    /** Nodes ask for this with each message, and only a turn changes it. Null until they do. */
+    private QuorumInfo quorum;
+
     ControllerOwner(ControllerTurns turns, MainThread main, ClusterPlan plan) {
         this.plan = plan;
         this.turns = turns;
@@ -38,7 +41,9 @@ final class ControllerOwner extends Owner implements Controller {
     @Override
     void work() {
         try {
+            quorum = null;
             turns.take();
+            quorum = null;
         } catch (IOException fatal) {
             throw new UncheckedIOException(fatal);
         }
@@ -91,7 +96,8 @@ final class ControllerOwner extends Owner implements Controller {
 
     @Override
     public QuorumInfo quorum() {
-        return real.quorum();
+        quorum = quorum == null ? real.quorum() : quorum;
+        return quorum;
     }
 
     @Override

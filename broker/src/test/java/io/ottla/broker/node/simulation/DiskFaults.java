@@ -39,7 +39,10 @@ final class DiskFaults {
                     records.spoil(host);
                     delete(host, cluster.anyOf(segments));
                 });
-            case 5 -> cutTail(host);
+            case 5 -> {
+                host.losePower();
+                cutTail(host);
+            }
             default -> flipBit(host);
         }
     }
@@ -77,9 +80,8 @@ final class DiskFaults {
         }
     }
 
-    /** A power failure on a disk that has only claimed to have forced the end of a log. */
-    private void cutTail(SimulatedHost host) {
-        host.losePower();
+    /** Cuts a log as a disk does that has only claimed to have forced its end. */
+    void cutTail(SimulatedHost host) {
         inAnyLog(host, (records, segments) -> {
             byte[] bytes = host.files().copyOf(segments.getLast());
             int left = random.nextInt(bytes.length + 1);

@@ -31,6 +31,11 @@ record Healing(SimulatedCluster cluster) {
         until("all damage is repaired", forAll(records -> isFinished(records) && isIntact(records)));
         cluster.clients().check(repairable());
         cluster.checks().all().forEach(CommittedRecords::checkKept);
+        until(
+                "the metrics show the cut records",
+                forAll(records -> replicas(records)
+                        .filter(records::areCutOn)
+                        .allMatch(host -> host.process().orElseThrow().showsCutRecords())));
         cluster.metadata().compareLogs();
     }
 

@@ -14,10 +14,11 @@ import org.slf4j.LoggerFactory;
 
 /** Takes what the simulated nodes log, until {@link #close}. An error fails the test, unless a fault explains it. */
 final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseable {
-    static final boolean TRACES = Boolean.getBoolean("ottla.trace");
+
     private static final List<String> EXPECTED =
             List.of("No space left on device", SimulatedHost.DISK_FAILED, "a data folder that is offline");
 
+    final boolean traces = Boolean.getBoolean("ottla.trace");
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.ottla");
     private final Level levelBefore = logger.getLevel();
     private final LongSupplier clockMs;
@@ -28,7 +29,7 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
     NodeLogs(LongSupplier clockMs) {
         this.clockMs = clockMs;
         start();
-        logger.setLevel(TRACES ? Level.INFO : Level.ERROR);
+        logger.setLevel(traces ? Level.INFO : Level.ERROR);
         logger.setAdditive(false);
         logger.addAppender(this);
     }
@@ -43,7 +44,7 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
     }
 
     void trace(String line) {
-        if (TRACES) {
+        if (traces) {
             System.out.println(clockMs.getAsLong() + " " + line);
         }
     }

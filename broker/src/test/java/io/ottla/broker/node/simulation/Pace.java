@@ -19,13 +19,13 @@ enum Pace {
             offsets.commit.timeout.ms=400
             transaction.abort.timed.out.transaction.cleanup.interval.ms=100
             metadata.log.max.record.bytes.between.snapshots=6000
-            ottla.scrub.interval.ms=3000
+            ottla.scrub.interval.ms=1500
             """),
 
     /** The product's own timeouts, for which the times of recovery are stated. */
     USUAL(200, 1_500, 500, """
             transaction.abort.timed.out.transaction.cleanup.interval.ms=1000
-            ottla.scrub.interval.ms=30000
+            ottla.scrub.interval.ms=6000
             """);
 
     /** The longest time between two steps. Each client sends one request in a step at most. */

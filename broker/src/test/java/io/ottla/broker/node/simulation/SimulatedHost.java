@@ -130,6 +130,10 @@ final class SimulatedHost {
         isGone = true;
     }
 
+    void returnAfterAll() {
+        isGone = false;
+    }
+
     boolean isGone() {
         return isGone;
     }

@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.node.InspectedNode;
@@ -184,6 +185,15 @@ final class SimulatedProcess implements Machine {
     /** True while the broker takes requests. Before that, it may not know yet that a partition has a new leader. */
     boolean isServing() {
         return !hasEnded() && host.brokerPort.accepting().isPresent();
+    }
+
+    /** True if the node's metrics tell of files with cut records. */
+    boolean showsCutRecords() {
+        return hasServed()
+                && started.metrics().snapshot().stream()
+                        .anyMatch(sample -> sample instanceof Sample.Level level
+                                && level.name().name().equals("cut_records")
+                                && level.value() > 0);
     }
 
     boolean hasServed() {

@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -80,8 +79,8 @@ record StoredFiles(SimulatedDisk disk) {
     byte[] copyOf(Path file) {
         ByteBuffer bytes = content(file);
         byte[] copy = new byte[bytes.limit()];
-bytes.get(copy);
-return copy;
+        bytes.get(copy);
+        return copy;
     }
 
     void write(Path file, byte[] bytes) {
