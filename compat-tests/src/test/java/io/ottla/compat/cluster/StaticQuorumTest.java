@@ -87,10 +87,8 @@ class StaticQuorumTest {
         Target lost = nodes.node(id);
         lost.kill();
         TemporaryFolder.delete(lost.dataFolder());
-        awaitOthersCaughtUp(admin, id);
         String clusterId = Clients.ask(() -> admin.describeCluster().clusterId());
-        Founding.BY_OTTLA.format(
-                GrowingCluster.properties(lost), clusterId, List.of("--no-initial-controllers", "--ignore-formatted"));
+        Founding.BY_OTTLA.format(GrowingCluster.properties(lost), clusterId, List.of("--ignore-formatted"));
         lost.start();
     }
 
