@@ -90,7 +90,7 @@ public final class ClusterProgram {
                 .build());
         cluster.addOption(OptionSpec.builder(LocalCluster.REPLACE_LOST)
                 .description("Gives a new data folder to each node that has lost its own, and fills it from the other"
-                        + " nodes. Most nodes must still have their data.")
+                        + " nodes. One node must still have its data.")
                 .build());
         cluster.addOption(CommandLineModel.helpOption());
         return cluster;
@@ -161,11 +161,9 @@ public final class ClusterProgram {
         Instant since = Instant.now();
         List<LocalNode> empty = cluster.prepare(replacesLost);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(cluster), "stop"));
-        // A node with a new folder would vote for a node that lacks committed metadata. So the nodes with data start
-        // first. Once they serve, each has all of the metadata.
         List<LocalNode> kept =
                 cluster.nodes().stream().filter(LocalNode::isFormatted).toList();
-        if (!start(cluster, kept) || !format(empty, kept) || !start(cluster, empty)) {
+        if (!format(empty, kept) || !start(cluster, cluster.nodes())) {
             return ExitCode.FAILED;
         }
         isServing = true;

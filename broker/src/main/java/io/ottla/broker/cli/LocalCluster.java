@@ -216,10 +216,6 @@ final class LocalCluster {
             throw new SettingsException(
                     problem + "start as many nodes as before, or begin a new cluster in another folder by --data");
         }
-        if (2 * lost.size() >= nodes.size()) {
-            throw new SettingsException(problem + "they are too few to elect a leader, so restore this folder, or begin"
-                    + " a new cluster in another one by --data");
-        }
         if (!replacesLost) {
             throw new SettingsException(problem + "restore this folder, or give " + REPLACE_LOST
                     + " to fill a new one from the other nodes");

@@ -111,10 +111,10 @@ class LocalClusterTest {
 
     @ParameterizedTest
     @CsvSource({"2, 1", "3, 1", "4, 2"})
-    void lostFoldersAreNotReplacedWithoutAMajority(int nodes, int nodesWithData) throws IOException {
+    void lostFoldersAreReplacedEvenWithoutAMajority(int nodes, int nodesWithData) throws IOException {
         LocalCluster cluster = clusterWithData(nodes, nodesWithData);
 
-        assertThatThrownBy(() -> cluster.prepare(true)).hasMessageContaining("too few");
+        assertThat(cluster.prepare(true)).hasSize(nodes - nodesWithData);
     }
 
     @Test
