@@ -24,6 +24,7 @@ import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.decide.Ids;
 import io.ottla.controller.driver.ControllerStart;
 import io.ottla.controller.image.TopicsImage;
+import io.ottla.controller.raft.OtherHistoryException;
 import io.ottla.controller.raft.ReplicaKey;
 import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.dirs.LogDir;
@@ -289,7 +290,7 @@ public final class NodeStart {
                 node.random(),
                 snapshots.tasks(),
                 ControllerSetup.rules(settings),
-                node.onFatal());
+                this::controllerFailed);
         if (quorum.isEmpty()) {
             Controller opened = asPartOfNode(ControllerStart.open(controller, environment));
             beforeStop = opened.image().topics();
@@ -311,6 +312,15 @@ public final class NodeStart {
                     new ClusterEvents(() -> opened.quorum().leaderId().orElse(-1) == node.id()));
         }
         return opened;
+    }
+
+    /** A start that waits for the metadata of a controller with another history would never end. */
+    private void controllerFailed(Throwable cause) {
+        if (cause.getCause() instanceof OtherHistoryException) {
+            node.fail(new BrokerStartException(cause.getMessage(), cause));
+        } else {
+            node.onFatal().accept(cause);
+        }
     }
 
     /** Adds the controller's health to the metrics, and closes it when the node stops. */
