@@ -33,6 +33,9 @@ public final class ClusterHealth implements ImageListener {
         this.electionsByLogs = metrics.counter(MetricName.of("cluster_elections_by_logs_total"));
         metrics.gauge(MetricName.of("cluster_partitions_awaiting_logs"), () -> count(this::awaitsLogs));
         metrics.gauge(MetricName.of("cluster_active_controllers"), () -> isActive() ? 1 : 0);
+        metrics.gauge(
+                MetricName.of("cluster_catching_up_controllers"),
+                () -> metadata.quorum().isCatchingUp() ? 1 : 0);
         metrics.gauge(MetricName.of("cluster_fenced_brokers"), this::fencedBrokers);
         metrics.gauge(MetricName.of("cluster_offline_partitions"), () -> count(partition -> !partition.hasLeader()));
         metrics.gauge(

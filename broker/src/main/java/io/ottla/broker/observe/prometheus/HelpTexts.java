@@ -89,6 +89,9 @@ final class HelpTexts {
             entry("jvm_threads_current", "Threads of the JVM"),
             entry("jvm_gc_collections_total", "Garbage collections"),
             entry("jvm_gc_time_ms_total", "Time that garbage collections have taken"),
+            entry(
+                    "cluster_catching_up_controllers",
+                    "1 at a controller whose metadata folder was empty or damaged, until it has caught up"),
             entry("cluster_active_controllers", "1 at the active controller, 0 at the other controllers"),
             entry(
                     "cluster_fenced_brokers",
