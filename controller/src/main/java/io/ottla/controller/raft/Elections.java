@@ -52,7 +52,7 @@ final class Elections {
 
     /** Starts the timeout of the first role. For the only voter, it ends at once. */
     void start(long nowMs) {
-        boolean isAlone = member.voters().isOnlyVoter(member.self) && member.rollCall.isEmpty();
+        boolean isAlone = member.isAlone();
         long untilMs = isAlone ? nowMs : nowMs + member.electionMs();
         Role role = member.role;
         member.role = switch (role.kind()) {
@@ -185,7 +185,7 @@ final class Elections {
         if (nowMs < resigned.untilMs()) {
             return resigned;
         }
-        if (member.voters().isOnlyVoter(member.self)) {
+        if (member.isAlone()) {
             stand(OptionalInt.empty(), nowMs);
         } else {
             member.observe(resigned.epoch() + 1, OptionalInt.empty(), nowMs);

@@ -58,6 +58,11 @@ final class Member {
         return voterHistory.latest();
     }
 
+    /** Tells if this member is the only voter, and cannot have forgotten others. */
+    boolean isAlone() {
+        return rollCall.isEmpty() && voters().isOnlyVoter(self);
+    }
+
     boolean isVoter() {
         return voters().isVoter(self);
     }

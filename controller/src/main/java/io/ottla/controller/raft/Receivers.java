@@ -16,7 +16,7 @@ record Receivers(Member member, Elections elections, Replication replication) {
             }
             case RaftMessage.Answer answer -> {
                 if (member.peers.isAnswered(envelope.peer(), envelope.correlation())) {
-                    member.rollCall.ifPresent(call -> call.answeredBy(envelope.peer()));
+                    member.rollCall.ifPresent(call -> call.note(envelope.peer(), answer));
                     OptionalInt leader = elections.isOutdated(answer, nowMs) ? OptionalInt.empty() : answer.leaderId();
                     member.observe(answer.epoch(), leader, nowMs);
                     if (answer.epoch() == member.role.epoch()) {

@@ -51,6 +51,9 @@ final class RollCall {
     /** True if a node with records has fetched here, such as a broker that looks for the leader. */
     private boolean hasSeenRecords;
 
+    /** True if an answer has told of a later epoch, or of another leader. */
+    private boolean hasSeenElection;
+
     private int followedEpoch;
     private long followedSinceMs;
     private boolean isLeaderProven;
@@ -91,8 +94,12 @@ final class RollCall {
         }
     }
 
-    void answeredBy(int peer) {
+    /** Notes an answer, before the member takes over its epoch. */
+    void note(int peer, RaftMessage.Answer answer) {
         answered.add(peer);
+        int self = member.self.id();
+        hasSeenElection |=
+                answer.epoch() > member.role.epoch() || answer.leaderId().orElse(self) != self;
     }
 
     // --- With a leader -----------------------------------------------------------------------------------------------
@@ -176,7 +183,7 @@ final class RollCall {
         }
         if (voters.isOnlyVoter(member.self)) {
             // The cluster may have begun with this voter, and grown since. The bootstrap servers then tell its epoch.
-            return seemsNew() && member.role.epoch() == 0 && waitedMs >= member.timeouts.electionMs();
+            return seemsNew() && !hasSeenElection && waitedMs >= member.timeouts.electionMs();
         }
         if (absent.isEmpty()) {
             return forgotten.reachedOffset() == 0 || bestLogEnd().offset() > 0;

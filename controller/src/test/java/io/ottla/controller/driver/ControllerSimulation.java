@@ -173,8 +173,7 @@ final class ControllerSimulation {
 
     /** Restarts the {@link #mover} with another address, or with an empty disk. */
     private void restartElsewhere(boolean hasNewDisk) throws IOException {
-        if (mover.isPresent()
-                && nodes.stream().allMatch(node -> node.id() == mover.getAsInt() || published.hasImage(node.id()))) {
+        if (mover.isPresent() && haveCaughtUpExcept(mover.getAsInt())) {
             SimulatedController node = node(mover.getAsInt());
             if (hasNewDisk) {
                 node.replaceDisk();
@@ -184,6 +183,15 @@ final class ControllerSimulation {
             }
             node.start(nowMs);
         }
+    }
+
+    private boolean haveCaughtUpExcept(int id) throws IOException {
+        for (SimulatedController node : nodes) {
+            if (node.id() != id && node.disk().exists(SimulatedFolders.METADATA.catchingUp())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Keeps {@link #step} from giving a voter another address or directory id. */

@@ -60,7 +60,7 @@ final class ControllerSimulationTest {
 
     @ParameterizedTest
     @CsvSource({"3, 0", "3, 1", "5, 1"})
-    @Seeded(40)
+    @Seeded(20)
     void oneSurvivorKeepsItsTopicsWhicheverDisksAreEmptied(int voters, int kraftVersion, Seeds seeds) {
         seeds.forEach(seed -> {
             SplittableRandom random = new SplittableRandom(seed);

@@ -78,11 +78,6 @@ final class PublishedImages {
         happened(Scenario.A_VOTER_LOSES_ITS_DISK);
     }
 
-    /** Tells if the node has published an image from its present disk. */
-    boolean hasImage(int node) {
-        return last.containsKey(node);
-    }
-
     /** Allows other images than the earlier ones, since a second cluster is founded. */
     void forgetAll() {
         byOffset.clear();
@@ -92,7 +87,7 @@ final class PublishedImages {
     /** If most voters have lost their disks, forgets what none of the remaining ones has published. */
     void forgetWhatIsLost() {
         Set<Integer> ids = voterIds();
-        if (2 * ids.stream().filter(this::hasImage).count() >= ids.size()) {
+        if (2 * ids.stream().filter(last::containsKey).count() >= ids.size()) {
             return;
         }
         long kept =
