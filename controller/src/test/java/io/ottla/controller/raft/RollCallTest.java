@@ -1,0 +1,88 @@
+package io.ottla.controller.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.controller.image.OffsetAndEpoch;
+import io.ottla.wire.io.Uuid;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Tests the messages of voter 1, whose log is empty, to the voters 2 and 3. */
+final class RollCallTest {
+    private static final OffsetAndEpoch EMPTY = new OffsetAndEpoch(0, 0);
+    private static final OffsetAndEpoch SHORTER = new OffsetAndEpoch(8, 4);
+    private static final OffsetAndEpoch LONGER = new OffsetAndEpoch(9, 4);
+
+    private final RaftCore core = new RaftCore(
+            key(1),
+            VoterHistory.of(SimulatedMember.Entry.voterSet(List.of(1, 2, 3))),
+            ElectionState.INITIAL,
+            LogView.EMPTY,
+            RaftTimeouts.DEFAULTS,
+            new Random(1));
+    private final Map<Integer, Envelope> lastSent = new HashMap<>();
+
+    private static ReplicaKey key(int id) {
+        return new ReplicaKey(id, new Uuid(id, id));
+    }
+
+    private List<Envelope> step(RaftInput input) {
+        List<Envelope> sent = core.step(input, 0).messages();
+        sent.forEach(message -> lastSent.put(message.peer(), message));
+        return sent;
+    }
+
+    private void start(Forgotten forgotten) {
+        step(new RaftInput.Start(0, Optional.of(forgotten), 0));
+    }
+
+    private void answer(int peer, RaftMessage.Answer answer) {
+        step(new RaftInput.Received(new Envelope(peer, lastSent.get(peer).correlation(), answer)));
+    }
+
+    private boolean votesFor(int id, int epoch, OffsetAndEpoch logEnd) {
+        Envelope request = new Envelope(id, 1, new RaftMessage.Vote(epoch, key(id), logEnd, false));
+        return ((RaftMessage.VoteAnswer)
+                        step(new RaftInput.Received(request)).getFirst().message())
+                .isGranted();
+    }
+
+    @Test
+    void fetchesCountOnlyAfterAllVotersHaveAnswered() {
+        start(Forgotten.MAYBE_NEW);
+        OptionalInt leader = OptionalInt.of(2);
+
+        answer(2, new RaftMessage.VoteAnswer(5, leader, false));
+        assertThat(((RaftMessage.Fetch) lastSent.get(2).message()).replica()).isEqualTo(ReplicaKey.NOBODY);
+
+        answer(3, new RaftMessage.VoteAnswer(5, leader, false));
+        answer(2, new RaftMessage.Records(5, leader, 0, RaftMessage.Records.UNKNOWN, 0, List.of()));
+        assertThat(((RaftMessage.Fetch) lastSent.get(2).message()).replica()).isEqualTo(key(1));
+    }
+
+    @Test
+    void theFirstVoteIsForTheBestLogInALaterEpoch() {
+        start(Forgotten.MAYBE_NEW);
+
+        assertThat(votesFor(2, 5, SHORTER)).as("before voter 3 was heard").isFalse();
+        assertThat(votesFor(3, 5, LONGER))
+                .as("in an epoch that may have had its vote")
+                .isFalse();
+        assertThat(votesFor(2, 6, SHORTER)).as("for the shorter log").isFalse();
+        assertThat(votesFor(3, 6, LONGER)).isTrue();
+    }
+
+    @Test
+    void aVoterThatKnowsOfLostRecordsFoundsNoNewCluster() {
+        start(new Forgotten(1, false));
+        votesFor(2, 1, EMPTY);
+        votesFor(3, 1, EMPTY);
+
+        assertThat(core.abstention()).contains(new Abstention(List.of(), false));
+    }
+}
