@@ -3,7 +3,9 @@ package io.ottla.controller.decide.partition;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
+import io.ottla.controller.decide.election.Ballot;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.record.metadata.PartitionRecord;
@@ -16,6 +18,9 @@ import java.util.List;
  * decisions, while brokers and clients have acted on them. So producer ids and the partitions' epochs skip far ahead.
  * An id that is given out twice would make new records look like duplicates, and clients ignore a leader whose epoch
  * is older than one that they know.
+ *
+ * <p>The leaders and in-sync replicas may be outdated, too. So they are dropped wherever the logs can be compared, and
+ * {@link ElectByLogs} finds the replica with all records.
  */
 public record SkipLostDecisions() implements Command<SkipLostDecisions.Done> {
     private static final long SKIPPED_PRODUCER_IDS = 1_000_000_000;
@@ -40,6 +45,13 @@ public record SkipLostDecisions() implements Command<SkipLostDecisions.Done> {
                         .toRecord(topic.id(), id, input.version())
                         .leaderEpoch(partition.leaderEpoch() + SKIPPED_EPOCHS)
                         .partitionEpoch(partition.partitionEpoch() + SKIPPED_EPOCHS);
+                // Without eligible leader replicas, the ISR must never be empty.
+                if (image.features().hasEligibleLeaderReplicas() && Ballot.isPossible(partition, image.nodes())) {
+                    record.leader(PartitionRegistration.NO_LEADER)
+                            .isr(List.of())
+                            .eligibleLeaderReplicas(null)
+                            .lastKnownElr(null);
+                }
                 records.add(new VersionedRecord(record, input.version().partitionRecordVersion()));
             });
         }
