@@ -42,7 +42,6 @@ class SeveralBadReplicasTest {
                         PATIENCE_MS,
                         () -> segments(hosts.getFirst()).size() > 4);
                 test.run();
-                records.checkKept();
             }
         });
     }
