@@ -5,5 +5,7 @@
  * <p>Each shard owns a part of the broker's partitions, and compacts one of their logs at a time. For each compaction,
  * the shard needs one of a few slots. The "keeper" gives out the slots. It is the thread that owns the broker's data
  * folders.
+ *
+ * <p>{@link io.ottla.broker.data.cleaner.Scrubber} reads all logs at long intervals, to find damage.
  */
 package io.ottla.broker.data.cleaner;

@@ -13,7 +13,7 @@ import io.ottla.wire.io.MalformedMessage;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Makes a follower's log equal to its leader's. Used on the shard that owns the partition. */
+/** Appends a leader's batches to a follower's log. Used on the shard that owns the partition. */
 final class LogCopier {
 
     private LogCopier() {}

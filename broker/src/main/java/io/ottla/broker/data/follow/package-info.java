@@ -8,10 +8,11 @@
  *                                                            LeaderConnections ──► leader
  *                                                               │ FetchResponse
  *                                                               ▼
- *                                                            LogCopier: append, or cut off what the leader lacks
+ *                                                            LogCopier: append; LogRepair: cut off the rest
  * </pre>
  *
  * <p>Each {@link io.ottla.broker.shard.Shard} copies its own partitions. It appends all batches of an answer before it
- * sends the next request, because that request tells the leader that this broker has the batches.
+ * sends the next request, because that request tells the leader that this broker has the batches. {@code FollowerCuts}
+ * keeps the records that are cut off, if they may be committed.
  */
 package io.ottla.broker.data.follow;

@@ -102,6 +102,7 @@ class CleaningTest {
         broker.advance(60_000);
         assertThat(broker.partition("topic", 0).log().compactor().isUncleanable())
                 .isTrue();
+        assertThat(broker.partition("topic", 0).log().health().isDamaged()).isTrue();
         assertThat(broker.partition("other", 0).log().compactor().isUncleanable())
                 .isFalse();
         assertThat(readAll(requests, "other", 0)).hasSizeLessThan(25);

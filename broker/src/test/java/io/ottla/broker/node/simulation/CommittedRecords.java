@@ -240,7 +240,7 @@ final class CommittedRecords {
         checkedTo.clear();
     }
 
-    private void giveUp() {
+    void giveUp() {
         isBeyondRepair = true;
         dropFrom(0, ledEpoch);
     }

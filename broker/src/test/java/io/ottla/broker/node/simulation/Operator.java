@@ -5,8 +5,10 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.DeleteTopics;
+import io.ottla.controller.decide.IncrementalAlterConfigs;
 import io.ottla.controller.decide.partition.AlterPartitionReassignments;
 import io.ottla.controller.decide.partition.ElectLeaders;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.PartitionRegistration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,6 +64,12 @@ record Operator(SimulatedCluster cluster) {
                             .toList()));
         }
         submit(new CreateTopics(List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, CONFIGS)), false));
+    }
+
+    void configure(String topic, String key, String value) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        submit(new IncrementalAlterConfigs(
+                Map.of(resource, Map.of(key, new IncrementalAlterConfigs.Set(value))), false));
     }
 
     void deleteTopic(String name) {
