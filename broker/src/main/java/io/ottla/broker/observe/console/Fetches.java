@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
@@ -28,7 +29,7 @@ final class Fetches {
      * @return the batches; if there are several, the last may be cut off
      * @throws Refusal when the broker refuses the read; with {@link Refusal#BAD_MESSAGE} if the first batch is damaged
      */
-    static ByteBuffer read(ClusterClient client, LedPartition source, long offset, int bytesMax)
+    static ByteBuffer read(BrokerCalls client, LedPartition source, long offset, int bytesMax)
             throws IOException, Refusal {
         PartitionReads.Fetched fetched = PartitionReads.fetch(client, source, offset, bytesMax);
         check(source, fetched.errorCode());
@@ -40,7 +41,10 @@ final class Fetches {
             throw Refusal.notFound(source.partition() + " has no such offset");
         }
         if (errorCode != ErrorCode.NONE.code()) {
-            int status = errorCode == ErrorCode.CORRUPT_MESSAGE.code() ? Refusal.BAD_MESSAGE : 503;
+            // Damage is a storage error where other replicas may repair it.
+            boolean isDamage =
+                    errorCode == ErrorCode.CORRUPT_MESSAGE.code() || errorCode == ErrorCode.KAFKA_STORAGE_ERROR.code();
+            int status = isDamage ? Refusal.BAD_MESSAGE : 503;
             throw Refusal.of(status, source.partition().toString(), errorCode);
         }
     }
