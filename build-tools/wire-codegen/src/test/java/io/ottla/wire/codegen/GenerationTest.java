@@ -44,7 +44,7 @@ class GenerationTest {
         assertThat(text("message/PingRequest"))
                 .contains("package io.ottla.wire.message;", "HIGHEST_VERSION = 1;", "HIGHEST_KNOWN_VERSION = 2;");
         assertThat(text("message/ApiMessages")).contains("case PingResponse.API_KEY ->");
-        assertThat(text("api/ApiKey")).contains("PING(\"Ping\", 0, 1, 2, 2, true, false);");
+        assertThat(text("api/ApiKey")).contains("PING(0, \"Ping\", 0, 1, 2, 2, true, false);");
         assertThat(text("record/things/ThingsRecordType")).contains("THING(4, ");
     }
 
