@@ -15,13 +15,23 @@ final class AcceptedLosses {
     /** True once a fault has taken committed records from some replica. */
     private boolean isShortened;
 
+    private int askedEpoch;
+
     AcceptedLosses(SimulatedCluster cluster) {
         this.cluster = cluster;
     }
 
-    /** Notes that the next election need not wait for these nodes, for example because the operator has asked for it. */
-    void mayLeaveOut(List<SimulatedHost> hosts) {
+    /** Notes that the operator has asked for an election in this epoch, which need not wait for these nodes. */
+    void mayLeaveOut(List<SimulatedHost> hosts, int epoch) {
         unheard.addAll(hosts);
+        askedEpoch = epoch;
+    }
+
+    /** Notes that a leader has begun to act. */
+    void led(int epoch) {
+        if (epoch > askedEpoch) {
+            unheard.clear();
+        }
     }
 
     void shortened() {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -29,7 +30,14 @@ final class ClusterChecks {
         return List.copyOf(committed.values());
     }
 
+    Optional<CommittedRecords> of(PartitionId id) {
+        return Optional.ofNullable(committed.get(id));
+    }
+
     void changed(PartitionId id, PartitionRegistration now) {
+        if (id.topic().equals(KeyedWriter.TOPIC)) {
+            return;
+        }
         if (!committed.containsKey(id)) {
             committed.put(id, new CommittedRecords(id, cluster));
             cluster.clients().begin(committed.get(id));

@@ -80,6 +80,14 @@ final class ClusterClients {
         writers.add(new OffsetCommitter(cluster, "group", offsets, ledger.getFirst()));
     }
 
+    void writeKeys(PartitionId partition) {
+        writers.add(new KeyedWriter(cluster, partition));
+    }
+
+    boolean areKeysEqual() {
+        return writers.stream().allMatch(writer -> !(writer instanceof KeyedWriter keyed) || keyed.areReplicasEqual());
+    }
+
     /** Ends the reader of a partition. The writers of a deleted topic go on until {@link #progress} removes them. */
     void forget(PartitionId partition) {
         Optional.ofNullable(readers.remove(partition)).ifPresent(SimulatedClient::end);

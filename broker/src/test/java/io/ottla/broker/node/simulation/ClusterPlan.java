@@ -52,7 +52,9 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits) {
         /** One broker registers as Kafka's do, without Ottla's own features. */
         KAFKA_PEER(8),
         /** Clients also write transactions and commit offsets. */
-        COORDINATORS(3);
+        COORDINATORS(4),
+        /** Compaction or retention keeps one topic short. */
+        SHORT_TOPIC(3);
 
         private final int oneIn;
 
@@ -113,6 +115,11 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits) {
                 "min.insync.replicas=" + minInSync,
                 "log.flush.interval.messages=" + (has(Trait.FLUSHES) ? 1 : Long.MAX_VALUE),
                 "log.retention.ms=-1",
+                "log.retention.check.interval.ms=" + pace.requestTimeoutMs,
+                "log.cleaner.backoff.ms=" + pace.requestTimeoutMs,
+                "log.cleaner.io.buffer.size=20000",
+                "log.cleaner.dedupe.buffer.size=1100000",
+                "log.segment.delete.delay.ms=100",
                 "replica.fetch.max.bytes=1000",
                 "offsets.topic.num.partitions=1",
                 "transaction.state.log.num.partitions=1",

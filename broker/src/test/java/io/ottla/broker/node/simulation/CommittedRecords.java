@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -39,6 +40,7 @@ final class CommittedRecords {
     /** The nodes on which a fault has made a hole in the log. Only their files are compared, at the end. */
     private final Set<Integer> spoiled = new TreeSet<>();
 
+    private long lastSpoiledOffset = -1;
     private long end;
 
     /** The newest epoch in which a leader has acted. */
@@ -46,6 +48,9 @@ final class CommittedRecords {
 
     /** Replicas that were last in sync before this epoch may hold batches that have left the history. */
     private int firstEpoch;
+
+    /** True if the last fault has left no log whole. */
+    private boolean areAllDamaged;
 
     private boolean isBeyondRepair;
 
@@ -64,17 +69,15 @@ final class CommittedRecords {
         return history.all();
     }
 
-    /** True if the longest log has a hole that no other replica can fill by copying. Its batches must still be kept. */
+    /** True if a hole in the log is on all replicas. The other batches must still be kept. */
     boolean isBeyondRepair() {
         return isBeyondRepair;
     }
 
+    /** Notes that a fault makes a hole in the host's log. */
     void spoil(SimulatedHost host) {
+        lastSpoiledOffset = end - 1;
         spoiled.add(host.id);
-    }
-
-    boolean isSpoiled() {
-        return !spoiled.isEmpty();
     }
 
     /** Adds the batches that a broker has committed since its last check, or compares them with those known already. */
@@ -86,6 +89,7 @@ final class CommittedRecords {
         if (partition.leadership().leads() && epoch > ledEpoch) {
             ledEpoch = epoch;
             checkNewLeader(node, partition);
+            accepted.led(epoch);
         }
         long at = spoiled.contains(node.id) ? end : checkedTo.getOrDefault(partition, 0L);
         if (isBeyondRepair || at >= partition.highWatermark() || (firstEpoch > 0 && !seemsInSync(node, partition))) {
@@ -200,6 +204,10 @@ final class CommittedRecords {
                         + cluster.checks().describe());
             }
         });
+        // A start cuts off what follows damage in unflushed records. That may be the last source for another replica.
+        if (areAllDamaged && history.firstMissingOf(inSomeLog()) < end) {
+            giveUp();
+        }
     }
 
     /** True if the host has cut off committed batches to follow a leader. */
@@ -210,10 +218,21 @@ final class CommittedRecords {
                         .isEmpty());
     }
 
+    /** The offsets of the batches that some replica has in its log. */
+    private NavigableSet<Long> inSomeLog() {
+        NavigableSet<Long> left = new TreeSet<>();
+        for (SimulatedHost host : replicas()) {
+            NavigableSet<Long> found = history.foundIn(filesOn(host, StoredFiles::isSegment));
+            left.addAll(spoiled.contains(host.id) ? found : found.headSet(history.firstMissingOf(found)));
+        }
+        return left;
+    }
+
     /** Forgets the batches whose last copy a fault has just destroyed. */
     void countSurvivors() {
-        long intact = replicas().stream().mapToLong(this::intactTo).max().orElseThrow();
-        if (intact < end && isSpoiled()) {
+        NavigableSet<Long> left = inSomeLog();
+        long intact = history.firstMissingOf(left);
+        if (intact < end && (intact <= lastSpoiledOffset || left.higher(intact) != null)) {
             giveUp();
         } else if (intact < end) {
             // What a power failure leaves behind a torn page is no part of any log.
@@ -221,6 +240,7 @@ final class CommittedRecords {
             restartAt(ledEpoch + 1);
         }
         forgetDestroyed();
+        areAllDamaged = !spoiled.isEmpty() && replicas().stream().allMatch(host -> intactTo(host) < end);
     }
 
     /** Forgets the dropped batches that no replica has. An operator who removes a replica removes its cut records too. */

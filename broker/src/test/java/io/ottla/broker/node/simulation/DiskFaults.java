@@ -16,13 +16,17 @@ final class DiskFaults {
     /** A batch's offset, length, leader epoch and magic. */
     private static final int BEFORE_CRC_BYTES = 17;
 
+    private static final int EPOCH_LOW_BYTE = 15;
+
     private final SimulatedCluster cluster;
     private final RandomGenerator random;
+    private final int favourite;
     private final Map<SimulatedHost, Map<Path, byte[]>> backups = new HashMap<>();
 
     DiskFaults(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.random = cluster.random();
+        this.favourite = random.nextInt(Integer.MAX_VALUE);
     }
 
     void strike(SimulatedHost host) {
@@ -34,11 +38,7 @@ final class DiskFaults {
                 inAnyLog(
                         host,
                         (records, segments) -> delete(host, segments.getFirst().getParent()));
-            case 4 ->
-                inAnyLog(host, (records, segments) -> {
-                    records.spoil(host);
-                    delete(host, cluster.anyOf(segments));
-                });
+            case 4 -> inAnyLog(host, (records, segments) -> deleteSegment(host, records, cluster.anyOf(segments)));
             case 5 -> {
                 host.losePower();
                 cutTail(host);
@@ -54,7 +54,10 @@ final class DiskFaults {
 
     private void inAnyLog(SimulatedHost host, BiConsumer<CommittedRecords, List<Path>> fault) {
         if (!cluster.checks().all().isEmpty()) {
-            CommittedRecords records = cluster.anyOf(cluster.checks().all());
+            // Faults of several replicas should often meet in one partition.
+            List<CommittedRecords> all = cluster.checks().all();
+            CommittedRecords records =
+                    all.get((random.nextInt(3) == 0 ? random.nextInt(all.size()) : favourite) % all.size());
             cluster.plan().logDirs().stream()
                     .map(dir -> host.files().segmentsIn(dir.resolve(records.id.folderName())))
                     .filter(segments -> !segments.isEmpty())
@@ -65,6 +68,11 @@ final class DiskFaults {
 
     private void delete(SimulatedHost host, Path path) {
         harm(host, "the loss of " + path, () -> host.files().delete(path));
+    }
+
+    private void deleteSegment(SimulatedHost host, CommittedRecords records, Path segment) {
+        records.spoil(host);
+        delete(host, segment);
     }
 
     /** Deletes an index, a checkpoint or the like. A node refuses to start without its ids or its metadata log. */
@@ -102,6 +110,9 @@ final class DiskFaults {
             if (!batches.isEmpty()) {
                 RecordBatch batch = cluster.anyOf(batches);
                 int bit = random.nextInt(Byte.SIZE * (random.nextBoolean() ? BEFORE_CRC_BYTES : batch.sizeInBytes()));
+                if (givesPossibleEpoch(records, batch, bit)) {
+                    return;
+                }
                 records.spoil(host);
                 harm(
                         host,
@@ -110,6 +121,16 @@ final class DiskFaults {
                         () -> host.files().flipBit(segment, (long) Byte.SIZE * batch.position() + bit));
             }
         });
+    }
+
+    /**
+     * True if the flip gives the batch a leader epoch that it could have had. No checksum covers the epoch, so a broker
+     * cannot notice that in an unflushed batch.
+     */
+    private boolean givesPossibleEpoch(CommittedRecords records, RecordBatch batch, int bit) {
+        int epoch = batch.partitionLeaderEpoch() ^ (1 << (bit % Byte.SIZE));
+        return bit / Byte.SIZE == EPOCH_LOW_BYTE
+                && epoch <= cluster.metadata().of(records.id).leaderEpoch() + 1;
     }
 
     /** The number of other voters that have all committed metadata. */

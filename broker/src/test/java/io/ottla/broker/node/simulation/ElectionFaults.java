@@ -47,10 +47,11 @@ record ElectionFaults(SimulatedCluster cluster) {
 
     /** Asks for an unclean election in each partition without a leader. It may leave out the logs of {@code away}. */
     void electByHand(List<SimulatedHost> away) {
-        for (CommittedRecords records : cluster.checks().all()) {
-            if (!cluster.metadata().of(records.id).hasLeader()) {
-                records.accepted.mayLeaveOut(away);
-                cluster.operator().elect(ElectLeaders.Kind.UNCLEAN, records.id);
+        for (PartitionId id : cluster.metadata().partitions()) {
+            PartitionRegistration now = cluster.metadata().of(id);
+            if (!now.hasLeader()) {
+                cluster.checks().of(id).ifPresent(records -> records.accepted.mayLeaveOut(away, now.leaderEpoch()));
+                cluster.operator().elect(ElectLeaders.Kind.UNCLEAN, id);
             }
         }
     }

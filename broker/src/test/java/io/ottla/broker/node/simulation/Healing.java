@@ -36,6 +36,7 @@ record Healing(SimulatedCluster cluster) {
                 forAll(records -> replicas(records)
                         .filter(records::areCutOn)
                         .allMatch(host -> host.process().orElseThrow().showsCutRecords())));
+        until("all replicas have the same keys", cluster.clients()::areKeysEqual);
         cluster.metadata().compareLogs();
     }
 

@@ -56,7 +56,10 @@ final class KnownBatches {
 
     /** The offset of the first batch that these files lack; {@link #end} if they have all. */
     long firstMissingIn(List<ByteBuffer> files) {
-        Set<Long> found = foundIn(files);
+        return firstMissingOf(foundIn(files));
+    }
+
+    long firstMissingOf(Set<Long> found) {
         return batches.keySet().stream()
                 .filter(offset -> !found.contains(offset))
                 .findFirst()

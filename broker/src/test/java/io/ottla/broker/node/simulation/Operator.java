@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Gives commands to the node that seems to be the active controller. A command may be refused or get lost. */
@@ -63,7 +64,11 @@ record Operator(SimulatedCluster cluster) {
                             .mapToObj(k -> 1 + k % nodes)
                             .toList()));
         }
-        submit(new CreateTopics(List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, CONFIGS)), false));
+        Map<String, String> configs = new TreeMap<>(CONFIGS);
+        if (name.equals(KeyedWriter.TOPIC)) {
+            configs.putAll(cluster.anyOf(KeyedWriter.CONFIGS));
+        }
+        submit(new CreateTopics(List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, configs)), false));
     }
 
     void configure(String topic, String key, String value) {

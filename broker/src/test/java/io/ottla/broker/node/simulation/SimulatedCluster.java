@@ -36,7 +36,10 @@ final class SimulatedCluster implements AutoCloseable {
         }
         hosts.forEach(SimulatedHost::start);
         runUntil("all nodes serve", FOUNDING_MAX_MS, () -> running().stream().allMatch(SimulatedProcess::isServing));
-        create(ClusterClients.PLAIN, 2);
+        if (plan.has(ClusterPlan.Trait.SHORT_TOPIC)) {
+            clients.writeKeys(create(KeyedWriter.TOPIC, 1).getFirst());
+        }
+        create(ClusterClients.PLAIN, plan.has(ClusterPlan.Trait.SHORT_TOPIC) ? 1 : 2);
         if (plan.has(ClusterPlan.Trait.COORDINATORS)) {
             clients.coordinate(
                     create("__consumer_offsets", 1).getFirst(),
