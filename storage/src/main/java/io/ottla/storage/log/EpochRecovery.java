@@ -102,6 +102,11 @@ final class EpochRecovery {
         readUpTo = batch.nextOffset();
     }
 
+    /** True if neither the file nor an earlier batch has this epoch or a later one. */
+    boolean isNew(int epoch) {
+        return epoch > latestEpoch() && doubtful.stream().allMatch(entry -> entry.epoch() < epoch);
+    }
+
     private int latestEpoch() {
         return epochs.latestEpoch().orElse(RecordBatch.NO_LEADER_EPOCH);
     }

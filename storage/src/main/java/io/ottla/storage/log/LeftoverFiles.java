@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +36,7 @@ final class LeftoverFiles {
     private final Disk disk;
     private final Path folder;
     private final List<CutFile> cutFiles = new ArrayList<>();
+    private final NavigableSet<Long> orphaned = new TreeSet<>();
 
     LeftoverFiles(Disk disk, Path folder) {
         this.disk = disk;
@@ -60,7 +60,14 @@ final class LeftoverFiles {
             clearReplacements(found);
             found = list();
         }
-        return withoutOrphans(found);
+        List<SegmentFileName> kept = withoutOrphans(found);
+        orphaned.removeIf(baseOffset -> all.contains(SegmentFileName.of(baseOffset, Kind.LOG) + ".deleted"));
+        return kept;
+    }
+
+    /** The base offsets of the index files whose segment is gone, although no broker was deleting it. */
+    NavigableSet<Long> vanishedSegments() {
+        return orphaned;
     }
 
     /** The cut files that {@link #clear} has seen. They stay. */
@@ -128,7 +135,7 @@ final class LeftoverFiles {
     private List<SegmentFileName> withoutOrphans(List<SegmentFileName> found) throws IOException {
         NavigableSet<Long> logs = new TreeSet<>();
         found.stream().filter(name -> name.kind() == Kind.LOG).forEach(name -> logs.add(name.baseOffset()));
-        Set<Long> orphaned = new TreeSet<>();
+
         List<SegmentFileName> kept = new ArrayList<>();
         for (SegmentFileName name : found) {
             if (name.kind().isIndex() && !logs.contains(name.baseOffset())) {

@@ -93,6 +93,7 @@ public final class LogRecovery {
             }
             LeftoverFiles leftovers = new LeftoverFiles(disk, request.folder());
             List<SegmentFileName> names = leftovers.clear(all);
+            losses.noteVanished(leftovers.vanishedSegments());
             return new LogRecovery(disk, request, names, losses).run(leftovers.cutFiles());
         } catch (IOException refused) {
             Path logDir = request.folder().toAbsolutePath().getParent();
@@ -219,6 +220,13 @@ public final class LogRecovery {
                     @Override
                     public void passDamage(long fromOffset, long toOffset) {
                         losses.noteDamage(fromOffset, toOffset);
+                    }
+
+                    @Override
+                    public Optional<String> doubtLast(RecordBatch batch, long dueOffset) {
+                        long nextBaseOffset = last ? 0 : segments.get(index + 1).baseOffset();
+                        return losses.doubtLast(
+                                batch, dueOffset, nextBaseOffset, epochs.isNew(batch.partitionLeaderEpoch()));
                     }
                 });
         previousEnd = OptionalLong.of(end.nextOffset());

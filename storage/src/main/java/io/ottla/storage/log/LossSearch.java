@@ -5,10 +5,12 @@ import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentEnd;
 import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -35,6 +37,7 @@ final class LossSearch {
     private final LogHealth health;
 
     private NavigableMap<Long, Integer> listed = Collections.emptyNavigableMap();
+    private NavigableSet<Long> vanished = Collections.emptyNavigableSet();
 
     /** @param expected empty for a log without other replicas */
     LossSearch(Disk disk, RecoveryRequest request, Optional<ExpectedLog> expected) {
@@ -55,6 +58,34 @@ final class LossSearch {
         }
     }
 
+    /** Notes the segments of which only index files are left. These show a loss even if the list is lost, too. */
+    void noteVanished(NavigableSet<Long> baseOffsets) {
+        if (expected.isPresent()) {
+            vanished = baseOffsets;
+        }
+    }
+
+    /**
+     * Returns what is wrong with the offset or the leader epoch of a segment's last batch. With a number that is too high,
+     * the log would seem to be the best one of its partition.
+     *
+     * @param nextBaseOffset that of the next segment; 0 if there is none
+     * @param hasNewEpoch true if the batch is the log's only sign of its epoch
+     */
+    Optional<String> doubtLast(RecordBatch batch, long dueOffset, long nextBaseOffset, boolean hasNewEpoch) {
+        if (expected.isEmpty()) {
+            return Optional.empty();
+        }
+        long knownEndOffset = Math.max(
+                nextBaseOffset, Math.max(request.recoveryPoint(), expected.get().highWatermark()));
+        if (batch.baseOffset() > dueOffset && batch.nextOffset() > knownEndOffset) {
+            return Optional.of("it begins at offset " + batch.baseOffset() + ", but " + dueOffset + " was expected");
+        }
+        return hasNewEpoch && batch.partitionLeaderEpoch() > expected.get().leaderEpoch()
+                ? Optional.of("no leader has had its epoch " + batch.partitionLeaderEpoch())
+                : Optional.empty();
+    }
+
     /**
      * Notes the loss of the first segments, and returns where they began. The log must keep that start. If it led with
      * a later one, its followers would delete the records that it has lost.
@@ -72,6 +103,9 @@ final class LossSearch {
             case STORED_START -> request.logStartOffset();
             case NONE -> firstOffset;
         };
+        if (!vanished.isEmpty()) {
+            startOffset = Math.min(startOffset, Math.max(vanished.first(), request.logStartOffset()));
+        }
         noteMissing(startOffset, firstOffset);
         return startOffset < firstOffset ? OptionalLong.of(startOffset) : OptionalLong.empty();
     }
@@ -134,13 +168,14 @@ final class LossSearch {
         return health;
     }
 
-    /** Notes a gap after a segment, if the list has more bytes up to the next segment than this one holds. */
+    /** Notes a gap after a segment, if the list or index files tell of more records before the next segment. */
     private void findGap(LogSegment segment, long nextBaseOffset, FilePool files) throws IOException {
         long listedBytes = 0;
         for (int sizeBytes : listed.subMap(segment.baseOffset(), nextBaseOffset).values()) {
             listedBytes += sizeBytes;
         }
-        if (segment.sizeBytes() < listedBytes) {
+        if (segment.sizeBytes() < listedBytes
+                || !vanished.subSet(segment.baseOffset(), nextBaseOffset).isEmpty()) {
             SegmentFileName name =
                     new SegmentFileName(segment.baseOffset(), SegmentFileName.Kind.LOG, SegmentFileName.Stage.LIVE);
             noteMissing(SegmentEnd.nextOffsetIn(files, request.folder(), name), nextBaseOffset);

@@ -223,6 +223,11 @@ final class BatchScan {
         return (int) position;
     }
 
+    /** True unless a higher offset follows the current batch. */
+    boolean isUnconfirmed() throws IOException {
+        return next >= sizeBytes || !load(next, Long.BYTES) || block.getLong((int) (next - blockStart)) < nextOffset;
+    }
+
     /** The position where the current batch ends. */
     int endPosition() {
         return (int) next;

@@ -2,6 +2,7 @@ package io.ottla.storage.segment;
 
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Receives the headers of a segment's batches, on the thread that reads the segment. */
 @FunctionalInterface
@@ -17,4 +18,14 @@ public interface BatchVisitor {
 
     /** Called when a recovery skips damaged batches, which end before {@code toOffset}. */
     default void passDamage(long fromOffset, long toOffset) {}
+
+    /**
+     * Returns a reason to take the last batch of a segment for damaged. The CRC covers neither its offset nor its leader
+     * epoch, and no later batch confirms them. Only a recovery asks, and then ends the segment before the batch.
+     *
+     * @param dueOffset the end of the batch before it
+     */
+    default Optional<String> doubtLast(RecordBatch batch, long dueOffset) {
+        return Optional.empty();
+    }
 }

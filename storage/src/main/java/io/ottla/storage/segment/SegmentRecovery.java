@@ -4,6 +4,7 @@ import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,15 @@ final class SegmentRecovery {
                     visitor.passDamagedMarker(transaction.producerId(), transaction.lastOffset());
                 }
                 scan.reportDamagedMarkers(nextOffset, batch.baseOffset(), visitor);
+            }
+            Optional<String> doubt = scan.damage() == null && scan.isUnconfirmed()
+                    ? visitor.doubtLast(batch, nextOffset)
+                    : Optional.empty();
+            if (doubt.isPresent()) {
+                indexes.finish();
+                List<AbortedTransaction> aborted = endedWithin(formerlyAborted, nextOffset, Long.MAX_VALUE);
+                return new SegmentEnd(
+                        nextOffset, goodBytes, segment.sizeBytes() - goodBytes, true, doubt.get(), aborted);
             }
             nextOffset = scan.nextOffset();
             goodBytes = scan.endPosition();

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Segments that a log removes on purpose never count as lost, at whichever disk operation the broker ends. */
 class SegmentListTest {
@@ -45,6 +46,17 @@ class SegmentListTest {
         bed.disk.delete(bed.folder.resolve(SegmentFileName.of(0, SegmentFileName.Kind.LOG)));
 
         assertThat(damageOf(bed)).containsExactly(new OffsetRange(0, 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2})
+    void indexFilesShowALostSegmentWithoutTheList(long lost) throws IOException {
+        LogTestBed bed = withFourSegments(1);
+        bed.disk = bed.simulatedDisk().afterKill();
+        bed.disk.delete(bed.folder.resolve(SegmentList.FILE_NAME));
+        bed.disk.delete(bed.folder.resolve(SegmentFileName.of(lost, SegmentFileName.Kind.LOG)));
+
+        assertThat(damageOf(bed)).containsExactly(new OffsetRange(lost, lost + 1));
     }
 
     private static LogTestBed withFourSegments(long seed) {
@@ -90,7 +102,7 @@ class SegmentListTest {
                 checkpoint,
                 false,
                 bed.nowMs);
-        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, ExpectedLog.Evidence.SEGMENT_LIST);
+        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, 0, ExpectedLog.Evidence.SEGMENT_LIST);
         return LogRecovery.recover(bed.disk, request, Optional.of(expected))
                 .health()
                 .damage();

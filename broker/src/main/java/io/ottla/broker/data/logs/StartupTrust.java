@@ -2,6 +2,7 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.OpenedLog;
+import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.FolderLedger;
@@ -78,8 +79,9 @@ final class StartupTrust {
 
     /** Marks a log by the state of its folder, and returns the facts for its recovery. */
     Optional<ExpectedLog> expect(FoundPartition log, Uuid topicId, ClusterView view) {
-        if (!ledgers.cover(
-                view.image().topics().partition(topicId, log.partition().partition()))) {
+        PartitionRegistration partition =
+                view.image().topics().partition(topicId, log.partition().partition());
+        if (!ledgers.cover(partition)) {
             return Optional.empty();
         }
         Folder folder = folders.computeIfAbsent(log.dir(), dir -> read(dir, view));
@@ -88,8 +90,11 @@ final class StartupTrust {
                 .getOrDefault(key, LogCondition.SOUND)
                 .atMost(folder.lastRun().trust());
         ledgers.note(key, condition);
-        return Optional.of(
-                new ExpectedLog(condition, log.highWatermark(), folder.lastRun().evidenceFor(log)));
+        return Optional.of(new ExpectedLog(
+                condition,
+                log.highWatermark(),
+                partition.leaderEpoch(),
+                folder.lastRun().evidenceFor(log)));
     }
 
     private Folder read(LogDir dir, ClusterView view) {
