@@ -12,7 +12,9 @@ import java.util.Properties;
  */
 public record Seeds(long first, long count, boolean areMany) {
     private static final int QUICK_SHARE = 20;
-    private static final int FAILURES_MAX = 10;
+
+    /** A run ends after this many failed seeds. */
+    private static final int FAILURES_MAX = Integer.getInteger("ottla.failures", 10);
 
     /** One run of a test. */
     public interface Run {

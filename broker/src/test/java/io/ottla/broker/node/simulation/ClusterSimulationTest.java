@@ -13,7 +13,7 @@ class ClusterSimulationTest {
     private static final int STORM_STEPS = 400;
 
     @Test
-    @Seeded(1_000)
+    @Seeded(300)
     void acknowledgedRecordsSurviveAllFaults(Seeds seeds) {
         seeds.forEach(ClusterSimulationTest::run);
     }

@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/** Damages the files of a node that is not running. An instance serves one run. */
+/** Damages the files of a node whose process has ended. An instance serves one run. */
 final class DiskFaults {
     /** A batch's offset, length, leader epoch and magic. */
     private static final int BEFORE_CRC_BYTES = 17;
