@@ -1,6 +1,5 @@
 package io.ottla.compat.process;
 
-import io.ottla.compat.Installation;
 import io.ottla.testkit.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,11 +8,14 @@ import java.util.List;
 import java.util.Properties;
 
 /** Ottla, started from its packaged distribution as a user would. For use by one thread. */
-final class OttlaProcess extends BrokerProcess {
+public final class OttlaProcess extends BrokerProcess {
+    private final Path home;
     private Path propertiesFile;
 
-    OttlaProcess(TargetSettings settings) {
+    /** @param home the unpacked distribution */
+    public OttlaProcess(TargetSettings settings, Path home) {
         super(settings);
+        this.home = home;
     }
 
     @Override
@@ -43,12 +45,8 @@ final class OttlaProcess extends BrokerProcess {
             command.addAll(List.of("env", "OTTLA_HEAP=" + settings().ottlaHeap()));
         }
         // Run by sh, because a copied script may have lost its executable bit.
-        command.addAll(List.of(
-                "sh",
-                Installation.ottlaHome().resolve("bin/ottla").toString(),
-                "start",
-                "--config",
-                propertiesFile.toString()));
+        command.addAll(
+                List.of("sh", home.resolve("bin/ottla").toString(), "start", "--config", propertiesFile.toString()));
         return command;
     }
 }

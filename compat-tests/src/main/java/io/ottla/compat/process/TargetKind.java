@@ -1,5 +1,7 @@
 package io.ottla.compat.process;
 
+import io.ottla.compat.Installation;
+
 /** The two brokers that are compared: Ottla, and Apache Kafka as the reference. */
 public enum TargetKind {
     OTTLA,
@@ -8,7 +10,7 @@ public enum TargetKind {
     /** Makes a target of this kind, without starting it. */
     public Target create(TargetSettings settings) {
         return switch (this) {
-            case OTTLA -> new OttlaProcess(settings);
+            case OTTLA -> new OttlaProcess(settings, Installation.ottlaHome());
             case REFERENCE -> new ReferenceProcess(settings);
         };
     }

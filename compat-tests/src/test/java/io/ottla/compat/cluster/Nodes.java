@@ -13,10 +13,10 @@ import io.ottla.compat.process.TargetSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -40,7 +40,7 @@ final class Nodes implements AutoCloseable {
     private final NodeSecurity security;
 
     private Nodes(List<Target> all, NodeSecurity security) {
-        this.all = List.copyOf(all);
+        this.all = new ArrayList<>(all);
         this.security = security;
     }
 
@@ -52,7 +52,7 @@ final class Nodes implements AutoCloseable {
     /** Like {@link #start(Path, List, Founding, Quorum)}, with a dynamic quorum and this security. */
     static Nodes start(Path folder, List<TargetKind> kinds, Founding founding, NodeSecurity security) {
         List<TargetSettings> plain = inNetworks(folder, kinds.size(), id -> BrokerNetwork.LOOPBACK);
-        return start(plain, kinds, founding, Quorum.DYNAMIC, security);
+        return start(plain, byId(kinds), founding, Quorum.DYNAMIC, security);
     }
 
     /**
@@ -66,7 +66,18 @@ final class Nodes implements AutoCloseable {
             Founding founding,
             Quorum quorum,
             IntFunction<BrokerNetwork> networks) {
-        return start(inNetworks(folder, kinds.size(), networks), kinds, founding, quorum, NodeSecurity.NONE);
+        return start(inNetworks(folder, kinds.size(), networks), byId(kinds), founding, quorum, NodeSecurity.NONE);
+    }
+
+    /** Starts three nodes that {@code program} makes. */
+    static Nodes start(Path folder, Function<TargetSettings, Target> program) {
+        List<TargetSettings> plain = inNetworks(folder, 3, id -> BrokerNetwork.LOOPBACK);
+        return start(plain, program, Founding.BY_OTTLA, Quorum.DYNAMIC, NodeSecurity.NONE);
+    }
+
+    private static Function<TargetSettings, Target> byId(List<TargetKind> kinds) {
+        return node -> kinds.get(Integer.parseInt(node.properties().get("node.id")) - 1)
+                .create(node);
     }
 
     private static List<TargetSettings> inNetworks(Path folder, int count, IntFunction<BrokerNetwork> networks) {
@@ -94,7 +105,7 @@ final class Nodes implements AutoCloseable {
             }
             replicated.add(settings);
         }
-        return start(replicated, Collections.nCopies(3, kind), Founding.BY_OTTLA, Quorum.DYNAMIC, NodeSecurity.NONE);
+        return start(replicated, kind::create, Founding.BY_OTTLA, Quorum.DYNAMIC, NodeSecurity.NONE);
     }
 
     private static TargetSettings settings(Path folder, int id) {
@@ -103,7 +114,7 @@ final class Nodes implements AutoCloseable {
 
     private static Nodes start(
             List<TargetSettings> plain,
-            List<TargetKind> kinds,
+            Function<TargetSettings, Target> program,
             Founding founding,
             Quorum quorum,
             NodeSecurity security) {
@@ -112,7 +123,7 @@ final class Nodes implements AutoCloseable {
         for (TargetSettings node : plain) {
             TargetSettings settings = security.secure(founders.withAddresses(node, security.protocol()));
             founders.format(settings);
-            targets.add(kinds.get(targets.size()).create(settings));
+            targets.add(program.apply(settings));
         }
         Nodes nodes = new Nodes(targets, security);
         try {
@@ -126,11 +137,18 @@ final class Nodes implements AutoCloseable {
     }
 
     List<Target> all() {
-        return all;
+        return List.copyOf(all);
     }
 
     Target node(int id) {
         return all.get(id - 1);
+    }
+
+    /** Stops a node, and starts another program on its folder and ports. */
+    void restartAs(int id, Function<TargetSettings, Target> program) {
+        node(id).stop();
+        all.set(id - 1, program.apply(node(id).settings()));
+        node(id).start();
     }
 
     /** The node that leads the controller quorum, as one of the nodes reports it. */
