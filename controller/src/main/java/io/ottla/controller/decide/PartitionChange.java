@@ -153,7 +153,10 @@ public record PartitionChange(
         }
     }
 
-    /** Remembers the last leader while the partition has none. */
+    /**
+     * Remembers the last leader while the partition has none. While its log awaits a repair, replicas that lose their
+     * place in the ELR line up behind it.
+     */
     private void setLastKnownLeader(PartitionChangeRecord record) {
         if (!rules.hasElr()) {
             return;
@@ -164,6 +167,11 @@ public record PartitionChange(
             record.lastKnownElr(List.of(partition.leader()));
         } else if (record.leader() >= 0 && !partition.lastKnownElr().isEmpty()) {
             record.lastKnownElr(List.of());
+        } else if (choice.fallback() instanceof LeaderChoice.LastKnown known && known.awaitsRepair()) {
+            ReplicaList inLine = known.leaders().union(partition.elr().filter(doubted::contains));
+            if (!inLine.equals(known.leaders())) {
+                record.lastKnownElr(inLine.toList());
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import io.ottla.controller.decide.election.Elected;
 import io.ottla.controller.decide.election.Election;
 import io.ottla.controller.decide.election.LeaderChoice;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
@@ -145,7 +146,9 @@ public final class PartitionUpdates {
         LeaderChoice choice = new LeaderChoice(
                 electionOf(topic),
                 usable(image.nodes()::isActive, partition, target),
-                new LeaderChoice.LastKnown(remembers ? heirs : heirs.union(ReplicaList.of(empty))));
+                remembers
+                        ? lastKnown(heirs, target)
+                        : new LeaderChoice.LastKnown(heirs.union(ReplicaList.of(empty)), false));
         add(topic, partitionId, target, ReplicaList.of(empty), choice)
                 .filter(record -> remembers && !partition.merge(record).hasLeader())
                 .ifPresent(record -> record.lastKnownElr(heirs.toList()));
@@ -179,13 +182,20 @@ public final class PartitionUpdates {
         boolean hasElr = image.features().hasEligibleLeaderReplicas();
         IntPredicate acceptable = usable(active, partition, target);
         if (target.replicas().replicas().size() == 1 || !Ballot.isPossible(partition, image.nodes())) {
-            ReplicaList lastKnown = hasElr ? partition.lastKnownElr() : ReplicaList.EMPTY;
-            return new LeaderChoice(election, acceptable, new LeaderChoice.LastKnown(lastKnown));
+            ReplicaList leaders = hasElr ? partition.lastKnownElr() : ReplicaList.EMPTY;
+            return new LeaderChoice(election, acceptable, lastKnown(leaders, target));
         }
         // Without eligible leader replicas, the last leader stays in the ISR even if it loses its log.
         return hasElr || partition.hasLeader()
                 ? new LeaderChoice(election, acceptable, new LeaderChoice.ByLogs(Elected.NOBODY))
                 : LeaderChoice.byLogs(Elected.NOBODY);
+    }
+
+    private static LeaderChoice.LastKnown lastKnown(ReplicaList leaders, PartitionChange.Target target) {
+        boolean awaitsRepair = !leaders.isEmpty()
+                && target.replicas().replicas().contains(leaders.get(0))
+                && target.directories().apply(leaders.get(0)).equals(DirectoryIds.LOST);
+        return new LeaderChoice.LastKnown(leaders, awaitsRepair);
     }
 
     /**

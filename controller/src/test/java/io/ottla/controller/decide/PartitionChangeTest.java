@@ -160,7 +160,8 @@ final class PartitionChangeTest {
                             new LeaderChoice(
                                     election,
                                     acceptable::contains,
-                                    new LeaderChoice.LastKnown(hasElr ? partition.lastKnownElr() : ReplicaList.EMPTY)),
+                                    new LeaderChoice.LastKnown(
+                                            hasElr ? partition.lastKnownElr() : ReplicaList.EMPTY, false)),
                             new PartitionChange.Rules(new MetadataVersion(level), hasElr, minIsr))
                     .record();
         }

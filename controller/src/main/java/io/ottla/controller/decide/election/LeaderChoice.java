@@ -35,12 +35,17 @@ public record LeaderChoice(Election election, IntPredicate acceptable, Fallback 
     /**
      * Kafka's way, for logs that cannot be compared. A last known leader returns once no replica is complete. In an
      * unclean election, any replica may lead.
+     *
+     * @param awaitsRepair true if the log of the first leader has failed. The others then lead only in an unclean
+     *     election, before the replicas that had fallen behind
      */
-    public record LastKnown(ReplicaList leaders) implements Fallback {
+    public record LastKnown(ReplicaList leaders, boolean awaitsRepair) implements Fallback {
         @Override
         public Elected elect(LeaderChoice choice, ReplicaList replicas, ReplicaList complete) {
-            ReplicaList known = complete.isEmpty() ? leaders : ReplicaList.EMPTY;
-            ReplicaList allowed = choice.election() == Election.UNCLEAN ? known.union(replicas) : known;
+            boolean isUnclean = choice.election() == Election.UNCLEAN;
+            boolean mayReturn = awaitsRepair ? isUnclean : complete.isEmpty();
+            ReplicaList known = mayReturn ? leaders : ReplicaList.EMPTY;
+            ReplicaList allowed = isUnclean ? known.union(replicas) : known;
             ReplicaList able = allowed.filter(choice.acceptable());
             return able.isEmpty() ? Elected.NOBODY : new Elected(able.get(0), Elected.Proof.NONE);
         }

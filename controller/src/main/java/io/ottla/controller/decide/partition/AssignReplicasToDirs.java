@@ -115,7 +115,11 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Assignme
 
     /** The other replicas that have the most records, as far as the metadata tells. */
     private ReplicaList heirs(PartitionRegistration partition, NodesImage nodes) {
-        ReplicaList others = partition.replicas().filter(id -> nodes.broker(id) != null);
+        ReplicaList registered = partition.replicas().filter(id -> nodes.broker(id) != null);
+        // A failed log in the first place would make the others wait for its repair.
+        ReplicaList others = registered
+                .filter(id -> !partition.directoryOf(id).equals(DirectoryIds.LOST))
+                .union(registered);
         return Stream.of(
                         partition.lastKnownElr(),
                         partition.isr().union(partition.elr()),

@@ -362,6 +362,26 @@ final class AssignReplicasToDirsTest {
         assertThat(cluster.partition("u", 0).leader()).isEqualTo(1);
     }
 
+    @Test
+    void aFormerEligibleReplicaLeadsIfTheLastLeadersLogIsBeyondRepair() {
+        Uuid other = failLeaderAndRestartEligibleReplica();
+        restartWithoutCleanStop(1);
+
+        assign(new Uuid(55, 66), other, 0);
+        assign(FIRST, other, 0);
+
+        assertThat(cluster.partition("u", 0).leader()).isEqualTo(2);
+    }
+
+    @Test
+    void anUncleanElectionPrefersAFormerEligibleReplica() {
+        failLeaderAndRestartEligibleReplica();
+
+        cluster.accept(new ElectLeaders(ElectLeaders.Kind.UNCLEAN, Optional.empty()));
+
+        assertThat(cluster.partition("u", 0).leader()).isEqualTo(2);
+    }
+
     private void restartWithoutCleanStop(int broker) {
         cluster.accept(cluster.heartbeat(broker, true, false));
         cluster.sessions().expire(broker);
