@@ -19,6 +19,9 @@ final class QuorumAdvice {
     /** A usual start or election is over after this time. */
     private static final long PATIENCE_MS = 10_000;
 
+    private static final String FOR_OBSERVER = "This node gets no metadata, since no active controller answers. Most of"
+            + " the controllers must run and reach each other. With an authorizer, this node's user needs ClusterAction";
+
     private long dueMs = PATIENCE_MS;
     private Optional<String> last = Optional.empty();
 
@@ -28,13 +31,16 @@ final class QuorumAdvice {
         if (role instanceof Role.Leader || (role instanceof Role.Follower follower && follower.hasFetched())) {
             dueMs = steadyMs + PATIENCE_MS;
             last = Optional.empty();
-        } else if (steadyMs >= dueMs && quorum.voters().isVoter(core.self())) {
+        } else if (steadyMs >= dueMs) {
             dueMs = steadyMs + PATIENCE_MS;
-            String advice = core.abstention()
-                    .map(why -> forEmptyVoter(why, logEndOffset))
-                    .orElseGet(() -> forSurvivor(quorum));
+            String advice = quorum.voters().isVoter(core.self())
+                    ? "The metadata quorum has no leader. "
+                            + core.abstention()
+                                    .map(why -> forEmptyVoter(why, logEndOffset))
+                                    .orElseGet(() -> forSurvivor(quorum))
+                    : FOR_OBSERVER;
             if (!last.equals(Optional.of(advice))) {
-                LOG.warn("The metadata quorum has no leader. {}", advice);
+                LOG.warn("{}", advice);
                 last = Optional.of(advice);
             }
         }
