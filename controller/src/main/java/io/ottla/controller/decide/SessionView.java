@@ -16,6 +16,12 @@ public interface SessionView {
     /** True if the broker's session began under an earlier controller, and this one has not heard from it. */
     boolean isUnheard(int brokerId);
 
+    /** True if the node copies the metadata log from this controller. A broker does so before it registers. */
+    boolean fetchesMetadata(int nodeId, long nowMs);
+
+    /** The time at which this controller has unfenced an active broker, or else has taken over. */
+    long activeSinceMs(int brokerId);
+
     /**
      * The metadata offset that the broker must reach before it is unfenced; empty when the broker is not registered.
      * This is the offset of its registration. After a change of controller, it is the offset at which the new

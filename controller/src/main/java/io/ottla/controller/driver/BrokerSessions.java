@@ -32,6 +32,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     private final int ownId;
     private final ControllerSettings.Sessions settings;
+    private final Fetchers fetchers;
     private final ShortSessions shortSessions = new ShortSessions();
     private final ReportedLogs logs = new ReportedLogs();
     private final Map<Integer, Session> sessions = new TreeMap<>();
@@ -43,6 +44,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         private final long brokerEpoch;
         private final Set<Uuid> failedDirs = new HashSet<>();
         private long heardMs = NEVER;
+        private long activeSinceMs;
         private long metadataOffset = NOTHING_READ;
         private boolean fenced = true;
         private boolean isDoubted;
@@ -73,13 +75,20 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         }
     }
 
+    /** The nodes that copy the metadata log from this controller. */
+    @FunctionalInterface
+    public interface Fetchers {
+        boolean contains(int nodeId, long nowMs);
+    }
+
     /** A broker whose session has expired. */
     record Stale(int brokerId, long brokerEpoch, long silentMs) {}
 
     /** @param ownId the id of the broker in this process; -1 if there are other controllers */
-    public BrokerSessions(int ownId, ControllerSettings.Sessions settings) {
+    public BrokerSessions(int ownId, ControllerSettings.Sessions settings, Fetchers fetchers) {
         this.ownId = ownId;
         this.settings = settings;
+        this.fetchers = fetchers;
     }
 
     /**
@@ -95,6 +104,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
             session.fenced = broker.fenced();
             session.wantsShort = broker.wantsShortSession();
             session.isUnheard = true;
+            session.activeSinceMs = nowMs;
             session.inheritedAt = OptionalLong.of(image.applied().offset());
             if (!broker.fenced() && broker.id() != ownId) {
                 session.heardMs = nowMs;
@@ -127,6 +137,9 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         Session session = sessions.computeIfAbsent(heard.brokerId(), any -> new Session(heard.brokerEpoch()));
         session.heardMs = nowMs;
         session.metadataOffset = heard.metadataOffset();
+        if (session.fenced) {
+            session.activeSinceMs = nowMs;
+        }
         session.fenced = heard.fenced();
         session.isDoubted = false;
         session.isUnheard = false;
@@ -213,6 +226,16 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     @Override
+    public boolean fetchesMetadata(int nodeId, long nowMs) {
+        return fetchers.contains(nodeId, nowMs);
+    }
+
+    @Override
+    public long activeSinceMs(int brokerId) {
+        return sessions.get(brokerId).activeSinceMs;
+    }
+
+    @Override
     public OptionalLong registeredAt(int brokerId) {
         Long offset = registeredAt.get(brokerId);
         return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
@@ -289,6 +312,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         shortSessions.clockWasSet(byMs);
         logs.clockWasSet(byMs);
         for (Session session : sessions.values()) {
+            session.activeSinceMs += byMs;
             if (session.heardMs != NEVER) {
                 session.heardMs += byMs;
             }

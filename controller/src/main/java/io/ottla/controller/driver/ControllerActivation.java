@@ -53,7 +53,7 @@ final class ControllerActivation {
         ClusterImage committed = builder.visible();
         // A lone controller never fences the broker in its own process for late heartbeats. That broker is alive.
         int ownBroker = quorum.isAlone() ? settings.nodeId() : NO_BROKER;
-        BrokerSessions sessions = new BrokerSessions(ownBroker, settings.sessions());
+        BrokerSessions sessions = new BrokerSessions(ownBroker, settings.sessions(), quorum::isFollowedBy);
         MetadataMachine machine = new MetadataMachine(
                 log,
                 quorum,

@@ -229,6 +229,10 @@ final class Quorum {
                 && applied.offset() + 1 >= leaderCommitted.offset();
     }
 
+    boolean isFollowedBy(int nodeId, long nowMs) {
+        return core.isFollowedBy(nodeId, clock.at(nowMs));
+    }
+
     /** The silence of the leader before this node. Called once in each epoch that this node leads. */
     Optional<FormerLeader.Silence> takeFormerLeader(long nowMs) {
         return formerLeader.take(clock.at(nowMs));

@@ -75,6 +75,16 @@ public final class FakeSessions implements SessionView {
     }
 
     @Override
+    public boolean fetchesMetadata(int nodeId, long atMs) {
+        return false;
+    }
+
+    @Override
+    public long activeSinceMs(int brokerId) {
+        return nowMs;
+    }
+
+    @Override
     public OptionalLong registeredAt(int brokerId) {
         return optional(registeredAt.get(brokerId));
     }

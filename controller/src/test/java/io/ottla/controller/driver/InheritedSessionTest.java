@@ -16,7 +16,8 @@ final class InheritedSessionTest {
     private final ClusterImage image =
             DecidingCluster.latest().withBrokers(BROKER).image();
     private final long takenOverAt = image.applied().offset();
-    private final BrokerSessions sessions = new BrokerSessions(-1, new ControllerSettings.Sessions(9_000, true));
+    private final BrokerSessions sessions =
+            new BrokerSessions(-1, new ControllerSettings.Sessions(9_000, true), (id, atMs) -> false);
 
     InheritedSessionTest() {
         sessions.activate(image, 0);

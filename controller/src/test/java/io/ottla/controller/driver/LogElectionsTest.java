@@ -1,22 +1,27 @@
 package io.ottla.controller.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.decide.election.LogReport;
 import io.ottla.controller.decide.election.LogSummary;
 import io.ottla.controller.decide.election.Logs;
 import io.ottla.controller.decide.election.PartitionId;
+import io.ottla.controller.decide.partition.ElectLeaders;
 import io.ottla.controller.decide.partition.ReportLogs;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.FeatureRange;
 import io.ottla.controller.image.TopicImage;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,8 +30,10 @@ import org.junit.jupiter.api.Test;
 /** Tests that a running controller holds elections by logs, after a crash of itself and the brokers 2, 3 and 4. */
 final class LogElectionsTest {
     private static final int PARTITIONS = LogElections.PARTITIONS_MAX + 1;
+    private static final ElectLeaders BY_OPERATOR = new ElectLeaders(ElectLeaders.Kind.UNCLEAN, Optional.empty());
 
     private final Harness harness = new Harness(1);
+    private final List<Integer> started = new ArrayList<>();
 
     LogElectionsTest() throws IOException {
         harness.open();
@@ -34,6 +41,7 @@ final class LogElectionsTest {
         var topic = new CreateTopics.NewTopic("t", PARTITIONS, (short) 3, List.of(), Map.of());
         harness.call(new CreateTopics(List.of(topic), false));
         harness.killAndOpen();
+        started.clear();
     }
 
     @Test
@@ -48,8 +56,8 @@ final class LogElectionsTest {
 
     @Test
     void theWaitForABrokerThatWasNeverHeardEndsByItself() throws IOException {
-        start(2, 3);
         passSeconds(10);
+        start(2, 3);
         report(2, "0");
         report(3, "00");
 
@@ -57,6 +65,36 @@ final class LogElectionsTest {
         assertThat(harness.image().topics().counts().leaderless()).isEqualTo(PARTITIONS);
         passSeconds(1);
         assertThat(harness.image().topics().counts().ledBy(3)).isEqualTo(PARTITIONS);
+    }
+
+    @Test
+    void theOperatorsElectionIsRepeatedUntilADeadLeaderIsFenced() throws IOException {
+        start(2, 3);
+        assertThatThrownBy(() -> harness.call(BY_OPERATOR)).hasMessageContaining("NOT_CONTROLLER");
+        passSeconds(10);
+        assertThatThrownBy(() -> harness.call(BY_OPERATOR)).hasMessageContaining("NOT_CONTROLLER");
+        report(2, "0?");
+        report(3, "00?");
+
+        harness.call(BY_OPERATOR);
+
+        assertThat(harness.image().topics().counts().ledBy(3)).isEqualTo(PARTITIONS);
+    }
+
+    @Test
+    void theOperatorIsToldOfReplicasThatNeverReport() throws IOException {
+        start(2, 3);
+        passSeconds(20);
+
+        ApiError error = harness.call(BY_OPERATOR)
+                .getFirst()
+                .partitions()
+                .getFirst()
+                .error()
+                .orElseThrow();
+
+        assertThat(error.code()).isEqualTo(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
+        assertThat(error.message()).contains("[2, 3]");
     }
 
     private void start(int... brokers) throws IOException {
@@ -74,6 +112,7 @@ final class LogElectionsTest {
                     plain.logDirs(),
                     OptionalLong.empty()));
             heartbeat(id);
+            started.add(id);
         }
     }
 
@@ -90,8 +129,9 @@ final class LogElectionsTest {
 
     private void passSeconds(int seconds) throws IOException {
         for (int second = 0; second < seconds; second++) {
-            heartbeat(2);
-            heartbeat(3);
+            for (int broker : started) {
+                heartbeat(broker);
+            }
             harness.nowMs += 1_000;
             runWhatIsDue();
         }

@@ -27,7 +27,7 @@ import java.util.Optional;
  *
  * @param minIsr {@code min.insync.replicas}, capped at the number of replicas
  * @param logs the reports of the replicas that can lead now, in the order of the replicas
- * @param waitedMs the time since the last of these reports
+ * @param waitedMs the time since the last of these replicas began to wait
  */
 public record Ballot(
         PartitionRegistration partition, int minIsr, List<LogSummary> logs, Missing missing, long waitedMs) {

@@ -29,13 +29,24 @@ record Ballots(DecisionInput input, PartitionUpdates updates) {
                 .toList();
         List<LogSummary> logs =
                 entries.stream().map(entry -> entry.report().log()).toList();
-        long lastMs =
-                entries.stream().mapToLong(ReportedLogs.Entry::arrivedMs).max().orElse(input.nowMs());
+        Ballot.Missing missing = missing(id, partition, logs);
+        long lastMs = entries.stream()
+                .mapToLong(entry -> waitsSinceMs(entry, missing))
+                .max()
+                .orElse(input.nowMs());
         int minIsr = Math.min(
                 updates.minIsr(image.topics().topic(id.topicId())),
                 partition.replicas().size());
-        return Optional.of(
-                new Ballot(partition, minIsr, logs, missing(id, partition, logs), Math.max(0, input.nowMs() - lastMs)));
+        return Optional.of(new Ballot(partition, minIsr, logs, missing, Math.max(0, input.nowMs() - lastMs)));
+    }
+
+    /** After a crash of all nodes, a dead broker leads until its session ends. That time is part of the wait for it. */
+    private long waitsSinceMs(ReportedLogs.Entry entry, Ballot.Missing missing) {
+        return missing.wentWithReporter()
+                ? Math.min(
+                        entry.arrivedMs(),
+                        input.sessions().activeSinceMs(entry.report().log().replica()))
+                : entry.arrivedMs();
     }
 
     /** The only target of a reassignment has never been in sync. It is awaited only if it runs. */
@@ -58,8 +69,11 @@ record Ballots(DecisionInput input, PartitionUpdates updates) {
         return input.image().nodes().isOnline(replica, partition.directoryOf(replica));
     }
 
-    /** A broker that opens its logs is fenced, but sends heartbeats. */
+    /** A starting broker only fetches the metadata until its logs are open. It then registers, and is fenced at first. */
     private boolean runs(int brokerId) {
+        if (input.sessions().isUnheard(brokerId) && input.sessions().fetchesMetadata(brokerId, input.nowMs())) {
+            return true;
+        }
         BrokerRegistration broker = input.image().nodes().broker(brokerId);
         return !broker.inControlledShutdown()
                 && (!broker.fenced() || input.sessions().isValid(brokerId, broker.epoch(), input.nowMs()));

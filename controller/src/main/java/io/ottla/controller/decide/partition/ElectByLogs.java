@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record ElectByLogs(List<PartitionId> partitions) implements Command<List<ElectByLogs.Waiting>> {
 
-    /** @param waitedMs the time since the partition's last report */
+    /** @param waitedMs as in {@link Ballot} */
     public record Waiting(TopicPartition name, ReplicaList awaited, long waitedMs) {}
 
     public ElectByLogs {

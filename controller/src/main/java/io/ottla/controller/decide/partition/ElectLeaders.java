@@ -9,7 +9,9 @@ import io.ottla.controller.decide.election.Ballot;
 import io.ottla.controller.decide.election.Elected;
 import io.ottla.controller.decide.election.Election;
 import io.ottla.controller.decide.election.PartitionId;
+import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.ReplicaList;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
@@ -26,7 +28,10 @@ public record ElectLeaders(Kind kind, Optional<List<Wanted>> wanted) implements 
     /** Brokers repeat a client's request after this error, so the client just waits. */
     private static final ApiError REPORTS_DUE = new ApiError(
             ErrorCode.NOT_CONTROLLER,
-            "Some running replicas have not reported their logs yet. Try again in a few seconds.");
+            "Some replicas have not reported to the controller yet. Try again in a few seconds.");
+
+    /** The time that a broker gets for its first reports. It includes the session of a dead leader. */
+    private static final long REPORT_PATIENCE_MS = 15_000;
 
     /** The replicas that may become leader. */
     public enum Kind {
@@ -81,7 +86,7 @@ public record ElectLeaders(Kind kind, Optional<List<Wanted>> wanted) implements 
     private Outcome electWhereNeeded(TopicImage topic, Ballots ballots) {
         List<Result> results = new ArrayList<>();
         topic.partitions().forEach((id, partition) -> {
-            if (isNeeded(partition)) {
+            if (isNeeded(partition, ballots.input())) {
                 results.add(new Result(id, elect(topic, id, ballots)));
             }
         });
@@ -95,7 +100,7 @@ public record ElectLeaders(Kind kind, Optional<List<Wanted>> wanted) implements 
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "The partition " + topic.name() + "-" + id + " does not exist.");
         }
-        if (!isNeeded(partition)) {
+        if (!isNeeded(partition, ballots.input())) {
             return error(ErrorCode.ELECTION_NOT_NEEDED, null);
         }
         return switch (kind) {
@@ -108,24 +113,45 @@ public record ElectLeaders(Kind kind, Optional<List<Wanted>> wanted) implements 
     }
 
     private static Optional<ApiError> electUncleanly(TopicImage topic, int id, Ballots ballots) {
+        if (mayHaveDeadLeader(topic.partition(id), ballots.input())) {
+            return Optional.of(REPORTS_DUE);
+        }
         Optional<Ballot> ballot = ballots.of(new PartitionId(topic.id(), id));
-        if (ballot.isEmpty()
-                || Ballot.candidates(
-                                topic.partition(id), ballots.input().image().nodes())
-                        .isEmpty()) {
+        ReplicaList candidates =
+                Ballot.candidates(topic.partition(id), ballots.input().image().nodes());
+        if (ballot.isEmpty() || candidates.isEmpty()) {
             return ballots.updates().elect(topic, id, Election.UNCLEAN)
                     ? Optional.empty()
                     : error(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, null);
+        }
+        if (ballot.get().logs().isEmpty() && areOverdue(candidates, ballots.input())) {
+            return error(
+                    ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
+                    "The brokers " + candidates + " run, but have not reported their logs of this partition. Try again,"
+                            + " and then look for errors in their output.");
         }
         Optional<Elected> winner = ballot.get().result(Election.UNCLEAN);
         winner.ifPresent(elected -> ballots.updates().install(topic, id, elected));
         return winner.isPresent() ? Optional.empty() : Optional.of(REPORTS_DUE);
     }
 
-    private boolean isNeeded(PartitionRegistration partition) {
+    private static boolean areOverdue(ReplicaList brokers, DecisionInput input) {
+        return brokers.filter(id -> input.nowMs() - input.sessions().activeSinceMs(id) < REPORT_PATIENCE_MS)
+                .isEmpty();
+    }
+
+    /** Tells if the leader lives on a session from an earlier controller. A heartbeat or a fence soon ends the doubt. */
+    private static boolean mayHaveDeadLeader(PartitionRegistration partition, DecisionInput input) {
+        BrokerRegistration leader = input.image().nodes().broker(partition.leader());
+        return leader != null
+                && input.sessions().isUnheard(leader.id())
+                && input.sessions().isValid(leader.id(), leader.epoch(), input.nowMs());
+    }
+
+    private boolean isNeeded(PartitionRegistration partition, DecisionInput input) {
         return switch (kind) {
             case PREFERRED -> !partition.isLedByPreferred();
-            case UNCLEAN -> !partition.hasLeader();
+            case UNCLEAN -> !partition.hasLeader() || mayHaveDeadLeader(partition, input);
         };
     }
 
