@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
 
 /**
  * The format of the checkpoint files for offsets and leader epochs: a version, the number of entries, and one line for
@@ -18,9 +19,13 @@ import java.util.regex.Pattern;
  *   orders 0 4711
  *   orders 1 815
  * </pre>
+ *
+ * <p>The last entry may be a seal, such as {@code #crc32c 0 3808858755}, with the checksum of the others. Kafka takes it
+ * for the offset of an unknown partition, and leaves it out when it writes the file. So a seal is never out of date.
  */
 public final class CheckpointText {
     private static final String VERSION = "0";
+    private static final String SEAL = "#crc32c 0 ";
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
     private CheckpointText() {}
@@ -55,6 +60,17 @@ public final class CheckpointText {
                     .append(offset)
                     .append('\n');
             count++;
+        }
+
+        /** Adds the checksum of the entries so far. Only for files with entries for partitions. */
+        public void seal() {
+            add(sealOfEntries());
+        }
+
+        private String sealOfEntries() {
+            CRC32C crc = new CRC32C();
+            crc.update(text.toString().getBytes(StandardCharsets.UTF_8));
+            return SEAL + crc.getValue();
         }
 
         public ByteBuffer content() {
@@ -94,6 +110,18 @@ public final class CheckpointText {
         if (!lines.get(1).equals(Integer.toString(entries.size()))) {
             throw new IOException("it claims to have " + lines.get(1) + " entries, but has " + entries.size());
         }
+        if (lines.getLast().startsWith(SEAL)) {
+            checkSeal(lines.subList(2, lines.size() - 1), lines.getLast());
+            entries.removeLast();
+        }
         return entries;
+    }
+
+    private static void checkSeal(List<String> entries, String seal) throws IOException {
+        Lines sealed = new Lines();
+        entries.forEach(sealed::add);
+        if (!sealed.sealOfEntries().equals(seal)) {
+            throw new IOException("its entries do not fit the checksum in its last line");
+        }
     }
 }

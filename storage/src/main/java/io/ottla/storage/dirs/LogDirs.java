@@ -4,7 +4,6 @@ import static io.ottla.storage.dirs.FolderContent.folderOf;
 
 import io.ottla.storage.Moment;
 import io.ottla.storage.TopicPartition;
-import io.ottla.storage.checkpoint.CheckpointText;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.log.LogConfig;
@@ -207,11 +206,13 @@ public final class LogDirs implements AutoCloseable {
         if (!placement.isOutdated(checkpoint, dir)) {
             return;
         }
-        CheckpointText.Lines lines = new CheckpointText.Lines();
-        placement.forEachOffset(
-                checkpoint, dir, (partition, offset) -> lines.add(partition.topic(), partition.partition(), offset));
-        dir.write(checkpoint, lines.content());
+        dir.write(checkpoint, placement.contentOf(checkpoint, dir));
         placement.noteWritten(checkpoint, dir);
+    }
+
+    /** Gives the stored log starts a checksum. A wrong start of a leader would delete records on all replicas. */
+    public void sealLogStarts() {
+        placement.sealLogStarts();
     }
 
     /** The unfinished deletions from before this broker's restart. They are due now. */

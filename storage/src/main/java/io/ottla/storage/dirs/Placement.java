@@ -1,6 +1,8 @@
 package io.ottla.storage.dirs;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.checkpoint.CheckpointText;
+import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +32,8 @@ final class Placement {
      */
     private final Map<OffsetCheckpoint, Map<LogDir, Set<TopicPartition>>> overstated =
             new EnumMap<>(OffsetCheckpoint.class);
+
+    private boolean sealsLogStarts;
 
     Placement() {
         for (OffsetCheckpoint checkpoint : OffsetCheckpoint.values()) {
@@ -162,6 +166,21 @@ final class Placement {
 
     boolean isOutdated(OffsetCheckpoint checkpoint, LogDir dir) {
         return outdated.get(checkpoint).contains(dir);
+    }
+
+    void sealLogStarts() {
+        sealsLogStarts = true;
+    }
+
+    /** The content that a folder's checkpoint file should have. */
+    ByteBuffer contentOf(OffsetCheckpoint checkpoint, LogDir dir) {
+        CheckpointText.Lines lines = new CheckpointText.Lines();
+        forEachOffset(
+                checkpoint, dir, (partition, offset) -> lines.add(partition.topic(), partition.partition(), offset));
+        if (sealsLogStarts && checkpoint == OffsetCheckpoint.LOG_START_OFFSET) {
+            lines.seal();
+        }
+        return lines.content();
     }
 
     /** Notes that a folder's checkpoint file is up to date. */

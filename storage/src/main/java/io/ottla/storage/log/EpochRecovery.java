@@ -146,7 +146,7 @@ final class EpochRecovery {
         // start again.
         boolean incomplete =
                 logEndOffset > firstOffset && epochs.epochForOffset(firstOffset).isEmpty();
-        if (fileLost || incomplete) {
+        if (fileLost || incomplete || isContradicted(segments, firstOffset, logEndOffset)) {
             changed = true;
             rereadFrom(0);
             for (LogSegment segment : segments.all()) {
@@ -157,5 +157,14 @@ final class EpochRecovery {
         restoreInGap(Integer.MAX_VALUE, logEndOffset);
         changed |= epochs.truncateFromEnd(logEndOffset);
         changed |= epochs.truncateFromStart(checkpointedStart);
+    }
+
+    private boolean isContradicted(Segments segments, long firstOffset, long logEndOffset) throws IOException {
+        boolean isWrong = losses.hasOtherReplicas()
+                && new EpochProbe(epochs, segments, firstOffset, logEndOffset).findsWrongEntry();
+        if (isWrong) {
+            LOG.warn("Rebuilding {} from the log: its entries do not fit the batches", file);
+        }
+        return isWrong;
     }
 }

@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
  *       them.
  *   <li>A transaction marker before the recovery point ends its transaction even if the marker is damaged. The
  *       transaction then counts as committed, unless the transaction index lists it as aborted.
- *   <li>After the recovery point, the log ends at the first damaged batch.
+ *   <li>After the recovery point, the log ends at the first damaged batch. A replica whose process was only killed
+ *       keeps the later batches, since the other replicas may be damaged there.
  * </ul>
  *
  * <p>An instance recovers one folder. Any thread may run it, and then hands the result to the log's owner.
@@ -202,6 +203,7 @@ public final class LogRecovery {
         int indexEntries = segment.offsetEntries();
         SegmentEnd end = segment.recover(
                 flushedOffset(flushed, last),
+                losses.keptAllWrites() ? Long.MAX_VALUE : flushedOffset(flushed, last),
                 flushed && !last ? segments.get(index + 1).baseOffset() : Long.MAX_VALUE,
                 request.config().segments().indexIntervalBytes(),
                 blockFor(segment),
@@ -276,7 +278,7 @@ public final class LogRecovery {
      */
     private void settleEndOf(int index, SegmentEnd end, boolean flushed) throws IOException {
         LogSegment segment = segments.get(index);
-        boolean isEndOfLog = !flushed && end.nextOffset() >= request.flushedEndOffset();
+        boolean isEndOfLog = !flushed && end.nextOffset() >= request.flushedEndOffset() && !losses.keptAllOf(segment);
         if (isEndOfLog) {
             takeOutFrom(index + 1);
         }

@@ -127,6 +127,15 @@ final class LogState {
         return index + 1 < segments.count() ? segments.get(index + 1).baseOffset() : logEndOffset;
     }
 
+    /** The first offset of the log that lies in a segment with stored bytes, or in the last segment. */
+    long firstStoredOffset() {
+        int index = Math.max(0, segments.floor(logStartOffset));
+        while (index < segments.count() - 1 && !segments.get(index).hasStoredBytes()) {
+            index++;
+        }
+        return Math.max(logStartOffset, segments.get(index).baseOffset());
+    }
+
     void noteNamesChanged() {
         namesChanged = true;
         changed = true;

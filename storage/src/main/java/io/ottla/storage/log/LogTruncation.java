@@ -3,17 +3,23 @@ package io.ottla.storage.log;
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.retention.Retention;
+import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Removes records from a log, at its start or at its end. Appended batches stay in memory until they are written. They
  * must be written or discarded before any call except {@link #startAt}. Used by one {@link PartitionLog}.
  */
 final class LogTruncation {
+    private static final Logger LOG = LoggerFactory.getLogger(LogTruncation.class);
+
     private final LogState log;
     private final LogFlusher flusher;
 
@@ -28,6 +34,33 @@ final class LogTruncation {
      */
     int superfluousSegments(long nowMs) throws IOException {
         Retention retention = log.config.cleanup().deletes() ? log.config.retention() : Retention.FOREVER;
+        int count = count(retention, nowMs);
+        return count > 0 && log.health.isWatched() ? confirmed(count, retention, nowMs) : count;
+    }
+
+    /**
+     * Checks the segments that would go only for their age. Followers take over the log's start, so a fault of this
+     * disk would delete records on all replicas.
+     */
+    private int confirmed(int count, Retention retention, long nowMs) throws IOException {
+        int atAnyAge = count(new Retention(-1, retention.retentionBytes()), nowMs);
+        for (int i = atAnyAge; i < count; i++) {
+            try {
+                log.segments.get(i).confirmNewest(log.endOfSegment(i), nowMs);
+            } catch (NoSuchFileException | CorruptLogException unreadable) {
+                LOG.debug("The time index alone tells the age of a segment of {}", log.partition, unreadable);
+            }
+        }
+        int expired = count(retention, nowMs);
+        // Missing records may be as young as the segment after them.
+        boolean endsInHole = expired > atAnyAge
+                && expired < log.segments.count()
+                && log.segments.get(expired).sizeBytes() > 0
+                && log.health.damage().stream().anyMatch(range -> range.contains(log.endOfSegment(expired - 1) - 1));
+        return endsInHole ? expired - 1 : expired;
+    }
+
+    private int count(Retention retention, long nowMs) throws IOException {
         return retention.count(
                 log.segments.all(),
                 new Retention.Bounds(log.logStartOffset, log.highWatermark, log.logEndOffset),

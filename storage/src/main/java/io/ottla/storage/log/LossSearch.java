@@ -128,6 +128,20 @@ final class LossSearch {
                 && request.checkpoint().cleanedOffset().isEmpty();
     }
 
+    boolean hasOtherReplicas() {
+        return expected.isPresent();
+    }
+
+    /** True if a bad batch before a good one is damage, even if it was not flushed. */
+    boolean keptAllWrites() {
+        return expected.isPresent() && expected.get().keptAllWrites();
+    }
+
+    /** True if the segment was closed and still has its size, so that a bad batch at its end is damage. */
+    boolean keptAllOf(LogSegment segment) {
+        return keptAllWrites() && segment.sizeBytes() == listed.getOrDefault(segment.baseOffset(), -1);
+    }
+
     void trustAtMost(LogTrust limit) {
         health.mark(health.trust().atMost(limit));
     }

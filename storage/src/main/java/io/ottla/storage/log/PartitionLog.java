@@ -134,6 +134,11 @@ public final class PartitionLog {
         return log.logStartOffset;
     }
 
+    /** The log's start. If a damaged log has lost its oldest segments, the offset after them. */
+    public long firstStoredOffset() {
+        return log.health.isDamaged() ? log.firstStoredOffset() : log.logStartOffset;
+    }
+
     /** The end of the written log. Staged batches do not count. */
     public long logEndOffset() {
         return log.logEndOffset;

@@ -49,6 +49,16 @@ final class BatchFinder {
         return Optional.of(new BatchPlace(scan.position(), scan.endPosition(), batch.baseOffset(), batch.lastOffset()));
     }
 
+    /** A copy of the header of the batch that includes {@code offset}; empty in a gap, and in damage. */
+    Optional<RecordBatch> headerAt(long offset, int sizeBytes) throws IOException {
+        BatchScan scan = log.pool().scan();
+        boolean found = start(scan, offset, sizeBytes);
+        while (found && scan.batch().lastOffset() < offset) {
+            found = scan.advance();
+        }
+        return found && scan.batch().baseOffset() <= offset ? Optional.of(scan.copyOfBatch()) : Optional.empty();
+    }
+
     /** The offset after the last batch. */
     long nextOffset(int sizeBytes) throws IOException {
         BatchScan scan = log.pool().scan();

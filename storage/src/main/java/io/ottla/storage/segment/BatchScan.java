@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
  *   <li>Of flushed batches, the scan normally reads only the headers. It also checks the CRC of control batches, and of
  *       batches whose offsets are out of order. It skips damaged bytes, and {@link #damage} describes the damage.
  *   <li>Batches that may be unflushed are checked whole. The scan ends at the first one that is incomplete, damaged or
- *       out of order.
+ *       out of order, unless all writes were kept.
  * </ul>
  *
  * <pre>{@code
@@ -60,12 +60,13 @@ final class BatchScan {
      *
      * @param firstOffset no batch begins before this offset
      * @param flushedOffset batches that end before this offset were flushed
+     * @param keptOffset no write before this offset was lost, so the scan goes on after damage. At least {@code flushedOffset}
      * @param endOffset no batch ends after this offset
      */
-    record Bounds(long firstOffset, long flushedOffset, long endOffset) {
+    record Bounds(long firstOffset, long flushedOffset, long keptOffset, long endOffset) {
         /** The bounds of a file with trusted content. The content was flushed, or is still in the page cache. */
         static Bounds ofFlushed(long firstOffset) {
-            return new Bounds(firstOffset, Long.MAX_VALUE, Long.MAX_VALUE);
+            return new Bounds(firstOffset, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
         }
     }
 
@@ -124,12 +125,12 @@ final class BatchScan {
         return true;
     }
 
-    /** Skips damaged bytes. Returns false if no flushed batch follows; the scan then ends. */
+    /** Skips damaged bytes. Returns false if no kept batch follows; the scan then ends. */
     private boolean passOver() throws IOException {
-        if (nextOffset >= bounds.flushedOffset()) {
+        if (nextOffset >= bounds.keptOffset()) {
             return false;
         }
-        long offsetMax = Math.min(bounds.flushedOffset(), bounds.firstOffset() + Integer.MAX_VALUE);
+        long offsetMax = Math.min(bounds.keptOffset(), bounds.firstOffset() + Integer.MAX_VALUE);
         long good = new NextGoodBatch(file, sizeBytes, nextOffset, offsetMax).after(position);
         position = Math.max(position, good);
         return good >= 0;
@@ -216,6 +217,11 @@ final class BatchScan {
      */
     RecordBatch batch() {
         return batch;
+    }
+
+    /** A copy of {@link #batch}. */
+    RecordBatch copyOfBatch() {
+        return RecordBatch.at(ByteBuffer.wrap(header.array().clone()), 0);
     }
 
     /** The position of the current batch. After the last batch, the position where it ends. */

@@ -229,6 +229,11 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         return batches().find(offset, timestamp, sizeBytes);
     }
 
+    /** The header of the batch that includes {@code offset}; empty in a gap, and in damage. */
+    public Optional<RecordBatch> headerAt(long offset) throws IOException {
+        return batches().headerAt(offset, sizeBytes);
+    }
+
     /** The position of the batch that {@link #find} finds; the end of the segment when there is none. */
     public int positionOf(long offset) throws IOException {
         return find(offset).map(BatchPlace::position).orElse(sizeBytes);
@@ -262,6 +267,31 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     public long newestMs() throws IOException {
         long largest = maxTimestamp();
         return largest >= 0 ? largest : log.pool().disk().stat(log.path()).modifiedMs();
+    }
+
+    /**
+     * Corrects {@link #newestMs} if the time index is damaged or has lost its end. Reads the batch that the index names,
+     * and the last one.
+     *
+     * @param endOffset the offset at which the segment ends
+     * @param nowMs a later timestamp is ignored, since it may be damaged itself
+     */
+    public void confirmNewest(long endOffset, long nowMs) throws IOException {
+        for (long offset : List.of(maxTimestampOffset(), endOffset - 1)) {
+            Optional<RecordBatch> batch = headerAt(offset);
+            if (batch.isPresent() && batch.get().maxTimestamp() <= nowMs) {
+                indexes.noteTimestamp(batch.get());
+            }
+        }
+    }
+
+    /** False if the {@code .log} file is empty, or was deleted from outside. */
+    public boolean hasStoredBytes() {
+        try {
+            return sizeBytes > 0 && log.pool().disk().exists(log.path());
+        } catch (IOException unknown) {
+            return true;
+        }
     }
 
     /**
@@ -317,17 +347,23 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
      * Reads the whole segment and rebuilds its index files. Bytes after the last good batch stay in the file. If the
      * log ends with this segment, the caller cuts them off with {@link #cutOff}.
      *
-     * @param flushedOffset batches that end before this offset were flushed, and damaged ones are skipped. Other
-     *     batches may be unflushed, so recovery ends at the first damaged one
+     * @param flushedOffset batches that end before this offset were flushed. The others are checked whole
+     * @param keptOffset damaged batches before this offset are skipped. Later writes may be lost, so recovery ends at the
+     *     first damaged one
      * @param endOffset no batch of this segment ends after this offset
      * @param block memory to read through
      * @param visitor is shown the header of each good batch, and may call {@link #noteAborted}
      */
     public SegmentEnd recover(
-            long flushedOffset, long endOffset, int indexIntervalBytes, ByteBuffer block, BatchVisitor visitor)
+            long flushedOffset,
+            long keptOffset,
+            long endOffset,
+            int indexIntervalBytes,
+            ByteBuffer block,
+            BatchVisitor visitor)
             throws IOException {
         firstTimestamp = UNKNOWN;
-        BatchScan.Bounds bounds = new BatchScan.Bounds(baseOffset, flushedOffset, endOffset);
+        BatchScan.Bounds bounds = new BatchScan.Bounds(baseOffset, flushedOffset, keptOffset, endOffset);
         return new SegmentRecovery(this, log, indexes).run(bounds, indexIntervalBytes, block, visitor);
     }
 

@@ -58,7 +58,7 @@ public final class SegmentCheck {
         scan.start(
                 segment.file(),
                 segment.sizeBytes(),
-                new BatchScan.Bounds(segment.baseOffset(), NOTHING_FLUSHED, expected.endOffset()));
+                new BatchScan.Bounds(segment.baseOffset(), NOTHING_FLUSHED, NOTHING_FLUSHED, expected.endOffset()));
         scan.skipTo(first.position(), first.lastOffset());
         long nextOffset = Math.min(fromOffset, first.baseOffset());
         long offsetAtMark = nextOffset;

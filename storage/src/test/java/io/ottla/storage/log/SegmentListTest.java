@@ -102,7 +102,7 @@ class SegmentListTest {
                 checkpoint,
                 false,
                 bed.nowMs);
-        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, 0, ExpectedLog.Evidence.SEGMENT_LIST);
+        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, 0, 0, ExpectedLog.Evidence.SEGMENT_LIST, false);
         return LogRecovery.recover(bed.disk, request, Optional.of(expected))
                 .health()
                 .damage();

@@ -9,6 +9,7 @@ import io.ottla.storage.log.PartitionLog;
  * @param leaderEpoch the newest leader epoch that the follower knows
  * @param offset the offset after the last record in the log
  * @param lastEpoch the newest leader epoch in the log, or {@link #NO_EPOCH}
+ * @param logStartOffset the follower has no records before this offset, since they were deleted or lost
  */
 record FetchPosition(int leaderEpoch, long offset, int lastEpoch, long logStartOffset) {
     static final int NO_EPOCH = -1;
@@ -19,6 +20,6 @@ record FetchPosition(int leaderEpoch, long offset, int lastEpoch, long logStartO
                 partition.leadership().epoch(),
                 log.logEndOffset(),
                 log.epochs().latest().orElse(NO_EPOCH),
-                log.logStartOffset());
+                log.firstStoredOffset());
     }
 }

@@ -51,7 +51,7 @@ public record TrialReads(
                 .partition(partition.name().partition())
                 .currentLeaderEpoch(leaderEpoch)
                 .fetchOffset(offset)
-                .logStartOffset(partition.log().logStartOffset())
+                .logStartOffset(partition.log().firstStoredOffset())
                 .partitionMaxBytes(settings.partitionMaxBytes());
         FetchRequest request = new FetchRequest()
                 .maxBytes(settings.responseMaxBytes())

@@ -53,6 +53,7 @@ final class StartupTrust {
             return;
         }
         ledgers.begin(view);
+        dirs.sealLogStarts();
         // While a folder is offline, it may have the missing logs. They are not created, and no stop counts as clean.
         if (dirs.offline().isEmpty()) {
             markMissing(view);
@@ -94,7 +95,8 @@ final class StartupTrust {
                 condition,
                 log.highWatermark(),
                 partition.leaderEpoch(),
-                folder.lastRun().evidenceFor(log)));
+                folder.lastRun().evidenceFor(log),
+                folder.lastRun() == LastRun.KILLED));
     }
 
     private Folder read(LogDir dir, ClusterView view) {

@@ -6,6 +6,7 @@ import io.ottla.broker.data.replica.InSyncChange;
 import io.ottla.broker.data.replica.InSyncChanges;
 import io.ottla.broker.data.replica.Replication;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,12 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the followers of a shard's partitions. This broker leads these partitions, and other brokers copy them. Asks
  * the controller to change the in-sync replicas when a follower catches up or lags. Owned by the shard.
  */
 public final class ReplicatedPartitions {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPartitions.class);
+
     private final PartitionTable table;
     private final Set<Partition> led = new LinkedHashSet<>();
     /** Null until the broker can reach the controller. */
@@ -72,6 +77,24 @@ public final class ReplicatedPartitions {
                 .ifPresent(change -> ask(partition, change, turn));
         boolean startChanges = replication.noteLogStart(follower, startOffset);
         if (partition.advance(turn.steadyMs()) || startChanges) {
+            table.touch(partition, turn);
+        }
+        if (partition.log().health().isDamaged()) {
+            giveUpLostStart(partition, turn);
+        }
+    }
+
+    /** Moves the log's start past the oldest segments if all replicas lack them. Operators free disks in this way. */
+    private void giveUpLostStart(Partition partition, ShardTurn turn) {
+        PartitionLog log = partition.log();
+        long before = log.logStartOffset();
+        long start = Math.min(partition.replication().firstOffsetOfFollowers(), log.firstStoredOffset());
+        if (start > before && log.advanceLogStartOffset(start)) {
+            LOG.warn(
+                    "{} now begins at offset {}: the segments from offset {} on are missing on all replicas",
+                    partition,
+                    start,
+                    before);
             table.touch(partition, turn);
         }
     }

@@ -165,6 +165,11 @@ public final class Replication {
         return lowest;
     }
 
+    /** The offset below which no follower has records, live or not. Negative until each has fetched in this epoch. */
+    public long firstOffsetOfFollowers() {
+        return followers.stream().mapToLong(Follower::logStartOffset).min().orElse(-1);
+    }
+
     /** The in-sync followers that can serve a consumer at {@code offset}. Those with the most records come first. */
     public List<Integer> followersWith(long offset) {
         return followers.stream()
