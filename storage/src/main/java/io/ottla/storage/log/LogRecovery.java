@@ -107,7 +107,7 @@ public final class LogRecovery {
             openSegments();
             deleteBeforeStart();
             producers.deleteStraySnapshots(segments);
-            inspection.checkIndexes(segments.all().subList(0, firstUnflushed()));
+            inspection.checkIndexes(segments.all().subList(0, firstUnflushed()), losses.abortedChecksums());
             if (request.cleanShutdown() && segments.count() > 0) {
                 readEndOffset = inspection.findEnd(segments.active());
             }

@@ -1,5 +1,6 @@
 package io.ottla.storage.log;
 
+import java.util.Map;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.LogSegment;
@@ -37,6 +38,7 @@ final class LossSearch {
     private final LogHealth health;
 
     private NavigableMap<Long, Integer> listed = Collections.emptyNavigableMap();
+    private Map<Long, Integer> abortedChecksums = Map.of();
     private NavigableSet<Long> vanished = Collections.emptyNavigableSet();
 
     /** @param expected empty for a log without other replicas */
@@ -51,7 +53,9 @@ final class LossSearch {
     /** Reads the list of segments. Deletes it if another broker, such as Kafka, may have changed the log since. */
     void takeList() throws IOException {
         if (evidence == ExpectedLog.Evidence.SEGMENT_LIST) {
-            listed = SegmentList.read(disk, request.folder());
+SegmentList list = SegmentList.read(disk, request.folder());
+ listed = list.sizes();
+ abortedChecksums = list.abortedChecksums();
         } else {
             disk.delete(request.folder().resolve(SegmentList.FILE_NAME));
             disk.forceDirectory(request.folder());
@@ -128,6 +132,10 @@ final class LossSearch {
                 && request.checkpoint().cleanedOffset().isEmpty();
     }
 
+    Map<Long, Integer> abortedChecksums() {
+ return abortedChecksums;
+}
+
     boolean hasOtherReplicas() {
         return expected.isPresent();
     }
@@ -163,7 +171,8 @@ final class LossSearch {
 
     /** True if the list of segments needs no update. */
     boolean isListed(Segments segments) {
-        return listed.equals(SegmentList.of(segments));
+        SegmentList due = SegmentList.of(segments);
+ return listed.equals(due.sizes()) && abortedChecksums.equals(due.abortedChecksums());
     }
 
     /** Compares the recovered log with the expected one, and returns all findings. */

@@ -432,6 +432,7 @@ public final class PartitionLog {
                 return Optional.empty();
             }
             log.segments.active().finish();
+            SegmentList.complete(log);
             log.snapshots.write(log.logEndOffset, log.producers.snapshot());
             if (!log.producers.isEmpty()) {
                 // An empty snapshot is not flushed. Losing it does no harm.

@@ -1,5 +1,6 @@
 package io.ottla.storage.log;
 
+import java.util.Map;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.CorruptLogException;
@@ -60,7 +61,7 @@ final class SegmentInspection {
                 entries(baseOffset, Kind.TIME_INDEX, IndexLayout.TIME.entrySize()),
                 has(baseOffset, Kind.TRANSACTION_INDEX)
                         ? entries(baseOffset, Kind.TRANSACTION_INDEX, AbortedTransaction.SIZE)
-                        : 0);
+                        : 0, 0);
         LogSegment segment = new LogSegment(files, request.folder(), facts, request.nowMs(), 0);
         for (Kind kind : List.of(Kind.OFFSET_INDEX, Kind.TIME_INDEX)) {
             if (!has(baseOffset, kind)) {
@@ -81,9 +82,18 @@ final class SegmentInspection {
         return Math.toIntExact(sizeBytes / entrySize);
     }
 
-    /** Finds index files that have lost all entries. They would make searches wrong or slow. */
-    void checkIndexes(List<LogSegment> flushed) throws IOException {
+    /**
+     * Finds index files that have lost all entries. They would make searches wrong or slow. Also finds transaction indexes
+     * that have changed, so that consumers would get aborted records.
+     *
+     * @param abortedChecksums from the {@link SegmentList}, by base offset
+     */
+    void checkIndexes(List<LogSegment> flushed, Map<Long, Integer> abortedChecksums) throws IOException {
         for (LogSegment segment : flushed) {
+            int checksum = segment.facts().abortedChecksum();
+            if (checksum != abortedChecksums.getOrDefault(segment.baseOffset(), checksum)) {
+                note(segment.baseOffset(), path(segment.baseOffset(), Kind.TRANSACTION_INDEX) + " is missing or has changed");
+            }
             boolean hasRecords = segment.sizeBytes() > 0;
             if (hasRecords && segment.timeEntries() == 0 && segment.firstTimestamp() >= 0) {
                 note(segment.baseOffset(), path(segment.baseOffset(), Kind.TIME_INDEX) + " is empty");

@@ -1,5 +1,6 @@
 package io.ottla.storage.segment;
 
+import java.util.zip.CRC32C;
 import java.nio.ByteBuffer;
 
 /**
@@ -32,6 +33,15 @@ public record AbortedTransaction(long producerId, long firstOffset, long lastOff
     /** True if the marker is at {@code from} or later, and before {@code to}. */
     boolean endsWithin(long from, long to) {
         return lastOffset >= from && lastOffset < to;
+    }
+
+    /** The CRC-32C of the entry. */
+    int checksum() {
+        ByteBuffer bytes = ByteBuffer.allocate(SIZE);
+        put(bytes);
+        CRC32C crc = new CRC32C();
+        crc.update(bytes.flip());
+        return (int) crc.getValue();
     }
 
     void put(ByteBuffer target) {

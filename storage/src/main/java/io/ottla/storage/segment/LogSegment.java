@@ -108,7 +108,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
                 sizeBytes,
                 indexes.offsets().inFile(),
                 indexes.times().inFile(),
-                indexes.abortedEntries());
+                indexes.abortedEntries(), indexes.abortedChecksum());
     }
 
     // Appending.

@@ -37,7 +37,7 @@ final class SegmentIndexes {
         this.times = new SparseIndex(log.sibling(Kind.TIME_INDEX), IndexLayout.TIME, facts.timeEntries());
         this.countedFrom = countedFrom(facts.sizeBytes());
         if (facts.abortedEntries() > 0) {
-            this.transactions = new TransactionIndex(log.sibling(Kind.TRANSACTION_INDEX), facts.abortedEntries());
+            this.transactions = new TransactionIndex(log.sibling(Kind.TRANSACTION_INDEX), facts.abortedEntries(), facts.abortedChecksum());
         }
     }
 
@@ -52,6 +52,10 @@ final class SegmentIndexes {
     int abortedEntries() {
         return transactions == null ? 0 : transactions.entries();
     }
+
+    int abortedChecksum() {
+ return transactions == null ? 0 : transactions.checksum();
+}
 
     void create() throws IOException {
         offsets.file().create();
@@ -96,7 +100,7 @@ final class SegmentIndexes {
 
     void noteAborted(AbortedTransaction transaction) throws IOException {
         if (transactions == null) {
-            transactions = new TransactionIndex(log.sibling(Kind.TRANSACTION_INDEX), 0);
+            transactions = new TransactionIndex(log.sibling(Kind.TRANSACTION_INDEX), 0, 0);
         }
         transactions.append(transaction);
     }
@@ -213,7 +217,7 @@ final class SegmentIndexes {
         offsets.clear();
         times.clear();
         List<AbortedTransaction> aborted = transactions == null ? List.of() : transactions.readable();
-        new TransactionIndex(transactionFile(), 0).clear();
+        new TransactionIndex(transactionFile(), 0, 0).clear();
         transactions = null;
         countedFrom = 0;
         maxTimestamp = UNKNOWN;

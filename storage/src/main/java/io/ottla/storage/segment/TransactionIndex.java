@@ -18,11 +18,14 @@ final class TransactionIndex {
 
     private final LogFile file;
     private int entries;
+    /** The sum of the entries' checksums. */
+    private int checksum;
 
     /** Opens the index in {@code file}; with 0 entries, the file need not exist. */
-    TransactionIndex(LogFile file, int entries) {
+    TransactionIndex(LogFile file, int entries, int checksum) {
         this.file = file;
         this.entries = entries;
+        this.checksum = checksum;
     }
 
     LogFile file() {
@@ -33,6 +36,10 @@ final class TransactionIndex {
         return entries;
     }
 
+    int checksum() {
+        return checksum;
+    }
+
     void append(AbortedTransaction transaction) throws IOException {
         if (entries == 0 && !file.exists()) {
             file.create();
@@ -41,6 +48,7 @@ final class TransactionIndex {
         transaction.put(block);
         file.write((long) entries * AbortedTransaction.SIZE, block.flip());
         entries++;
+        checksum += transaction.checksum();
     }
 
     /**
@@ -61,10 +69,12 @@ final class TransactionIndex {
     /** Removes the transactions whose markers are at {@code offset} or later. */
     void truncateTo(long offset) throws IOException {
         int[] kept = {0};
+        checksum = 0;
         forEach(transaction -> {
             boolean keep = transaction.lastOffset() < offset;
             if (keep) {
                 kept[0]++;
+ checksum += transaction.checksum();
             }
             return keep;
         });
@@ -79,6 +89,7 @@ final class TransactionIndex {
         file.close();
         file.pool().disk().delete(file.path());
         entries = 0;
+ checksum = 0;
     }
 
     /** The entries before the first one that is damaged. */
@@ -92,12 +103,14 @@ final class TransactionIndex {
         return found;
     }
 
-    /** The damage to the file; empty when there is none. */
+    /** Reads the file, and computes its checksum. Returns the damage; empty when none is visible. */
     Optional<String> defect(long baseOffset) throws IOException {
         String[] found = {null};
+ checksum = 0;
         try {
             forEach(transaction -> {
-                if (!transaction.canEndIn(baseOffset)) {
+checksum += transaction.checksum();
+ if (!transaction.canEndIn(baseOffset)) {
                     found[0] = file.path() + " has an impossible entry: " + transaction;
                 }
                 return found[0] == null;
