@@ -61,7 +61,7 @@ final class SourceCheck {
         isReading = true;
         reads.read(partition, offset, answer -> {
             isReading = false;
-            if (answer.isPresent() && absence.stage() == Absence.Stage.CHECKING) {
+            if (answer.isPresent()) {
                 delivered(offset, answer.get(), turn);
             }
         });
@@ -71,6 +71,9 @@ final class SourceCheck {
         if (answer.endOffset() > nextOffset) {
             nextOffset = answer.endOffset();
             absence.progressed(turn.steadyMs());
+        }
+        if (absence.stage() != Absence.Stage.CHECKING) {
+            return;
         }
         PartitionLog log = partition.log();
         long committedEnd = Math.clamp(answer.highWatermark(), log.highWatermark(), log.logEndOffset());

@@ -87,6 +87,10 @@ final class TroubledReplica {
         if (takesReports(view) && absence.step(now, turn.steadyMs())) {
             tools.news().moved(partition, before, absence, check.nextOffset(), turn);
             workOf(absence.stage(), now).run();
+            if (before == Stage.CHECKING && absence.stage() == Stage.RETURNING && now.isOut() && known.hasLeader()) {
+                // A damaged leader calls this replica back by leaving. The next check may meet that leader again, so this one asks its successor.
+                check.resume(turn);
+            }
         } else if (before == Stage.CHECKING) {
             check.resume(turn);
         } else if (before == Stage.SERVING && now.isInSync() && known.hasLeader()) {

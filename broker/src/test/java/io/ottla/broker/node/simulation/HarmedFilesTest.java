@@ -116,6 +116,23 @@ class HarmedFilesTest {
         });
     }
 
+    @Test
+    @Seeded(2)
+    void aConsumerGetsPastOldestSegmentsThatAreDeletedUnderAllReplicas(Seeds seeds) {
+        inClusters(seeds, () -> {
+            hosts.forEach(SimulatedHost::kill);
+            hosts.forEach(SimulatedHost::start);
+            cluster.run(5_000);
+            hosts.forEach(host -> segments(host).subList(0, 2).forEach(host.files()::delete));
+            cluster.clients().readAgain(records);
+
+            cluster.runUntil("the log begins later", 20_000, () -> logs().stream().anyMatch(log -> log.logStartOffset() > 0));
+            records.countSurvivors();
+            cluster.run(5_000);
+            assertThat(logs()).hasSameSizeAs(hosts).noneMatch(log -> log.health().isDamaged());
+        });
+    }
+
     /** The leader has started since it wrote the segment, so it has none of its files open. */
     private void underRunningLeader(Seeds seeds, BiConsumer<StoredFiles, Path> harm) {
         inClusters(seeds, () -> {
