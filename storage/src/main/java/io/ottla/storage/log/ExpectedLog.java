@@ -8,7 +8,8 @@ package io.ottla.storage.log;
  * @param leaderEpoch the partition's leader epoch in the metadata
  * @param keptAllWrites true if only the process has ended, so that unflushed records cannot be lost
  */
-public record ExpectedLog(LogCondition condition, long highWatermark, int leaderEpoch, Evidence evidence, boolean keptAllWrites) {
+public record ExpectedLog(
+        LogCondition condition, long highWatermark, int leaderEpoch, Evidence evidence, boolean keptAllWrites) {
     /** The source that tells which segments the log had. */
     public enum Evidence {
         /** The log's list of segments. The last broker has kept it up to date. */

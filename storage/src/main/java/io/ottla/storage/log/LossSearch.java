@@ -1,6 +1,5 @@
 package io.ottla.storage.log;
 
-import java.util.Map;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.segment.FilePool;
 import io.ottla.storage.segment.LogSegment;
@@ -10,6 +9,7 @@ import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -53,9 +53,9 @@ final class LossSearch {
     /** Reads the list of segments. Deletes it if another broker, such as Kafka, may have changed the log since. */
     void takeList() throws IOException {
         if (evidence == ExpectedLog.Evidence.SEGMENT_LIST) {
-SegmentList list = SegmentList.read(disk, request.folder());
- listed = list.sizes();
- abortedChecksums = list.abortedChecksums();
+            SegmentList list = SegmentList.read(disk, request.folder());
+            listed = list.sizes();
+            abortedChecksums = list.abortedChecksums();
         } else {
             disk.delete(request.folder().resolve(SegmentList.FILE_NAME));
             disk.forceDirectory(request.folder());
@@ -133,8 +133,8 @@ SegmentList list = SegmentList.read(disk, request.folder());
     }
 
     Map<Long, Integer> abortedChecksums() {
- return abortedChecksums;
-}
+        return abortedChecksums;
+    }
 
     boolean hasOtherReplicas() {
         return expected.isPresent();
@@ -172,7 +172,7 @@ SegmentList list = SegmentList.read(disk, request.folder());
     /** True if the list of segments needs no update. */
     boolean isListed(Segments segments) {
         SegmentList due = SegmentList.of(segments);
- return listed.equals(due.sizes()) && abortedChecksums.equals(due.abortedChecksums());
+        return listed.equals(due.sizes()) && abortedChecksums.equals(due.abortedChecksums());
     }
 
     /** Compares the recovered log with the expected one, and returns all findings. */

@@ -1,6 +1,5 @@
 package io.ottla.storage.log;
 
-import java.util.Map;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.CorruptLogException;
@@ -15,6 +14,7 @@ import io.ottla.storage.segment.SegmentFileName.Stage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -61,7 +61,8 @@ final class SegmentInspection {
                 entries(baseOffset, Kind.TIME_INDEX, IndexLayout.TIME.entrySize()),
                 has(baseOffset, Kind.TRANSACTION_INDEX)
                         ? entries(baseOffset, Kind.TRANSACTION_INDEX, AbortedTransaction.SIZE)
-                        : 0, 0);
+                        : 0,
+                0);
         LogSegment segment = new LogSegment(files, request.folder(), facts, request.nowMs(), 0);
         for (Kind kind : List.of(Kind.OFFSET_INDEX, Kind.TIME_INDEX)) {
             if (!has(baseOffset, kind)) {
@@ -92,7 +93,9 @@ final class SegmentInspection {
         for (LogSegment segment : flushed) {
             int checksum = segment.facts().abortedChecksum();
             if (checksum != abortedChecksums.getOrDefault(segment.baseOffset(), checksum)) {
-                note(segment.baseOffset(), path(segment.baseOffset(), Kind.TRANSACTION_INDEX) + " is missing or has changed");
+                note(
+                        segment.baseOffset(),
+                        path(segment.baseOffset(), Kind.TRANSACTION_INDEX) + " is missing or has changed");
             }
             boolean hasRecords = segment.sizeBytes() > 0;
             if (hasRecords && segment.timeEntries() == 0 && segment.firstTimestamp() >= 0) {

@@ -1,17 +1,17 @@
 package io.ottla.storage.log;
 
-import io.ottla.storage.segment.SegmentFacts;
-import io.ottla.storage.segment.LogSegment;
-import java.util.Map;
 import io.ottla.storage.checkpoint.SealedText;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.segment.LogSegment;
+import io.ottla.storage.segment.SegmentFacts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -39,8 +39,8 @@ record SegmentList(NavigableMap<Long, Integer> sizes, Map<Long, Integer> aborted
         for (List<String> words : AtomicFile.read(disk, folder.resolve(FILE_NAME))
                 .flatMap(SealedText::parse)
                 .orElse(List.of())) {
-Map<Long, Integer> values = words.getLast().equals(ABORTED) ? list.abortedChecksums : list.sizes;
- values.put(Long.parseLong(words.get(0)), Integer.parseInt(words.get(1)));
+            Map<Long, Integer> values = words.getLast().equals(ABORTED) ? list.abortedChecksums : list.sizes;
+            values.put(Long.parseLong(words.get(0)), Integer.parseInt(words.get(1)));
         }
         return list;
     }
@@ -53,11 +53,13 @@ Map<Long, Integer> values = words.getLast().equals(ABORTED) ? list.abortedChecks
             sizes.put(segments.active().baseOffset(), 0);
         }
         Map<Long, Integer> checksums = new TreeMap<>();
-for (LogSegment segment : segments.all()) {
-SegmentFacts facts = segment.facts();
-if (facts.abortedEntries() > 0) { checksums.put(facts.baseOffset(), facts.abortedChecksum()); }
-}
-return new SegmentList(sizes, checksums);
+        for (LogSegment segment : segments.all()) {
+            SegmentFacts facts = segment.facts();
+            if (facts.abortedEntries() > 0) {
+                checksums.put(facts.baseOffset(), facts.abortedChecksum());
+            }
+        }
+        return new SegmentList(sizes, checksums);
     }
 
     /** Deletes the list. Call this before a segment is removed or replaced. */
@@ -83,8 +85,8 @@ return new SegmentList(sizes, checksums);
         log.listedSegments = log.segments.count();
         List<String> lines = new ArrayList<>();
         SegmentList list = of(log.segments);
- list.sizes.forEach((baseOffset, sizeBytes) -> lines.add(baseOffset + " " + sizeBytes));
-list.abortedChecksums.forEach((baseOffset, checksum) -> lines.add(baseOffset + " " + checksum + " " + ABORTED));
+        list.sizes.forEach((baseOffset, sizeBytes) -> lines.add(baseOffset + " " + sizeBytes));
+        list.abortedChecksums.forEach((baseOffset, checksum) -> lines.add(baseOffset + " " + checksum + " " + ABORTED));
         if (!lines.isEmpty()) {
             Path path = log.folder.resolve(FILE_NAME);
             try (DiskFile file = log.environment.disk().open(path, Disk.Mode.CREATE)) {

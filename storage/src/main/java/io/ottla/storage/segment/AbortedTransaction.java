@@ -1,7 +1,7 @@
 package io.ottla.storage.segment;
 
-import java.util.zip.CRC32C;
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
 
 /**
  * An aborted transaction, as the transaction index stores it.

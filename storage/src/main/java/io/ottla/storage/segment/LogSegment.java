@@ -108,7 +108,8 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
                 sizeBytes,
                 indexes.offsets().inFile(),
                 indexes.times().inFile(),
-                indexes.abortedEntries(), indexes.abortedChecksum());
+                indexes.abortedEntries(),
+                indexes.abortedChecksum());
     }
 
     // Appending.

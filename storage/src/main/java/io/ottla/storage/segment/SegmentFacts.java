@@ -9,7 +9,8 @@ package io.ottla.storage.segment;
  * @param abortedEntries the number of entries in {@code .txnindex}
  * @param abortedChecksum the sum of the checksums of these entries
  */
-public record SegmentFacts(long baseOffset, int sizeBytes, int offsetEntries, int timeEntries, int abortedEntries, int abortedChecksum) {
+public record SegmentFacts(
+        long baseOffset, int sizeBytes, int offsetEntries, int timeEntries, int abortedEntries, int abortedChecksum) {
     /** The facts of a new segment. */
     public static SegmentFacts empty(long baseOffset) {
         return new SegmentFacts(baseOffset, 0, 0, 0, 0, 0);

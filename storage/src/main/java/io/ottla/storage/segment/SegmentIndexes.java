@@ -37,7 +37,8 @@ final class SegmentIndexes {
         this.times = new SparseIndex(log.sibling(Kind.TIME_INDEX), IndexLayout.TIME, facts.timeEntries());
         this.countedFrom = countedFrom(facts.sizeBytes());
         if (facts.abortedEntries() > 0) {
-            this.transactions = new TransactionIndex(log.sibling(Kind.TRANSACTION_INDEX), facts.abortedEntries(), facts.abortedChecksum());
+            this.transactions = new TransactionIndex(
+                    log.sibling(Kind.TRANSACTION_INDEX), facts.abortedEntries(), facts.abortedChecksum());
         }
     }
 
@@ -54,8 +55,8 @@ final class SegmentIndexes {
     }
 
     int abortedChecksum() {
- return transactions == null ? 0 : transactions.checksum();
-}
+        return transactions == null ? 0 : transactions.checksum();
+    }
 
     void create() throws IOException {
         offsets.file().create();

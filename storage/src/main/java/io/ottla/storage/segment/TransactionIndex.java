@@ -74,7 +74,7 @@ final class TransactionIndex {
             boolean keep = transaction.lastOffset() < offset;
             if (keep) {
                 kept[0]++;
- checksum += transaction.checksum();
+                checksum += transaction.checksum();
             }
             return keep;
         });
@@ -89,7 +89,7 @@ final class TransactionIndex {
         file.close();
         file.pool().disk().delete(file.path());
         entries = 0;
- checksum = 0;
+        checksum = 0;
     }
 
     /** The entries before the first one that is damaged. */
@@ -106,11 +106,11 @@ final class TransactionIndex {
     /** Reads the file, and computes its checksum. Returns the damage; empty when none is visible. */
     Optional<String> defect(long baseOffset) throws IOException {
         String[] found = {null};
- checksum = 0;
+        checksum = 0;
         try {
             forEach(transaction -> {
-checksum += transaction.checksum();
- if (!transaction.canEndIn(baseOffset)) {
+                checksum += transaction.checksum();
+                if (!transaction.canEndIn(baseOffset)) {
                     found[0] = file.path() + " has an impossible entry: " + transaction;
                 }
                 return found[0] == null;

@@ -29,7 +29,10 @@ class ChangedTransactionIndexTest {
     }
 
     private void abort(int sequence) {
-        copy(bed.builder("value").producer(PRODUCER, (short) 0, sequence).transactional().build());
+        copy(bed.builder("value")
+                .producer(PRODUCER, (short) 0, sequence)
+                .transactional()
+                .build());
         copy(LogTestBed.marker(PRODUCER, (short) 0, false, bed.nowMs));
     }
 

@@ -37,7 +37,8 @@ class DoubtfulLastBatchTest {
         RecoveryRequest request = RecoveryRequest.ofNew(
                         LogTestBed.PARTITION, bed.folder, bed.config(), ProducerSettings.DEFAULTS, bed.nowMs)
                 .afterKill();
-        ExpectedLog expected = new ExpectedLog(LogCondition.SOUND, highWatermark, EPOCH, ExpectedLog.Evidence.NONE, false);
+        ExpectedLog expected =
+                new ExpectedLog(LogCondition.SOUND, highWatermark, EPOCH, ExpectedLog.Evidence.NONE, false);
         return LogRecovery.recover(bed.disk, request, Optional.of(expected));
     }
 }

@@ -88,7 +88,8 @@ final class TroubledReplica {
             tools.news().moved(partition, before, absence, check.nextOffset(), turn);
             workOf(absence.stage(), now).run();
             if (before == Stage.CHECKING && absence.stage() == Stage.RETURNING && now.isOut() && known.hasLeader()) {
-                // A damaged leader calls this replica back by leaving. The next check may meet that leader again, so this one asks its successor.
+                // A damaged leader calls this replica back by leaving. The next check may meet that leader again, so
+                // this one asks its successor.
                 check.resume(turn);
             }
         } else if (before == Stage.CHECKING) {

@@ -126,10 +126,13 @@ class HarmedFilesTest {
             hosts.forEach(host -> segments(host).subList(0, 2).forEach(host.files()::delete));
             cluster.clients().readAgain(records);
 
-            cluster.runUntil("the log begins later", 20_000, () -> logs().stream().anyMatch(log -> log.logStartOffset() > 0));
+            cluster.runUntil(
+                    "the log begins later", 20_000, () -> logs().stream().anyMatch(log -> log.logStartOffset() > 0));
             records.countSurvivors();
             cluster.run(5_000);
-            assertThat(logs()).hasSameSizeAs(hosts).noneMatch(log -> log.health().isDamaged());
+            assertThat(logs())
+                    .hasSameSizeAs(hosts)
+                    .noneMatch(log -> log.health().isDamaged());
         });
     }
 
