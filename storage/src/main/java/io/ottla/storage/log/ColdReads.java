@@ -36,7 +36,7 @@ public final class ColdReads {
     public Optional<ColdRead> before(long startOffset, int maxBytes, ColdRead.Check check) {
         // A reader that allows 0 bytes may still get one batch.
         int wanted = Math.max(1, maxBytes);
-        if (startOffset < log.logStartOffset || startOffset >= log.logEndOffset || isCached(startOffset, wanted)) {
+        if (!isCold(startOffset, wanted)) {
             return Optional.empty();
         }
         return Optional.of(read(startOffset, wanted, Math.min(wanted, AHEAD_BYTES_MAX), check));
@@ -49,7 +49,7 @@ public final class ColdReads {
     public Optional<ColdRead> ahead(long startOffset, int maxBytes, ColdRead.Check check) {
         int wanted = Math.max(1, maxBytes);
         OptionalLong next = log.cached.next(startOffset, wanted);
-        if (next.isEmpty() || next.getAsLong() >= log.logEndOffset || isCached(next.getAsLong(), wanted)) {
+        if (next.isEmpty() || !isCold(next.getAsLong(), wanted)) {
             return Optional.empty();
         }
         int ahead = (int) Math.min((long) READS_AHEAD * wanted, AHEAD_BYTES_MAX);
@@ -127,8 +127,11 @@ public final class ColdReads {
         return read.source().rewrites() == rewrites();
     }
 
-    private boolean isCached(long offset, int wanted) {
-        return log.cached.has(offset, wanted, log.environment.cacheClock().age());
+    /** True if the offset is in the log, and its records are probably not in memory. */
+    private boolean isCold(long offset, int wanted) {
+        return offset >= log.logStartOffset
+                && offset < log.logEndOffset
+                && !log.cached.has(offset, wanted, log.environment.cacheClock().age());
     }
 
     /**

@@ -83,6 +83,16 @@ class ColdReadTest {
         assertThat(bed.log.coldReads().ahead(4, 1_000, ColdRead.Check.RECORDS)).isPresent();
     }
 
+    @Test
+    void deletedRecordsAreNotReadAhead() {
+        filled(50).restart();
+        end(cold(3).orElseThrow());
+        bed.log.updateHighWatermark(50);
+        bed.log.advanceLogStartOffset(40);
+
+        assertThat(bed.log.coldReads().ahead(3, 1_000, ColdRead.Check.RECORDS)).isEmpty();
+    }
+
     private void end(ColdRead read) {
         read.run();
         bed.log.coldReads().ended(read);
