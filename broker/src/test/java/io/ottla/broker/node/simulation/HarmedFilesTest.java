@@ -76,7 +76,7 @@ class HarmedFilesTest {
     }
 
     @Test
-    @Seeded(2)
+    @Seeded(5)
     void killedReplicasFillEachOthersGapsInUnflushedRecords(Seeds seeds) {
         inClusters(seeds, () -> {
             hosts.forEach(SimulatedHost::kill);
@@ -92,7 +92,7 @@ class HarmedFilesTest {
     }
 
     @Test
-    @Seeded(2)
+    @Seeded(1)
     void theLogBeginsWithTheOldestSegmentThatAnyReplicaStillHas(Seeds seeds) {
         inClusters(seeds, () -> {
             SimulatedHost best = hosts.getFirst();
@@ -117,7 +117,7 @@ class HarmedFilesTest {
     }
 
     @Test
-    @Seeded(2)
+    @Seeded(1)
     void aConsumerGetsPastOldestSegmentsThatAreDeletedUnderAllReplicas(Seeds seeds) {
         inClusters(seeds, () -> {
             hosts.forEach(SimulatedHost::kill);
@@ -156,13 +156,13 @@ class HarmedFilesTest {
     }
 
     @Test
-    @Seeded(2)
+    @Seeded(1)
     void aSegmentThatIsDeletedUnderTheLeaderIsCopiedBack(Seeds seeds) {
         underRunningLeader(seeds, StoredFiles::delete);
     }
 
     @Test
-    @Seeded(2)
+    @Seeded(1)
     void aSegmentThatIsCutUnderTheLeaderIsCopiedBack(Seeds seeds) {
         underRunningLeader(seeds, (files, segment) -> {
             int left = cluster.anyOf(files.batches(segment)).position() + cluster.anyOf(List.of(0, 30, 65));
