@@ -21,7 +21,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Decides at a start how far the logs with other replicas can be trusted, and whether the broker may register as
@@ -107,12 +106,7 @@ final class StartupTrust {
             ledgers.doubtCleanStop();
         }
         if (lastRun.trust() != LogTrust.SURE) {
-            LOG.atLevel(lastRun == LastRun.OUTDATED ? Level.WARN : Level.INFO)
-                    .log(
-                            "The data folder {} {}. Its replicas count as {} until they are in sync again",
-                            dir,
-                            lastRun.description(),
-                            lastRun.trust().name().toLowerCase(Locale.ROOT));
+            report(dir, lastRun);
         }
         // Another broker may have replaced the logs that the ledger describes.
         return new Folder(
@@ -120,6 +114,16 @@ final class StartupTrust {
                 ledger.isEmpty() || lastRun == LastRun.FOREIGN
                         ? Map.of()
                         : ledger.get().logs());
+    }
+
+    private static void report(LogDir dir, LastRun lastRun) {
+        String line = "The data folder " + dir + " " + lastRun.description() + ". Its replicas count as "
+                + lastRun.trust().name().toLowerCase(Locale.ROOT) + " until they are in sync again";
+        if (lastRun == LastRun.OUTDATED) {
+            LOG.warn(line);
+        } else {
+            LOG.info(line);
+        }
     }
 
     /** Notes the findings of a log's recovery. */

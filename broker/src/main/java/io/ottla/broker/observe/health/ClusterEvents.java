@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.health;
 
+import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
@@ -9,6 +10,7 @@ import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +42,13 @@ public final class ClusterEvents implements ImageListener {
 
     @Override
     public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
-        events(before, after, delta).forEach(event -> LOG.atLevel(event.level()).log(event.text()));
+        for (Event event : events(before, after, delta)) {
+            if (event.level() == Level.WARN) {
+                LOG.warn(event.text());
+            } else {
+                LOG.info(event.text());
+            }
+        }
     }
 
     /**
@@ -65,8 +73,11 @@ public final class ClusterEvents implements ImageListener {
                 events.add(new Event(Level.INFO, "Broker " + id + " is back"));
             }
         }
-        if (reports && !isOnlyBrokerDown(after)) {
-            List<ChangedPartition> changed = delta.changedPartitions();
+        if (reports && !isOnlyBrokerDown(after) && !areAllStopping(after)) {
+            // Internal topics come last, or their many partitions would crowd the users' topics out of a line.
+            List<ChangedPartition> changed = delta.changedPartitions().stream()
+                    .sorted(Comparator.comparing(partition -> InternalTopics.contains(partition.topic())))
+                    .toList();
             addLeaderless(changed, events);
             addByLogs(changed, after, events);
             addUnclean(changed, events);
@@ -79,6 +90,11 @@ public final class ClusterEvents implements ImageListener {
         Collection<BrokerRegistration> brokers = image.nodes().allBrokers();
         return brokers.size() == 1
                 && !image.nodes().isActive(brokers.iterator().next().id());
+    }
+
+    /** True if the operator stops the whole cluster, and so expects partitions without a leader. */
+    private static boolean areAllStopping(ClusterImage image) {
+        return image.nodes().allBrokers().stream().allMatch(BrokerRegistration::inControlledShutdown);
     }
 
     /** Tells if the broker has left. A starting broker is also fenced at first, but has a new epoch. */

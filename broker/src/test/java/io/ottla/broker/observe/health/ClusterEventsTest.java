@@ -129,6 +129,23 @@ class ClusterEventsTest {
         assertThat(news()).containsExactly("INFO Broker 2 has stopped. Replicas on it: 1");
     }
 
+    @Test
+    void theStopOfAllBrokersIsNoWarning() {
+        change(1, 10, (byte) 0, SHUTDOWN);
+        change(2, 11, (byte) 0, SHUTDOWN);
+        endLeadership();
+
+        assertThat(news()).isEmpty();
+    }
+
+    @Test
+    void aStopThatLeavesOtherBrokersWithoutAPartitionIsReported() {
+        change(2, 11, (byte) 0, SHUTDOWN);
+        endLeadership();
+
+        assertThat(news()).singleElement().asString().startsWith("WARN Partitions that can be neither");
+    }
+
     /** This happens when a data folder fails. */
     @Test
     void aPartitionThatTheOnlyBrokerLosesWhileItRunsIsReported() {
@@ -186,6 +203,24 @@ class ClusterEventsTest {
                 .asString()
                 .contains("(unclean election): 51, such as orders-0, orders-1, ")
                 .endsWith(", orders-49");
+    }
+
+    @Test
+    void internalTopicsAreNamedLast() {
+        Uuid offsets = new Uuid(2, 2);
+        images.apply(new TopicRecord().name("__consumer_offsets").topicId(offsets));
+        images.apply(new PartitionRecord()
+                .topicId(offsets)
+                .partitionId(0)
+                .replicas(List.of(2, 1))
+                .isr(List.of(2))
+                .leader(2));
+        assertThat(news()).isEmpty();
+
+        images.apply(new PartitionChangeRecord().topicId(offsets).partitionId(0).leader(-1));
+        endLeadership();
+
+        assertThat(news()).singleElement().asString().contains("2, such as orders-0");
     }
 
     @Test
