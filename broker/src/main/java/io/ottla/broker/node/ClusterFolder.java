@@ -42,7 +42,8 @@ final class ClusterFolder {
             throw new DataFolderException("The data folder " + folder
                     + " is missing or empty, and the settings name other nodes. Run 'ottla format' first, with the same"
                     + " cluster id on all nodes. If a node has data already, take the cluster.id in its"
-                    + " meta.properties");
+                    + " meta.properties. To replace a controller's disk, also give --initial-controllers with the present"
+                    + " voters and the ids of their folders");
         }
         write(node, settings.node().newClusterId().get(), new FirstVoters.BySettings());
     }

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *   the entry has another folder: the disk was replaced                ─► Remove, and then Add
  * </pre>
  *
- * <p>A node asks for Add and Remove only if {@code controller.quorum.auto.join.enable} is set.
+ * <p>A node asks for Add and Remove only if {@code controller.quorum.auto.join.enable} is set. Otherwise it warns of an entry with another folder.
  *
  * <p>A node that was removed stays without a vote until an operator adds it. A file remembers that the node had a vote,
  * since snapshots tell only of the present voters.
@@ -56,6 +56,7 @@ final class OwnVote {
 
     private long deadlineMs = Long.MAX_VALUE;
     private String lastProblem = "";
+    private boolean hasWarnedOfLostVote;
 
     /** @param periodMs the time between two requests, and before the first one to a new leader of dynamic voters */
     OwnVote(Quorum quorum, boolean joinsAsVoter, int periodMs, Disk disk, MetadataFolder folder) {
@@ -129,10 +130,24 @@ final class OwnVote {
             return entry.get().describesSameAs(self) ? Optional.empty() : Optional.of(new VoterChange.Update(self));
         }
         if (!mayJoin) {
+            entry.ifPresent(this::warnOfLostVote);
             return Optional.empty();
         }
         return Optional.of(
                 entry.isPresent() ? new VoterChange.Remove(entry.get().key()) : new VoterChange.Add(self, false));
+    }
+
+    private void warnOfLostVote(Voter former) {
+        if (!hasWarnedOfLostVote) {
+            hasWarnedOfLostVote = true;
+            LOG.warn(
+                    "Node {} has no vote, since the list of voters has the id of its former folder. The quorum counts it"
+                            + " as down. Run 'ottla kafka-metadata-quorum --bootstrap-server HOST:PORT remove-controller"
+                            + " --controller-id {} --controller-directory-id {}', and then 'add-controller' on this node",
+                    former.key().id(),
+                    former.key().id(),
+                    former.key().directoryId());
+        }
     }
 
     void take(VoterEvent.Answered answer) {
