@@ -40,7 +40,7 @@ class MissingLogsTest {
                 .singleElement()
                 .asString()
                 .matches(
-                        "Found no log for 2 partitions, such as topic-[0-3]\\. They begin again without records, unless .*");
+                        "Found no log for 2 partitions, such as topic-[0-3]\\. These have no other replica, .* to log.dirs again");
         assertThat(warningsOfStart(first.toString()))
                 .as("warnings of the next start")
                 .isEmpty();

@@ -231,7 +231,7 @@ final class ControllerLoop implements Controller, QuorumMember {
                 }
             }
             stop(clock.read());
-            LOG.info("Controller {} has stopped at offset {}", settings.nodeId(), published.appliedOffset());
+            LOG.info("Node {} has closed its metadata log at offset {}", settings.nodeId(), published.appliedOffset());
         } catch (IOException | RuntimeException | Error e) {
             fail(e);
         } finally {

@@ -104,7 +104,8 @@ final class KeptRecords {
         } else if (added.unconfirmed() > 0 && notes.admits(turn)) {
             LOG.info(
                     "{} cut off unconfirmed records from offset {} to {}, which its leader does not have. This is usual"
-                            + " after a failover. They are kept for up to a week in {}",
+                            + " after a failover. After an unclean election, they may have been acknowledged. They are"
+                            + " kept for up to a week. Print them with: ottla salvage --records {}",
                     partition,
                     task.offset(),
                     task.offset() + added.unconfirmed() - 1,

@@ -75,17 +75,12 @@ final class MissingLogs {
                 .filter(name -> !hasOtherReplica(name, view))
                 .map(TopicPartition::toString)
                 .collect(Collectors.joining(", "));
-        LOG.warn(
-                "Found no log for {} partitions, such as {}. They begin again without records, unless other"
-                        + " replicas have them. {}. If log.dirs named another data folder before, the old records are"
-                        + " there: stop the broker, delete the new folders of these partitions, and add that data"
-                        + " folder to log.dirs again. If a partition then has no leader, elect this broker by an"
-                        + " unclean election before you start the other replicas",
-                missing.size(),
-                missing.getFirst(),
-                gone.isEmpty()
-                        ? "Each has another replica"
-                        : "These have no other replica, so their records are gone: " + gone);
+        String outcome = gone.isEmpty()
+                ? "The broker copies their records from the other replicas"
+                : "These have no other replica, so their records are gone: " + gone
+                        + ". If you still have the former data folder, stop the broker, delete the new folders of its"
+                        + " partitions, and mount it or add it to log.dirs again";
+        LOG.warn("Found no log for {} partitions, such as {}. {}", missing.size(), missing.getFirst(), outcome);
     }
 
     /** A replica that a reassignment is adding counts only when it is in sync. Before, it may be empty. */

@@ -49,6 +49,16 @@ class LostRecordsTest {
     }
 
     @Test
+    void logsWithOtherReplicasNeedNoStepsOfTheOperator() {
+        cluster.apply(topic("copied", OLD_DISK, HERE, 2));
+
+        assertThat(warningsOf(MissingLogs.class, this::join))
+                .singleElement()
+                .asString()
+                .endsWith("such as copied-0. The broker copies their records from the other replicas");
+    }
+
+    @Test
     void aNewDiskIsNoticedIfTheMetadataNamesNoFolders() {
         cluster.apply(topic("alone", DirectoryIds.MIGRATING, HERE));
 
