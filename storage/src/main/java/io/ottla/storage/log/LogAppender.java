@@ -110,6 +110,14 @@ final class LogAppender {
                     earlier.firstOffset(), earlier.lastOffset(), earlier.timestampMs(), log.logStartOffset);
         }
         AppendVerdict.Rejected rejected = (AppendVerdict.Rejected) verdict;
+        if (rejected.error() == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER
+                && log.health.isDamaged()
+                && log.health.isWatched()) {
+            // A start may have skipped the producer's last batch. The producer retries until a sound replica leads.
+            return new StageResult.Rejected(
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    rejected.reason() + ". The log of this replica is damaged; try again");
+        }
         return new StageResult.Rejected(rejected.error(), rejected.reason());
     }
 

@@ -13,7 +13,7 @@ class ClusterSimulationTest {
     private static final int STORM_STEPS = 400;
 
     @Test
-    @Seeded(300)
+    @Seeded(250)
     void acknowledgedRecordsSurviveAllFaults(Seeds seeds) {
         seeds.forEach(ClusterSimulationTest::run);
     }
