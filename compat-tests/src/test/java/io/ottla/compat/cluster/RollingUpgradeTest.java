@@ -115,7 +115,7 @@ class RollingUpgradeTest {
         Map<String, String> compacted = Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0");
         try (NumberedRecords kept = write(topic, PARTITIONS, Map.of("min.insync.replicas", "2"));
                 NumberedRecords merged = write(MERGED.topic(), 1, compacted);
-                NumberedRecords expiring = write(EXPIRING.topic(), 1, Map.of("retention.ms", "2000"))) {
+                NumberedRecords expiring = write(EXPIRING.topic(), 1, Map.of("retention.ms", "5000"))) {
             numbers = kept;
             awaitSegments();
             steps.take();
@@ -129,7 +129,7 @@ class RollingUpgradeTest {
 
     private NumberedRecords write(String topic, int partitions, Map<String, String> configs) {
         Nodes.create(admin, new NewTopic(topic, partitions, (short) 3).configs(configs));
-        return new NumberedRecords(nodes, topic, partitions);
+        return new NumberedRecords(nodes, topic, partitions, Map.of("linger.ms", 100, "delivery.timeout.ms", 300_000));
     }
 
     private void upgrade(int id) throws IOException {
