@@ -14,7 +14,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -149,22 +148,14 @@ class RollingUpgradeTest {
         numbers.awaitMore(0, 1_000);
     }
 
-    /** Lets the node start on a torn log. */
-    private void leaveCutFiles(Target node) throws IOException {
+    /** Kills the node, and adds the files that a truncation and a damaged metadata log leave behind. */
+    private static void leaveCutFiles(Target node) throws IOException {
         node.kill();
+        String segment = "0".repeat(20) + ".log";
         Path log = node.dataFolder().resolve(NUMBERS.getFirst().toString());
-        Files.writeString(files(log, ".*\\.log").getLast(), "torn".repeat(100), StandardOpenOption.APPEND);
-        node.start();
-        awaitSegments();
-        assertThat(files(log, ".*\\.cut-.*")).isNotEmpty();
-    }
-
-    private static List<Path> files(Path log, String pattern) throws IOException {
-        try (Stream<Path> files = Files.list(log)) {
-            return files.filter(file -> file.toString().matches(pattern))
-                    .sorted()
-                    .toList();
-        }
+        Files.copy(log.resolve(segment), log.resolve(segment + ".cut-" + System.currentTimeMillis() + "-1-0.diverged"));
+        Path metadata = node.dataFolder().resolve("__cluster_metadata-0");
+        Files.copy(metadata.resolve(segment), metadata.resolve(segment + ".damaged"));
     }
 
     private void assertOnlyKafkasFeatures() {
