@@ -66,7 +66,7 @@ final class CommandRequest<R> implements ControllerRequest {
     }
 
     /**
-     * Passes on a controller's reply, which may come on any thread. NOT_CONTROLLER counts as a failed attempt, so the
+     * Passes on a controller's reply, which may come on any thread. If the controller is not active or has failed, the
      * command is sent again unless its time is up.
      */
     private final class Decided implements CommandReply<R> {
@@ -86,7 +86,7 @@ final class CommandRequest<R> implements ControllerRequest {
         @Override
         public void refused(ApiError error) {
             asked.address().ifPresent(peers::lookAgain);
-            if (error.code() == ErrorCode.NOT_CONTROLLER) {
+            if (error.code() == ErrorCode.NOT_CONTROLLER || error.code() == ErrorCode.KAFKA_STORAGE_ERROR) {
                 attempt.failed();
             } else {
                 attempt.answered(() -> reply.refused(error));

@@ -174,6 +174,21 @@ class ControllerLinkTest {
     }
 
     @Test
+    void aCommandGoesToTheNextLeaderIfTheControllerFailsOverIt() throws Exception {
+        ControllerNode leader = waitForLeader();
+        CompletableFuture<Void> listening = new CompletableFuture<>();
+        leader.controller.addListener((before, after, delta) -> {
+            listening.complete(null);
+            if (after.nodes().broker(BROKER) != null) {
+                throw new IllegalStateException("the test ends this controller");
+            }
+        });
+        listening.get();
+
+        assertThat(addBroker(otherThan(leader))).isPositive();
+    }
+
+    @Test
     void aRequestTimesOutWhileThereIsNoActiveController() throws Exception {
         waitForLeader();
         while (nodes.size() > 1) {
