@@ -65,6 +65,9 @@ final class RollCall {
     /** With the log up to this offset, the member has all that it may have confirmed. */
     private OptionalLong targetOffset = OptionalLong.empty();
 
+    /** The latest high watermark that a leader has told. */
+    private OptionalLong leaderHighWatermark = OptionalLong.empty();
+
     RollCall(Member member, Forgotten forgotten, long timeOfDayMs, long nowMs) {
         this.member = member;
         this.forgotten = forgotten;
@@ -104,17 +107,20 @@ final class RollCall {
 
     // --- With a leader -----------------------------------------------------------------------------------------------
 
-    /** Tells if the fetch that is about to be sent may count towards the leader's majority. */
+    /**
+     * Tells if the fetch that is about to be sent may name this member, and so count towards the leader's majority. A
+     * member without a vote gives no name either. The leader could otherwise make it a voter while it still abstains.
+     */
     boolean countsNextFetch() {
         isLastFetchCounted = mayCount();
         return isLastFetchCounted;
     }
 
     private boolean mayCount() {
-        return !member.isVoter()
-                || spentEpoch.isPresent()
-                || isLeaderProven
-                || othersExcept(answered).isEmpty();
+        return member.isVoter()
+                && (spentEpoch.isPresent()
+                        || isLeaderProven
+                        || othersExcept(answered).isEmpty());
     }
 
     /** Notes records that continue this member's log. */
@@ -126,9 +132,10 @@ final class RollCall {
         isLeaderProven |= nowMs - followedSinceMs >= (long) TIMEOUTS_OF_PROOF * member.timeouts.leaderMs();
         if (records.highWatermark() > 0) {
             logEnds.put(follower.leaderId(), new OffsetAndEpoch(records.highWatermark(), records.epoch()));
+            leaderHighWatermark = OptionalLong.of(records.highWatermark());
             // Before a counted fetch, the leader may still commit records by what the lost disk has confirmed.
             if (isLastFetchCounted) {
-                targetOffset = OptionalLong.of(records.highWatermark());
+                targetOffset = leaderHighWatermark;
             }
         }
     }
@@ -137,6 +144,9 @@ final class RollCall {
     boolean isOver(long durableOffset) {
         if (member.role instanceof Role.Leader leader) {
             return durableOffset >= leader.epochStartOffset();
+        }
+        if (!member.isVoter()) {
+            return leaderHighWatermark.isPresent() && durableOffset >= leaderHighWatermark.getAsLong();
         }
         // The copied records may have named further voters.
         return mayCount() && targetOffset.isPresent() && durableOffset >= targetOffset.getAsLong();

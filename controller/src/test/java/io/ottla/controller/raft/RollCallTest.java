@@ -18,14 +18,18 @@ final class RollCallTest {
     private static final OffsetAndEpoch SHORTER = new OffsetAndEpoch(8, 4);
     private static final OffsetAndEpoch LONGER = new OffsetAndEpoch(9, 4);
 
-    private final RaftCore core = new RaftCore(
-            key(1),
-            VoterHistory.of(SimulatedMember.Entry.voterSet(List.of(1, 2, 3))),
-            ElectionState.INITIAL,
-            LogView.EMPTY,
-            RaftTimeouts.DEFAULTS,
-            new Random(1));
+    private RaftCore core = among(1, 2, 3);
     private final Map<Integer, Envelope> lastSent = new HashMap<>();
+
+    private static RaftCore among(Integer... voters) {
+        return new RaftCore(
+                key(1),
+                VoterHistory.of(SimulatedMember.Entry.voterSet(List.of(voters))),
+                ElectionState.INITIAL,
+                LogView.EMPTY,
+                RaftTimeouts.DEFAULTS,
+                new Random(1));
+    }
 
     private static ReplicaKey key(int id) {
         return new ReplicaKey(id, new Uuid(id, id));
@@ -63,6 +67,16 @@ final class RollCallTest {
         answer(3, new RaftMessage.VoteAnswer(5, leader, false));
         answer(2, new RaftMessage.Records(5, leader, 0, RaftMessage.Records.UNKNOWN, 0, List.of()));
         assertThat(((RaftMessage.Fetch) lastSent.get(2).message()).replica()).isEqualTo(key(1));
+    }
+
+    @Test
+    void anObserverCannotBeAddedWhileItAbstains() {
+        core = among(2, 3);
+        start(Forgotten.MAYBE_NEW);
+
+        answer(Envelope.ANY_NODE, new RaftMessage.FetchRefused(5, OptionalInt.of(2)));
+
+        assertThat(((RaftMessage.Fetch) lastSent.get(2).message()).replica()).isEqualTo(ReplicaKey.NOBODY);
     }
 
     @Test
