@@ -96,7 +96,7 @@ public final class LogCompactor {
         if (!log.config.cleanup().compacts() || uncleanable || running != null || log.segments.count() < 2) {
             return Optional.empty();
         }
-        if (isPaused(nowMs) || log.space.isShort(nowMs)) {
+        if (awaitsRepair() || isPaused(nowMs) || log.space.isShort(nowMs)) {
             return Optional.empty();
         }
         return Optional.of(DirtyRange.of(
@@ -104,6 +104,11 @@ public final class LogCompactor {
                 new DirtyRange.Bounds(log.logStartOffset, limitOffset(), log.logEndOffset, cleanedOffset),
                 log.config.compaction(),
                 nowMs));
+    }
+
+    /** A damaged replica may lack a marker. An aborted record would then replace the committed value of its key. */
+    private boolean awaitsRepair() {
+        return log.health.isWatched() && log.health.isDamaged();
     }
 
     /** Tells if compaction pauses after a shortage. If the clock was set back, the pause ends early. */
@@ -205,7 +210,7 @@ public final class LogCompactor {
     }
 
     private boolean isStillWanted(CompactionTask task, Compaction.CleanedGroup group) {
-        if (task.isCancelled() || running != task) {
+        if (task.isCancelled() || running != task || awaitsRepair()) {
             return false;
         }
         for (SegmentFacts replaced : group.replaced()) {

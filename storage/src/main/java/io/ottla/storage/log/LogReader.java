@@ -5,8 +5,10 @@ import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the ranges of files that hold the records for a read. Used by the thread that owns the log. */
 final class LogReader {
@@ -84,10 +86,38 @@ final class LogReader {
         if (slice.isEmpty() || index < 0 || log.segments.get(index).baseOffset() != slice.segmentBaseOffset()) {
             return List.of();
         }
-        Optional<Long> bound = log.segments.get(index).offsetBoundAt(slice.position() + slice.sizeInBytes());
-        long nextSegment =
-                index + 1 < log.segments.count() ? log.segments.get(index + 1).baseOffset() : log.logEndOffset;
-        return aborted(startOffset, bound.orElse(nextSegment));
+        return aborted(startOffset, boundOf(slice, index));
+    }
+
+    /** All offsets of a slice of the segment at {@code index} are lower than the result. */
+    private long boundOf(LogSlice slice, int index) throws IOException {
+        return log.segments
+                .get(index)
+                .offsetBoundAt(slice.position() + slice.sizeInBytes())
+                .orElse(log.endOfSegment(index));
+    }
+
+    boolean mayLackMarker(long startOffset, LogSlice slice) throws IOException {
+        if (slice.isEmpty()
+                || log.health.damage().stream()
+                        .noneMatch(range -> range.toOffset() > startOffset && endsSegment(range))) {
+            return false;
+        }
+        int index = log.segments.floor(slice.segmentBaseOffset());
+        Set<Long> openProducers = new HashSet<>();
+        log.segments.get(index).forEachBatch(startOffset, boundOf(slice, index), (in, batch, position) -> {
+            if (batch.isControl()) {
+                openProducers.remove(batch.producerId());
+            } else if (batch.isTransactional()) {
+                openProducers.add(batch.producerId());
+            }
+        });
+        return !openProducers.isEmpty();
+    }
+
+    /** True if the damage may be a missing or shortened segment. Other damage leaves the transaction index whole. */
+    private boolean endsSegment(OffsetRange damage) {
+        return damage.toOffset() >= log.endOfSegment(log.segments.floor(damage.fromOffset()));
     }
 
     List<AbortedTransaction> aborted(long fromOffset, long toOffset) throws IOException {

@@ -27,6 +27,10 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
             return FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_OUT_OF_RANGE);
         }
         LogSlice slice = (LogSlice) result;
+        if (needsOutcomes() && partition.log().mayLackMarker(startOffset, slice)) {
+            slice.release();
+            return FetchedRecords.failed(asked.target(), ErrorCode.KAFKA_STORAGE_ERROR);
+        }
         return new FetchedRecords(
                 asked.target(),
                 ErrorCode.NONE,
@@ -36,6 +40,13 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 Optional.empty(),
                 OptionalInt.empty(),
                 slice.isFollowed() || lacksHighWatermark(offsets));
+    }
+
+    /** True if the reader must wait for another replica where this one cannot tell how a transaction has ended. */
+    private boolean needsOutcomes() {
+        return terms.isolation() == Isolation.LAST_STABLE
+                && partition.leadership().replicated()
+                && !partition.settings().acceptsLoss();
     }
 
     /** Answers without the partition's records, because the response is full. The next fetch can read them. */

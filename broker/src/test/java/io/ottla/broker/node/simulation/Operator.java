@@ -71,6 +71,12 @@ record Operator(SimulatedCluster cluster) {
         submit(new CreateTopics(List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, configs)), false));
     }
 
+    /** Creates a topic with one partition. */
+    void createTopic(String name, List<Integer> replicas) {
+        List<CreateTopics.Assignment> assignments = List.of(new CreateTopics.Assignment(0, replicas));
+        submit(new CreateTopics(List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, CONFIGS)), false));
+    }
+
     void configure(String topic, String key, String value) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         submit(new IncrementalAlterConfigs(
@@ -85,7 +91,7 @@ record Operator(SimulatedCluster cluster) {
     void reassign(PartitionId id, List<Integer> replicas) {
         submit(new AlterPartitionReassignments(
                 List.of(new AlterPartitionReassignments.Target(id.topic(), id.partition(), Optional.of(replicas))),
-                false));
+                true));
         elect(ElectLeaders.Kind.PREFERRED, id);
     }
 

@@ -1,0 +1,212 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.broker.api.Records;
+import io.ottla.broker.api.Requests;
+import io.ottla.broker.data.logs.ReplicaMoves;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.message.FetchRequest;
+import io.ottla.wire.message.FetchResponse;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** A partition on the nodes 1, 2 and 3 of its own cluster. The test writes each batch, and checks the logs itself. */
+final class ScriptedPartition implements AutoCloseable {
+    static final List<Integer> ALL = List.of(1, 2, 3);
+
+    private static final int PATIENCE_MS = 90_000;
+    private static final byte READ_COMMITTED = 1;
+
+    /** Three such records fill a segment. */
+    private static final int VALUE_BYTES = 400;
+
+    final SimulatedCluster cluster;
+
+    ScriptedPartition(long seed) {
+        ClusterPlan plan = new ClusterPlan(Pace.USUAL, 3, 2, Set.of(ClusterPlan.Trait.SEVERAL_FOLDERS));
+        cluster = new SimulatedCluster(plan, new SplittableRandom(seed));
+        cluster.found();
+        cluster.clients().stopWriting();
+        cluster.operator().deleteTopic(ClusterClients.PLAIN);
+        create(ALL);
+    }
+
+    /** Creates the topic, in the place of an earlier one. */
+    void create(List<Integer> replicas) {
+        cluster.operator().deleteTopic(KeyedWriter.TOPIC);
+        cluster.operator().createTopic(KeyedWriter.TOPIC, replicas);
+        cluster.run(1_000);
+    }
+
+    PartitionId id() {
+        return cluster.metadata().partitions().getFirst();
+    }
+
+    PartitionRegistration state() {
+        return cluster.metadata().of(id());
+    }
+
+    void configure(String key, String value) {
+        cluster.operator().configure(KeyedWriter.TOPIC, key, value);
+        cluster.run(200);
+    }
+
+    SimulatedProcess node(int node) {
+        return cluster.running(node).orElseThrow();
+    }
+
+    PartitionLog log(int node) {
+        return node(node).partition(id()).log();
+    }
+
+    StoredFiles files(int node) {
+        return cluster.host(node).files();
+    }
+
+    List<Path> segments(int node) {
+        return cluster.plan().logDirs().stream()
+                .flatMap(dir -> files(node).segmentsIn(dir.resolve(id().folderName())).stream())
+                .toList();
+    }
+
+    /** The offsets of the intact batches with records in a node's segments. */
+    List<Long> offsets(int node) {
+        return segments(node).stream()
+                .flatMap(segment -> files(node).batches(segment).stream())
+                .filter(batch -> batch.recordCount() > 0)
+                .map(RecordBatch::baseOffset)
+                .toList();
+    }
+
+    /** Changes the leader's log on its shard, and leaves the followers a moment. */
+    void onLeader(Consumer<PartitionLog> change) {
+        await(
+                "a node leads",
+                () -> state().hasLeader()
+                        && isOpen(state().leader())
+                        && node(state().leader()).partition(id()).leadership().leads());
+        SimulatedProcess leader = node(state().leader());
+        PartitionTable table = leader.service().orElseThrow().partitions().tableOf(id().name());
+        table.shard().sendEvenIfFull(turn -> {
+            Partition partition = leader.partition(id());
+            change.accept(partition.log());
+            table.touch(partition, turn);
+        });
+        leader.wake();
+        cluster.run(30);
+    }
+
+    void append(BatchBuilder batch) {
+        onLeader(log -> {
+            int epoch = log.epochs().latest().orElseThrow();
+            ByteBuffer stamped =
+                    batch.build().putLong(0, log.logEndOffset()).putInt(RecordBatch.LENGTH_PREFIX_SIZE, epoch);
+            log.stage(stamped, AppendOrigin.REPLICATION, epoch, nowMs());
+        });
+    }
+
+    long nowMs() {
+        return cluster.network().nowMs();
+    }
+
+    BatchBuilder batch(String key) {
+        return new BatchBuilder().append(nowMs(), Records.bytes(key), new byte[VALUE_BYTES]);
+    }
+
+    /** Appends batches whose keys all differ. */
+    void fill(int batches) {
+        for (int i = 0; i < batches; i++) {
+            append(batch("at " + nowMs()));
+        }
+    }
+
+    /** Fetches from a node as a consumer with {@code read_committed}. */
+    FetchResponse.PartitionData read(int node, long offset) {
+        FetchRequest request = Requests.fetchRequest(KeyedWriter.TOPIC, Requests.at(0, offset))
+                .isolationLevel(READ_COMMITTED)
+                .minBytes(1)
+                .maxWaitMs(500);
+        List<FetchResponse> answers = new ArrayList<>();
+        node(node).<FetchResponse>handle(ApiKey.FETCH, Requests.FETCH, request, answers::add);
+        await("the fetch is answered", () -> !answers.isEmpty());
+        return Requests.only(answers.getFirst());
+    }
+
+    /** Damages the first batch of a segment, or undoes that. */
+    void flip(int node, int segment) {
+        cluster.log().expectFindings();
+        files(node).flipBit(segments(node).get(segment), Byte.SIZE * (RecordBatch.HEADER_SIZE + 30L));
+    }
+
+    void lose(int node, int segment) {
+        cluster.log().expectFindings();
+        files(node).delete(segments(node).get(segment));
+    }
+
+    void restart(int node, Runnable meanwhile) {
+        node(node).stop();
+        await("the node has stopped", () -> cluster.running(node).isEmpty());
+        meanwhile.run();
+        start(node);
+    }
+
+    void start(int node) {
+        cluster.host(node).start();
+        await("the log is open", () -> isOpen(node));
+    }
+
+    private boolean isOpen(int node) {
+        return cluster.running(node)
+                .filter(SimulatedProcess::isServing)
+                .map(one -> one.partition(id()))
+                .isPresent();
+    }
+
+    /** Orders a replica to its node's other data folder, and returns that. */
+    Path move(int node) {
+        List<Path> dirs = cluster.plan().logDirs();
+        Path target = dirs.get(1 - dirs.indexOf(log(node).folder().getParent()));
+        node(node)
+                .service()
+                .orElseThrow()
+                .moves()
+                .order(List.of(new ReplicaMoves.Order(id().name(), target.toString())), codes -> {});
+        node(node).wake();
+        return target;
+    }
+
+    void await(String what, BooleanSupplier condition) {
+        cluster.runUntil(what, PATIENCE_MS, condition);
+    }
+
+    void awaitDamage(int node) {
+        await("the damage is found", () -> log(node).health().isDamaged());
+    }
+
+    void awaitSound() {
+        await(
+                "all replicas are sound",
+                () -> ALL.stream()
+                        .allMatch(node -> isOpen(node)
+                                && state().isr().contains(node)
+                                && !log(node).health().isDamaged()
+                                && !log(node).cuts().awaitsRepair()));
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+}
