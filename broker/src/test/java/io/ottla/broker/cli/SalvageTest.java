@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the command {@code ottla salvage} on a file with the offsets 7 to 9, of which 7 was committed. */
 class SalvageTest {
-    private static final CutFile CUT = new CutFile(7, 1_000, 10, 8, CutFile.Reason.DIVERGED);
+    private static final CutFile CUT = new CutFile(7, 1_000, 10, 8, 0, CutFile.Reason.DIVERGED);
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();

@@ -153,7 +153,8 @@ class RollingUpgradeTest {
         node.kill();
         String segment = "0".repeat(20) + ".log";
         Path log = node.dataFolder().resolve(NUMBERS.getFirst().toString());
-        Files.copy(log.resolve(segment), log.resolve(segment + ".cut-" + System.currentTimeMillis() + "-1-0.diverged"));
+        Files.copy(
+                log.resolve(segment), log.resolve(segment + ".cut-" + System.currentTimeMillis() + "-1-0-0.diverged"));
         Path metadata = node.dataFolder().resolve("__cluster_metadata-0");
         Files.copy(metadata.resolve(segment), metadata.resolve(segment + ".damaged"));
     }

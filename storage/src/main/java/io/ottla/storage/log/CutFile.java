@@ -11,18 +11,21 @@ import java.util.regex.Pattern;
  * name tells the rest, and means nothing to Kafka:
  *
  * <pre>
- *   00000000000000000080.log.cut-1798369764000-100-95.diverged
- *   firstOffset                  cutMs         │   │  reason
- *                                      endOffset   highWatermark
+ *   00000000000000000080.log.cut-1798369764000-100-95-3.diverged
+ *   firstOffset                  cutMs         │   │  │ reason
+ *                                      endOffset   │  committedEpoch
+ *                                                  highWatermark
  * </pre>
  *
  * @param endOffset all offsets in the file are lower
  * @param highWatermark the records below this offset were committed. The follower cannot know about the others
+ * @param committedEpoch no committed record had a higher leader epoch
  */
-public record CutFile(long firstOffset, long cutMs, long endOffset, long highWatermark, Reason reason) {
+public record CutFile(
+        long firstOffset, long cutMs, long endOffset, long highWatermark, int committedEpoch, Reason reason) {
     private static final long WEEK_MS = 7 * 24 * 60 * 60 * 1000L;
-    private static final Pattern NAME =
-            Pattern.compile("00(\\d{18})\\.log\\.cut-(\\d{1,18})-(\\d{1,18})-(\\d{1,18})\\.(diverged|repair)");
+    private static final Pattern NAME = Pattern.compile(
+            "00(\\d{18})\\.log\\.cut-(\\d{1,18})-(\\d{1,18})-(\\d{1,18})-(\\d{1,10})\\.(diverged|repair)");
 
     /** The reason for a cut. */
     public enum Reason {
@@ -43,12 +46,14 @@ public record CutFile(long firstOffset, long cutMs, long endOffset, long highWat
                 Long.parseLong(parts.group(2)),
                 Long.parseLong(parts.group(3)),
                 Long.parseLong(parts.group(4)),
-                Reason.valueOf(parts.group(5).toUpperCase(Locale.ROOT))));
+                Math.clamp(Long.parseLong(parts.group(5)), 0, Integer.MAX_VALUE),
+                Reason.valueOf(parts.group(6).toUpperCase(Locale.ROOT))));
     }
 
     public String name() {
         return SegmentFileName.of(firstOffset, SegmentFileName.Kind.LOG) + CutRecords.MARK + cutMs + "-" + endOffset
-                + "-" + highWatermark + "." + reason.name().toLowerCase(Locale.ROOT);
+                + "-" + highWatermark + "-" + committedEpoch + "."
+                + reason.name().toLowerCase(Locale.ROOT);
     }
 
     /** The number of offsets in the file. A compacted log has fewer records than offsets. */

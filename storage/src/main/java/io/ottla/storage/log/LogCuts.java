@@ -89,12 +89,14 @@ public final class LogCuts {
 
     private CutTask plan(long offset, CutFile.Reason reason, long cutMs) throws IOException {
         boolean isWhole = removesAll(offset, reason);
+        int committedEpoch =
+                log.epochs.at(log.highWatermark - 1).orElse(log.epochs.latest().orElse(0));
         List<CutTask.Piece> pieces = new ArrayList<>();
         for (int i = isWhole ? 0 : log.segments.floor(offset); i < log.segments.count(); i++) {
             LogSegment segment = log.segments.get(i);
             long from = isWhole ? segment.baseOffset() : Math.max(offset, segment.baseOffset());
             int position = from == segment.baseOffset() ? 0 : segment.positionOf(from);
-            CutFile file = new CutFile(from, cutMs, log.endOfSegment(i), log.highWatermark, reason);
+            CutFile file = new CutFile(from, cutMs, log.endOfSegment(i), log.highWatermark, committedEpoch, reason);
             if (file.offsets() > 0) {
                 pieces.add(new CutTask.Piece(segment.baseOffset(), position, segment.sizeBytes(), file));
             }

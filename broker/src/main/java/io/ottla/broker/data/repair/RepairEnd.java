@@ -2,10 +2,8 @@ package io.ottla.broker.data.repair;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.PartitionLog;
-import java.util.Optional;
 
 /**
  * Deletes the cut files of a repair once the log has their committed records again. Being in sync does not prove that:
@@ -15,11 +13,7 @@ final class RepairEnd {
     private final Partition partition;
     private final RepairNews news;
 
-    /** The last committed record before the cut. Unknown after a start. */
-    private Optional<OffsetAndEpoch> lastCommitted = Optional.empty();
-
     private boolean isCopying;
-    private boolean keepsFiles;
 
     RepairEnd(Partition partition, RepairNews news) {
         this.partition = partition;
@@ -28,9 +22,6 @@ final class RepairEnd {
     }
 
     void beforeCut() {
-        PartitionLog log = partition.log();
-        long offset = log.highWatermark() - 1;
-        log.epochs().at(offset).ifPresent(epoch -> lastCommitted = Optional.of(new OffsetAndEpoch(offset, epoch)));
         isCopying = true;
     }
 
@@ -41,8 +32,8 @@ final class RepairEnd {
             return;
         }
         isCopying = false;
-        keepsFiles |= isShorter(log) || isRewritten(log);
-        if (keepsFiles) {
+        if (log.cuts().files().stream()
+                .anyMatch(file -> file.reason() == CutFile.Reason.REPAIR && lacksRecordsOf(file, log))) {
             news.incomplete(partition, turn);
         } else {
             log.cuts().deleteRepaired(turn.nowMs());
@@ -50,14 +41,9 @@ final class RepairEnd {
         }
     }
 
-    private static boolean isShorter(PartitionLog log) {
-        return log.cuts().files().stream()
-                .anyMatch(file -> file.reason() == CutFile.Reason.REPAIR && file.highWatermark() > log.logEndOffset());
-    }
-
-    private boolean isRewritten(PartitionLog log) {
-        return lastCommitted
-                .filter(last -> log.epochs().at(last.offset()).orElse(-1) > last.epoch())
-                .isPresent();
+    /** True if the log ends before the last record that was committed at the cut, or has a newer one in its place. */
+    private static boolean lacksRecordsOf(CutFile file, PartitionLog log) {
+        return file.highWatermark() > log.logEndOffset()
+                || log.epochs().at(file.highWatermark() - 1).orElse(-1) > file.committedEpoch();
     }
 }
