@@ -149,6 +149,11 @@ final class ShardMoves {
 
     /** Returns false when the move has failed. */
     private boolean step(ReplicaMove move, Partition partition, ShardTurn turn) {
+        if (partition.leadership().replicated() && partition.log().health().isDamaged()) {
+            // The repair goes first. A copy that fails to read the log would take it offline, or its whole folder.
+            tryLater(move, turn);
+            return true;
+        }
         switch (move.next(partition)) {
             case MovePlan.Next.Copy copy -> copy(move, partition, copy.fromOffset(), turn);
             case MovePlan.Next.CopyAnew copy -> {
