@@ -104,7 +104,11 @@ final class LeaderFetcher {
     private void begin(CopiedPartition one, ShardTurn turn) {
         boolean awaitsCut = cuts.isBusy(one.partition());
         if (awaitsCut || one.partition().awaitsFlush()) {
-            int pauseMs = awaitsCut || table.isFlushPostponed(one.partition()) ? SLOW_DISK_PAUSE_MS : 1;
+            boolean lacksRoom = !awaitsCut && table.isFlushPostponed(one.partition());
+            if (lacksRoom) {
+                one.partition().noteNoRoom();
+            }
+            int pauseMs = awaitsCut || lacksRoom ? SLOW_DISK_PAUSE_MS : 1;
             turn.timers().at(turn.nowMs() + pauseMs, nowMs -> {
                 if (isCurrent(one)) {
                     begin(one, turn);

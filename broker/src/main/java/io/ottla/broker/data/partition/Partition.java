@@ -260,7 +260,7 @@ public final class Partition {
      * batch is committed or refused.
      */
     public void appendAsCoordinator(ByteBuffer batch, long nowMs, Consumer<AppendReply> to) {
-        append(batch, request(AppendOrigin.COORDINATOR, nowMs), ACKS_ALL, to);
+        append(batch, new AppendRequest(AppendOrigin.COORDINATOR, leadership.epoch(), nowMs), ACKS_ALL, to);
     }
 
     /** Appends a coordinator's batch that is part of a client's transaction, with the ticket from its verification. */
@@ -301,9 +301,14 @@ public final class Partition {
         SpaceGauge space = log.space();
         boolean hasRoom = isOfCoordinator ? space.admitsCoordinators(bytes, nowMs) : space.admits(bytes, nowMs);
         if (!hasRoom) {
-            onNoRoom.accept(this);
+            noteNoRoom();
         }
         return hasRoom;
+    }
+
+    /** Notes that the disk cannot take this replica's records, or cannot flush them. */
+    public void noteNoRoom() {
+        onNoRoom.accept(this);
     }
 
     /** Sets the listener for records that the disk cannot take. It is called in the middle of an append. */
@@ -313,10 +318,6 @@ public final class Partition {
 
     private boolean isInSyncEnough() {
         return replication == null || replication.isInSyncEnough(settings.minInSyncReplicas());
-    }
-
-    private AppendRequest request(AppendOrigin origin, long nowMs) {
-        return new AppendRequest(origin, leadership.epoch(), nowMs);
     }
 
     private AppendRequest verified(AppendOrigin origin, long nowMs, long ticket) {
@@ -392,7 +393,7 @@ public final class Partition {
     /** Refuses the batches that could not be written. The partition stays online. */
     private void failUnwritten(Shortage shortage) {
         LOG.warn("Refused records for {}: {}", name, shortage.getMessage());
-        onNoRoom.accept(this);
+        noteNoRoom();
         waitingForLeader.failBeyond(log.logEndOffset(), AppendReply.refused(ErrorCode.KAFKA_STORAGE_ERROR));
         waitingForReplicas.failBeyond(log.logEndOffset(), AppendReply.refused(ErrorCode.KAFKA_STORAGE_ERROR));
     }
