@@ -1,0 +1,155 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.controller.decide.partition.ElectLeaders;
+import io.ottla.storage.disk.DiskFullException;
+import io.ottla.storage.disk.sim.SimulatedDisk;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A replica is damaged or full, and something else stands in the way. */
+@Tag("full")
+class HinderedRepairTest {
+    private static final int BATCHES = 13;
+
+    private final ScriptedPartition partition = new ScriptedPartition(1);
+    private final SimulatedCluster cluster = partition.cluster;
+
+    @AfterEach
+    void close() {
+        partition.close();
+    }
+
+    @Test
+    void theLeadReachesTheOnlySoundReplica() {
+        partition.configure("min.insync.replicas", "3");
+        partition.fill(BATCHES);
+        partition.flip(2, 1);
+        partition.awaitDamage(2);
+        partition.flip(1, 1);
+
+        partition.await("node 3 leads", () -> partition.state().leader() == 3);
+    }
+
+    @Test
+    void aFollowerWithoutRoomForItsFlushStepsAside() {
+        partition.configure("flush.messages", "1");
+        partition.fill(1);
+        cluster.operator().prefer(partition.id(), 2);
+        cluster.run(1_000);
+        // The batch fits, but the file with its new epoch does not.
+        cluster.host(3)
+                .disk()
+                .inject((operation, path) -> operation == SimulatedDisk.Operation.WRITE
+                                && path.toString().contains("leader-epoch")
+                        ? Optional.of(new DiskFullException(path, null))
+                        : Optional.empty());
+
+        partition.append(partition.batch("key"));
+
+        assertThat(partition.log(3).logEndOffset()).isEqualTo(2);
+        cluster.runUntil(
+                "the batch is committed", 15_000, () -> partition.log(2).highWatermark() == 2);
+    }
+
+    @Test
+    void cutFilesOutliveARestartAndTheElectionOfAShorterLog() {
+        partition.fill(BATCHES);
+        partition.flip(3, 1);
+        partition.awaitDamage(3);
+        for (int ms = 0; ms < 10_000 && !partition.log(3).cuts().awaitsRepair(); ms += 10) {
+            cluster.run(10);
+        }
+        cluster.hosts().forEach(SimulatedHost::kill);
+        for (int node : List.of(1, 2)) {
+            partition.segments(node).stream().skip(2).forEach(partition.files(node)::delete);
+            cluster.host(node).start();
+        }
+        partition.await("a shorter log leads", () -> {
+            cluster.operator().elect(ElectLeaders.Kind.UNCLEAN, partition.id());
+            return partition.state().leaderEpoch() > 1
+                    && partition.state().isr().size() == 2;
+        });
+        partition.fill(BATCHES);
+
+        partition.start(3);
+        partition.await("node 3 is in sync", () -> partition.state().isr().contains(3));
+        cluster.run(2_000);
+
+        assertThat(partition.log(3).cuts().files()).anyMatch(file -> file.endOffset() == BATCHES);
+    }
+
+    @Test
+    void aMoveWaitsForTheRepair() {
+        partition.fill(BATCHES);
+        cluster.log().expectFindings();
+        Path segment = partition.segments(3).get(1);
+        partition.files(3).write(segment, Arrays.copyOf(partition.files(3).copyOf(segment), 700));
+        partition.awaitDamage(3);
+
+        Path target = partition.move(3);
+
+        partition.awaitSound();
+        partition.await("the log has moved", () -> partition.log(3).folder().startsWith(target));
+        assertThat(partition.offsets(3)).hasSize(BATCHES);
+    }
+
+    @Test
+    @Tag("long")
+    void shorterLogsFillTheHoleInTheLongest() {
+        partition.fill(BATCHES);
+        cluster.hosts().forEach(SimulatedHost::kill);
+        partition.lose(1, 1);
+        partition.segments(2).stream().skip(2).forEach(partition.files(2)::delete);
+        partition.segments(3).forEach(partition.files(3)::delete);
+        cluster.hosts().forEach(SimulatedHost::start);
+
+        partition.awaitSound();
+
+        assertThat(ScriptedPartition.ALL)
+                .allMatch(node -> partition.offsets(node).size() == BATCHES);
+    }
+
+    @Test
+    @Tag("long")
+    void aSegmentThatIsRestoredOnOneReplicaRepairsTheOthers() {
+        partition.fill(BATCHES);
+        ScriptedPartition.ALL.forEach(node -> partition.flip(node, 1));
+        ScriptedPartition.ALL.forEach(partition::awaitDamage);
+
+        partition.restart(3, () -> {
+            partition.flip(3, 1);
+            partition
+                    .files(3)
+                    .delete(partition.segments(3).getFirst().getParent().resolveSibling("ottla-ledger"));
+        });
+
+        partition.awaitSound();
+        assertThat(ScriptedPartition.ALL)
+                .allMatch(node -> partition.offsets(node).size() == BATCHES);
+    }
+
+    @Test
+    @Tag("long")
+    void aFetchThatSkipsDamageAtTheEndWaitsForRecords() {
+        partition.configure("unclean.leader.election.enable", "true");
+        partition.fill(BATCHES);
+        ScriptedPartition.ALL.forEach(node -> partition.flip(node, 4));
+        ScriptedPartition.ALL.forEach(partition::awaitDamage);
+        cluster.runUntil(
+                "the damage is skipped",
+                600_000,
+                () -> partition.read(partition.state().leader(), BATCHES - 1).errorCode() == 0);
+        long askedMs = partition.nowMs();
+
+        partition.read(partition.state().leader(), BATCHES - 1);
+
+        assertThat(partition.nowMs() - askedMs).isGreaterThanOrEqualTo(500);
+    }
+}
