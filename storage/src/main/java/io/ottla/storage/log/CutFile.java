@@ -50,6 +50,10 @@ public record CutFile(
                 Reason.valueOf(parts.group(6).toUpperCase(Locale.ROOT))));
     }
 
+    CutFile with(Reason other) {
+        return new CutFile(firstOffset, cutMs, endOffset, highWatermark, committedEpoch, other);
+    }
+
     public String name() {
         return SegmentFileName.of(firstOffset, SegmentFileName.Kind.LOG) + CutRecords.MARK + cutMs + "-" + endOffset
                 + "-" + highWatermark + "-" + committedEpoch + "."

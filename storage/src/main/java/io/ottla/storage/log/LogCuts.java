@@ -6,6 +6,7 @@ import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -147,13 +148,16 @@ public final class LogCuts {
         Disk disk = log.environment.disk();
         Path source = piece.isWholeSegment() ? task.segmentOf(piece) : task.copyOf(piece);
         if (!piece.isWholeSegment() || disk.exists(source)) {
-            disk.rename(source, log.folder.resolve(piece.file().name()));
-            log.cutFiles =
-                    Stream.concat(files().stream(), Stream.of(piece.file())).toList();
+            rename(source, piece.file());
         }
         if (piece.isWholeSegment() && piece.baseOffset() <= task.offset()) {
             log.segments.get(log.segments.floor(piece.baseOffset())).beginAnew();
         }
+    }
+
+    private void rename(Path source, CutFile file) throws IOException {
+        log.environment.disk().rename(source, log.folder.resolve(file.name()));
+        log.cutFiles = Stream.concat(files().stream(), Stream.of(file)).toList();
     }
 
     /** Deletes the copy that a task has made, and leaves the log as it is. */
@@ -163,14 +167,55 @@ public final class LogCuts {
                 .forEach(piece -> delete(task.copyOf(piece), nowMs));
     }
 
-    /** True if files of a repair wait for {@link #deleteRepaired}. */
+    /** True if files of a repair wait for {@link #endRepair}. */
     public boolean awaitsRepair() {
         return files().stream().anyMatch(LogCuts::isOfRepair);
     }
 
-    /** Deletes the files of repairs. Call it when the replica is in sync again. */
-    public void deleteRepaired(long nowMs) {
-        files().stream().filter(LogCuts::isOfRepair).forEach(file -> delete(file, nowMs));
+    /**
+     * Deletes the files of repairs if the log has their committed records again, and returns true. Otherwise, they
+     * become files of diverged records. Call it when the replica is back in sync.
+     */
+    public boolean endRepair(long nowMs) {
+        // The first file goes last, or a crash in between would look like an interrupted cut.
+        List<CutFile> ofRepairs = files().stream()
+                .filter(LogCuts::isOfRepair)
+                .sorted(Comparator.comparingLong(CutFile::firstOffset).reversed())
+                .toList();
+        boolean isComplete = ofRepairs.stream().allMatch(this::hasCommittedRecordsOf);
+        ofRepairs.forEach(isComplete ? file -> delete(file, nowMs) : this::keepAsDiverged);
+        return isComplete;
+    }
+
+    /** Two logs that have the same leader epoch at an offset are equal up to that offset. */
+    private boolean hasCommittedRecordsOf(CutFile file) {
+        long last = file.highWatermark() - 1;
+        if (last < log.logStartOffset || last >= log.logEndOffset) {
+            return last < log.logStartOffset;
+        }
+        int epoch = log.epochs.at(last).orElse(-1);
+        // A copy never learns of an epoch whose batches were all removed by compaction.
+        return epoch == file.committedEpoch() || (epoch < file.committedEpoch() && !hasBatchWith(last));
+    }
+
+    private boolean hasBatchWith(long offset) {
+        LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
+        return guard.runRepeatable("reading", () -> segment.find(offset))
+                .filter(batch -> batch.baseOffset() <= offset)
+                .isPresent();
+    }
+
+    private void keepAsDiverged(CutFile file) {
+        CutFile diverged = file.with(CutFile.Reason.DIVERGED);
+        Path path = log.folder.resolve(file.name());
+        guard.runRepeatable("renaming", () -> {
+            // An operator may have removed the file.
+            if (log.environment.disk().exists(path)) {
+                rename(path, diverged);
+            }
+            return null;
+        });
+        forget(file);
     }
 
     private static boolean isOfRepair(CutFile file) {

@@ -121,10 +121,36 @@ class KeepingCutTest {
         fill(LogTestBed.simulated(1));
         cut(10, CutFile.Reason.DIVERGED);
         cut(4, CutFile.Reason.REPAIR);
-        bed.log.cuts().deleteRepaired(bed.nowMs);
+        range(4, 10).forEach(offset -> bed.append("value"));
+        assertThat(bed.log.cuts().endRepair(bed.nowMs)).isTrue();
         bed.deleteDue();
         bed.restart();
         assertThat(kept()).containsExactly(10L, 11L);
+    }
+
+    /** The last committed record had offset 13 and epoch 7. The copy has offset 12 with epoch 6, and one more batch. */
+    @ParameterizedTest
+    @CsvSource({"13, 7, true", "13, 6, false", "13, 8, false", "14, 8, true"})
+    void aRepairKeepsItsFilesIfOtherRecordsHaveTakenTheirPlace(long offset, int epoch, boolean isComplete) {
+        fill(LogTestBed.simulated(1));
+        copy(12, 6);
+        copy(13, 7);
+        bed.log.updateHighWatermark(14);
+        cut(12, CutFile.Reason.REPAIR);
+        copy(12, 6);
+        copy(offset, epoch);
+
+        assertThat(bed.log.cuts().endRepair(bed.nowMs)).isEqualTo(isComplete);
+        bed.deleteDue();
+        bed.restart();
+        assertThat(bed.log.cuts().files())
+                .extracting(CutFile::reason)
+                .isEqualTo(isComplete ? List.of() : List.of(CutFile.Reason.DIVERGED));
+    }
+
+    private void copy(long offset, int epoch) {
+        bed.stage(bed.replicated(offset, epoch, "value"), AppendOrigin.REPLICATION);
+        bed.log.write();
     }
 
     @Test

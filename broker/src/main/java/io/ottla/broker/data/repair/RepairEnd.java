@@ -1,9 +1,10 @@
 package io.ottla.broker.data.repair;
 
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.CutFile;
 import io.ottla.storage.log.PartitionLog;
+import java.util.Optional;
 
 /**
  * Deletes the cut files of a repair once the log has their committed records again. Being in sync does not prove that:
@@ -11,11 +12,13 @@ import io.ottla.storage.log.PartitionLog;
  */
 final class RepairEnd {
     private final Partition partition;
+    private final PartitionFailures failures;
     private final RepairNews news;
 
     private boolean isCopying;
 
-    RepairEnd(Partition partition, RepairNews news) {
+    RepairEnd(Partition partition, PartitionFailures failures, RepairNews news) {
+        this.failures = failures;
         this.partition = partition;
         this.news = news;
         this.isCopying = partition.log().cuts().awaitsRepair();
@@ -31,19 +34,20 @@ final class RepairEnd {
         if (!isCopying || log.health().isDamaged()) {
             return;
         }
-        isCopying = false;
-        if (log.cuts().files().stream()
-                .anyMatch(file -> file.reason() == CutFile.Reason.REPAIR && lacksRecordsOf(file, log))) {
-            news.incomplete(partition, turn);
-        } else {
-            log.cuts().deleteRepaired(turn.nowMs());
-            news.repaired(partition, turn);
-        }
+        failures.guarded(
+                        partition,
+                        turn,
+                        () -> Optional.of(log.cuts().endRepair(turn.nowMs())),
+                        Optional::<Boolean>empty)
+                .ifPresent(isComplete -> ended(isComplete, turn));
     }
 
-    /** True if the log ends before the last record that was committed at the cut, or has a newer one in its place. */
-    private static boolean lacksRecordsOf(CutFile file, PartitionLog log) {
-        return file.highWatermark() > log.logEndOffset()
-                || log.epochs().at(file.highWatermark() - 1).orElse(-1) > file.committedEpoch();
+    private void ended(boolean isComplete, ShardTurn turn) {
+        isCopying = false;
+        if (isComplete) {
+            news.repaired(partition, turn);
+        } else {
+            news.incomplete(partition, turn);
+        }
     }
 }

@@ -3,6 +3,12 @@ package io.ottla.broker.data.repair;
 import io.ottla.broker.data.follow.ShardFollower;
 import io.ottla.broker.data.follow.TrialReads;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.PartitionFailures;
 
 /** The parts of the broker through which the replicas of one shard act. Used on that shard. */
-record RepairTools(PartitionService service, ShardFollower follower, TrialReads reads, RepairNews news) {}
+record RepairTools(
+        PartitionService service,
+        PartitionFailures failures,
+        ShardFollower follower,
+        TrialReads reads,
+        RepairNews news) {}

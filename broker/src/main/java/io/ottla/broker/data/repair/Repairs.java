@@ -3,6 +3,7 @@ package io.ottla.broker.data.repair;
 import io.ottla.broker.data.follow.CopiedPartitions;
 import io.ottla.broker.data.follow.TrialReads;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.repair.ReplicaStatus.State;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.metrics.MetricName;
@@ -28,8 +29,10 @@ public final class Repairs {
         Counter repaired = metrics.counter(MetricName.of("replica_repairs_total"));
         List<ShardRepairs> shards = new ArrayList<>();
         for (Shard shard : service.partitions().shards()) {
-            RepairTools tools = new RepairTools(service, copied.on(shard), reads, new RepairNews(repaired));
-            ShardRepairs repairs = new ShardRepairs(service.partitions().tableOf(shard), tools);
+            PartitionTable table = service.partitions().tableOf(shard);
+            RepairTools tools =
+                    new RepairTools(service, table.failures(), copied.on(shard), reads, new RepairNews(repaired));
+            ShardRepairs repairs = new ShardRepairs(table, tools);
             shard.sendEvenIfFull(repairs::start);
             shards.add(repairs);
         }

@@ -39,7 +39,7 @@ final class TroubledReplica {
         this.turn = turn;
         this.absence = new Absence(turn.steadyMs());
         this.check = new SourceCheck(partition, tools.reads(), absence);
-        this.end = new RepairEnd(partition, tools.news());
+        this.end = new RepairEnd(partition, tools.failures(), tools.news());
     }
 
     Partition partition() {
