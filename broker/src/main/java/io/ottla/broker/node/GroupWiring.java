@@ -8,6 +8,8 @@ import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.CoordinatorMetrics;
 import io.ottla.broker.coordinator.runtime.Coordinators;
+import io.ottla.broker.coordinator.runtime.Effect;
+import io.ottla.broker.coordinator.runtime.EffectOrigin;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.wire.io.ApiMessage;
@@ -23,10 +25,17 @@ final class GroupWiring implements BrokerPart {
         Settings settings = node.settings();
         coordinators = new Coordinators<>(
                 new GroupCoordinatorKind(
-                        settings.groups(), image -> settings.configs().at(image, node.id()), node.random()),
+                        settings.groups(),
+                        image -> settings.configs().at(image, node.id()),
+                        node.random(),
+                        this::carryOut),
                 partitions,
                 new CoordinatorMetrics(node.metrics(), "group_coordinator"));
         node.parts().addAwaited("The group coordinators", coordinators::stop);
+    }
+
+    private void carryOut(Effect effect, EffectOrigin<GroupCommand> origin) {
+        throw new IllegalArgumentException("group coordinators cannot carry out the effect " + effect);
     }
 
     Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators() {

@@ -62,6 +62,11 @@ public final class GroupRequests {
         coordinators.send(groupId, new GroupCommand.Request<>(caller(context), request), answering);
     }
 
+    /** Sends a command that only one type of group knows. */
+    public <R> void ask(String groupId, GroupCommand.OfPart command, Answering<R> answering) {
+        coordinators.send(groupId, command, answering);
+    }
+
     /** The partition that stores the state of a group. */
     public TopicPartition partitionOf(String groupId) {
         return new TopicPartition(coordinators.topic(), coordinators.partitionOf(groupId));
@@ -141,7 +146,7 @@ public final class GroupRequests {
         return error == ErrorCode.MESSAGE_TOO_LARGE ? ErrorCode.UNKNOWN_SERVER_ERROR : error;
     }
 
-    private static GroupCommand.Caller caller(RequestContext context) {
+    public static GroupCommand.Caller caller(RequestContext context) {
         InetAddress address = context.connection().remote().getAddress();
         // As in Kafka: a slash and the address, without a host name.
         String host = address == null ? context.connection().remote().getHostString() : "/" + address.getHostAddress();

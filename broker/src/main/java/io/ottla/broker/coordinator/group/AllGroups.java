@@ -8,16 +8,51 @@ import io.ottla.broker.coordinator.group.part.GroupPart;
 import io.ottla.broker.coordinator.group.part.GroupType;
 import io.ottla.broker.coordinator.group.part.OffsetExpiry;
 import io.ottla.wire.api.ErrorCode;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Finds groups by their ids, in all parts. A client may commit offsets for a group that nobody has joined. Such a group
  * is shown as an empty classic group.
  */
-record AllGroups(List<GroupPart> parts, OffsetBook offsets) {
+final class AllGroups {
+    private final List<GroupPart> parts = new ArrayList<>();
+    private final Map<GroupType, GroupPart> byType = new EnumMap<>(GroupType.class);
+    private final Map<GroupType, Supplier<GroupPart>> unused = new EnumMap<>(GroupType.class);
+    private final OffsetBook offsets = new OffsetBook();
+
+    void add(GroupType type, GroupPart part) {
+        parts.add(part);
+        byType.put(type, part);
+    }
+
+    /** Adds a part that costs nothing until the first request or record of its type. */
+    void addOnFirstUse(GroupType type, Supplier<GroupPart> part) {
+        unused.put(type, part);
+    }
+
+    /** The part for a type of group. Its first use creates it. */
+    GroupPart use(GroupType type) {
+        if (unused.containsKey(type)) {
+            add(type, unused.remove(type).get());
+        }
+        return byType.get(type);
+    }
+
+    /** The parts that exist so far. */
+    List<GroupPart> parts() {
+        return parts;
+    }
+
+    OffsetBook offsets() {
+        return offsets;
+    }
 
     /** The last part that has the group; empty if the group has only offsets or does not exist. */
     Optional<GroupPart> partOf(String groupId) {
@@ -42,6 +77,11 @@ record AllGroups(List<GroupPart> parts, OffsetBook offsets) {
             return part.map(found -> found.facts(groupId));
         }
         return offsets.has(groupId) ? Optional.of(offsetsAlone()) : Optional.empty();
+    }
+
+    /** Deletes a group, but not its offsets. */
+    GroupPart.Removal removal(String groupId) {
+        return partOf(groupId).map(part -> part.removal(groupId)).orElse(new GroupPart.Removal(List.of(), List.of()));
     }
 
     private static GroupFacts offsetsAlone() {

@@ -3,7 +3,7 @@ package io.ottla.broker.coordinator.group;
 import io.ottla.broker.coordinator.group.offset.OffsetBook;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.metrics.MetricName;
-import io.ottla.wire.record.group.ConsumerGroupMetadataKey;
+import io.ottla.wire.record.group.GroupRecordType;
 import io.ottla.wire.record.group.OffsetCommitKey;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,6 +15,8 @@ final class GroupCensus {
     private static final MetricName OFFSET_COMMITS = MetricName.of("offset_commits_total");
     private static final MetricName OFFSET_DELETIONS = MetricName.of("offset_deletions_total");
     private static final MetricName CONSUMER_GROUP_REBALANCES = MetricName.of("consumer_group_rebalances_total");
+    private static final MetricName SHARE_GROUP_REBALANCES = MetricName.of("share_group_rebalances_total");
+    private static final MetricName STREAMS_GROUP_REBALANCES = MetricName.of("streams_group_rebalances_total");
 
     private GroupCensus() {}
 
@@ -32,8 +34,7 @@ final class GroupCensus {
     }
 
     /**
-     * The counter that an event increments; empty if there is none. A new epoch of a consumer group counts as a
-     * rebalance.
+     * The counter that an event increments; empty if there is none. A new epoch of a group counts as a rebalance.
      */
     static Optional<MetricName> counted(GroupEvent event) {
         if (!(event instanceof GroupEvent.Stored stored)) {
@@ -43,8 +44,14 @@ final class GroupCensus {
         if (stored.stored().key() instanceof OffsetCommitKey) {
             return Optional.of(removed ? OFFSET_DELETIONS : OFFSET_COMMITS);
         }
-        return stored.stored().key() instanceof ConsumerGroupMetadataKey && !removed
-                ? Optional.of(CONSUMER_GROUP_REBALANCES)
-                : Optional.empty();
+        if (removed) {
+            return Optional.empty();
+        }
+        return switch (GroupRecordType.find(stored.stored().key().apiKey())) {
+            case CONSUMER_GROUP_METADATA -> Optional.of(CONSUMER_GROUP_REBALANCES);
+            case SHARE_GROUP_METADATA -> Optional.of(SHARE_GROUP_REBALANCES);
+            case STREAMS_GROUP_METADATA -> Optional.of(STREAMS_GROUP_REBALANCES);
+            default -> Optional.empty();
+        };
     }
 }

@@ -7,8 +7,12 @@ import io.ottla.broker.coordinator.group.consumer.ConsumerGroupPart;
 import io.ottla.broker.coordinator.group.offset.OffsetSettings;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.GroupFacts;
+import io.ottla.broker.coordinator.group.part.GroupType;
 import io.ottla.broker.coordinator.runtime.CoordinatorKind;
 import io.ottla.broker.coordinator.runtime.CoordinatorMachine;
+import io.ottla.broker.coordinator.runtime.Effect;
+import io.ottla.broker.coordinator.runtime.EffectOrigin;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
@@ -17,9 +21,9 @@ import io.ottla.wire.batch.Compression;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -31,16 +35,22 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
     private final OffsetSettings offsets;
     private final Function<ClusterImage, BrokerConfigs> configs;
     private final RandomGenerator random;
+    private final BiConsumer<Effect, EffectOrigin<GroupCommand>> effects;
 
     /**
      * @param configs finds this broker's configuration in a cluster image
      * @param random for the ids of members; must be safe for several threads
+     * @param effects does the work that groups need outside of their coordinator
      */
     public GroupCoordinatorKind(
-            GroupCoordinatorSettings settings, Function<ClusterImage, BrokerConfigs> configs, RandomGenerator random) {
+            GroupCoordinatorSettings settings,
+            Function<ClusterImage, BrokerConfigs> configs,
+            RandomGenerator random,
+            BiConsumer<Effect, EffectOrigin<GroupCommand>> effects) {
         this.settings = settings;
         this.configs = configs;
         this.random = random;
+        this.effects = effects;
         this.offsets = new OffsetSettings(
                 settings.offsetMetadataLengthMax(),
                 settings.offsetsRetentionMs(),
@@ -69,14 +79,25 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
 
     @Override
     public CoordinatorMachine<GroupCommand, GroupEvent, ApiMessage> newMachine(int partition) {
+        BrokerConfigs initial = configs.apply(ClusterImage.empty(""));
+        AllGroups groups = new AllGroups();
+        GroupSurroundings surroundings = new GroupSurroundings(groups, initial);
         ClassicPart classic = new ClassicPart(settings.classic(), new MemberIds(this::newId));
         ConsumerGroupPart consumer = ConsumerGroupPart.of(
-                configs.apply(ClusterImage.empty("")),
+                initial,
                 classic.groups(),
                 new GroupConversion(settings.classic()),
                 () -> newUuid().toString(),
-                (caller, topic) -> caller.visibleTopics().test(topic));
-        return new GroupMachine(List.of(classic, consumer), new ClassicRouter(classic, consumer), offsets);
+                (caller, topic) -> caller.visibleTopics().test(topic),
+                groupId -> groups.facts(groupId).map(GroupFacts::type));
+        groups.add(GroupType.CLASSIC, classic);
+        groups.add(GroupType.CONSUMER, consumer);
+        return new GroupMachine(groups, surroundings, new ClassicRouter(groups, classic, consumer), offsets);
+    }
+
+    @Override
+    public void carryOut(Effect effect, EffectOrigin<GroupCommand> origin) {
+        effects.accept(effect, origin);
     }
 
     /** A random id. Its text has the same form as the member ids that Kafka's consumers create. */

@@ -10,12 +10,13 @@ import io.ottla.broker.coordinator.group.offset.OffsetSettings;
 import io.ottla.broker.coordinator.group.offset.TransactionalCommitDecider;
 import io.ottla.broker.coordinator.group.part.CommitClaim;
 import io.ottla.broker.coordinator.group.part.CommitPermission;
+import io.ottla.broker.coordinator.group.part.Draft;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.GroupFacts;
 import io.ottla.broker.coordinator.group.part.GroupPart;
-import io.ottla.broker.coordinator.group.part.TopicsChanged;
-import io.ottla.broker.coordinator.group.part.TopicsView;
+import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.coordinator.group.part.Refusal;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.coordinator.runtime.CoordinatorRecord;
 import io.ottla.broker.coordinator.runtime.Outcome;
@@ -62,19 +63,19 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     /** The first version of DescribeGroups with an error for unknown groups. Earlier versions answer "Dead". */
     private static final int FIRST_VERSION_WITH_GROUP_ID_NOT_FOUND = 6;
 
-    private final List<GroupPart> parts;
     private final ClassicRouter classic;
     private final OffsetSettings settings;
-    private final OffsetBook offsets = new OffsetBook();
+    private final OffsetBook offsets;
     private final AllGroups groups;
     private final OffsetRemoval removal;
-    private TopicsView topics = TopicsView.NOTHING;
+    private final GroupSurroundings surroundings;
 
-    GroupMachine(List<GroupPart> parts, ClassicRouter classic, OffsetSettings settings) {
-        this.parts = List.copyOf(parts);
+    GroupMachine(AllGroups groups, GroupSurroundings surroundings, ClassicRouter classic, OffsetSettings settings) {
+        this.groups = groups;
+        this.surroundings = surroundings;
         this.classic = classic;
         this.settings = settings;
-        this.groups = new AllGroups(this.parts, offsets);
+        this.offsets = groups.offsets();
         this.removal = new OffsetRemoval(offsets, settings.retentionMs());
     }
 
@@ -86,6 +87,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             case GroupCommand.Request<?> request -> decide(request, nowMs);
             case GroupCommand.TransactionalCommit commit -> commit(commit, nowMs);
             case GroupCommand.ClusterChanged change -> clusterChanged(change, nowMs);
+            case GroupCommand.OfPart own -> groups.use(own.type()).decide(own, nowMs);
         };
     }
 
@@ -105,16 +107,19 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             case ListGroupsRequest list -> CoordinatorDecision.reply(GroupListing.list(groups, list));
             case DescribeGroupsRequest describe ->
                 askParts(request, nowMs).orElseGet(() -> describeOther(describe, caller));
-            case DeleteGroupsRequest delete -> delete(delete.groupsNames().getFirst());
-            default ->
+            case DeleteGroupsRequest delete ->
                 askParts(request, nowMs)
-                        .orElseThrow(() -> new IllegalArgumentException("group coordinators do not handle " + request));
+                        .orElseGet(() -> delete(delete.groupsNames().getFirst(), nowMs));
+            default ->
+                groups.use(GroupTypes.ofRequest(request.message()))
+                        .decideIfOwn(request, nowMs)
+                        .orElseThrow();
         };
     }
 
     private Optional<CoordinatorDecision<GroupEvent, ApiMessage>> askParts(
             GroupCommand.Request<?> request, long nowMs) {
-        for (GroupPart part : parts) {
+        for (GroupPart part : groups.parts()) {
             Optional<CoordinatorDecision<GroupEvent, ApiMessage>> decision = part.decideIfOwn(request, nowMs);
             if (decision.isPresent()) {
                 return decision;
@@ -173,8 +178,8 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             return CoordinatorDecision.reject(refusal);
         }
         return CoordinatorDecision.reply(new OffsetFetchResponse()
-                .groups(List.of(
-                        new OffsetFetchDecider(offsets, topics, nowMs).answer(group, request.requireStable()))));
+                .groups(List.of(new OffsetFetchDecider(offsets, surroundings.topics(), nowMs)
+                        .answer(group, request.requireStable()))));
     }
 
     /**
@@ -205,13 +210,13 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         boolean offsetsAlone = offsets.has(groupId) && !hasOtherProtocol;
         DescribedGroup described = new DescribedGroup().groupId(groupId).groupState(offsetsAlone ? "Empty" : "Dead");
         if (!offsetsAlone && caller.apiVersion() >= FIRST_VERSION_WITH_GROUP_ID_NOT_FOUND) {
-            String kind = hasOtherProtocol ? " is not a classic group." : " not found.";
-            described.errorCode(ErrorCode.GROUP_ID_NOT_FOUND.code()).errorMessage("Group " + groupId + kind);
+            Refusal refusal = surroundings.notFound(groupId, GroupType.CLASSIC);
+            described.errorCode(refusal.error().code()).errorMessage(refusal.message());
         }
         return CoordinatorDecision.reply(new DescribeGroupsResponse().groups(List.of(described)));
     }
 
-    private CoordinatorDecision<GroupEvent, ApiMessage> delete(String groupId) {
+    private CoordinatorDecision<GroupEvent, ApiMessage> delete(String groupId, long nowMs) {
         Optional<GroupFacts> facts = groups.facts(groupId);
         ErrorCode refusal = facts.map(GroupFacts::refusalToDelete).orElse(ErrorCode.GROUP_ID_NOT_FOUND);
         DeleteGroupsResponse.DeletableGroupResult result =
@@ -220,22 +225,19 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         if (refusal != ErrorCode.NONE) {
             return CoordinatorDecision.reply(response);
         }
-        List<GroupEvent> events = new ArrayList<>(removal.allOf(groupId));
-        List<TimerCommand> timers = new ArrayList<>();
-        groups.partOf(groupId).map(part -> part.removal(groupId)).ifPresent(group -> {
-            events.addAll(group.events());
-            timers.addAll(group.timers());
-        });
-        return CoordinatorDecision.<GroupEvent, ApiMessage>reply(events, response)
-                .withTimers(timers)
-                .divisible();
+        Draft draft = new Draft(nowMs);
+        draft.happens(removal.allOf(groupId));
+        draft.takeOver(groups.removal(groupId));
+        return draft.reply(response).divisible();
     }
 
     // Timers and changes of the cluster.
 
     private CoordinatorDecision<GroupEvent, ApiMessage> clusterChanged(GroupCommand.ClusterChanged change, long nowMs) {
-        Decisions decisions = new Decisions();
-        parts.forEach(part -> decisions.add(part.clusterChanged(change, nowMs)));
+        Draft draft = new Draft(nowMs);
+        draft.happens(new ConfigsChanged(change.configs(), change.image().configs()));
+        draft.happens(ImageTopics.changed(change.image(), change.delta()));
+        groups.parts().forEach(part -> draft.takeOver(part.clusterChanged(change, nowMs)));
         Map<String, Uuid> deleted = new TreeMap<>();
         change.delta()
                 .ifPresent(delta -> delta.topics().values().forEach(topic -> {
@@ -244,25 +246,28 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
                     }
                 }));
         if (!deleted.isEmpty()) {
-            decisions.set(new GroupTimer.TopicsDeleted(deleted, GroupTimer.FIRST_GROUP), nowMs);
+            draft.set(new GroupTimer.TopicsDeleted(deleted, GroupTimer.FIRST_GROUP), nowMs);
         }
-        return decisions.all();
+        return draft.nothing();
     }
 
     @Override
     public CoordinatorDecision<GroupEvent, ApiMessage> loaded(long nowMs) {
-        Decisions decisions = new Decisions();
-        parts.forEach(part -> decisions.add(part.loaded(nowMs)));
-        return decisions
-                .set(
-                        new GroupTimer.Expiry(GroupTimer.FIRST_GROUP),
-                        Moment.later(nowMs, settings.retentionCheckIntervalMs()))
-                .all();
+        Draft draft = new Draft(nowMs);
+        groups.parts().forEach(part -> draft.takeOver(part.loaded(nowMs)));
+        planExpiry(draft);
+        return draft.nothing();
+    }
+
+    private void planExpiry(Draft draft) {
+        draft.set(
+                new GroupTimer.Expiry(GroupTimer.FIRST_GROUP),
+                Moment.later(draft.nowMs(), settings.retentionCheckIntervalMs()));
     }
 
     @Override
     public CoordinatorDecision<GroupEvent, ApiMessage> due(TimerCommand.Key timer, long nowMs) {
-        for (GroupPart part : parts) {
+        for (GroupPart part : groups.parts()) {
             Optional<CoordinatorDecision<GroupEvent, ApiMessage>> decision = part.dueIfOwn(timer, nowMs);
             if (decision.isPresent()) {
                 return decision.get();
@@ -275,15 +280,15 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     }
 
     private CoordinatorDecision<GroupEvent, ApiMessage> removeOffsetsOf(GroupTimer.TopicsDeleted deletion, long nowMs) {
-        Decisions decisions = new Decisions();
+        Draft draft = new Draft(nowMs);
         for (String groupId : offsets.groupIds().tailSet(deletion.fromGroupId())) {
-            if (decisions.eventCount() >= OffsetRemoval.ENOUGH_AT_ONCE) {
-                decisions.set(new GroupTimer.TopicsDeleted(deletion.topics(), groupId), nowMs);
+            if (draft.events().size() >= OffsetRemoval.ENOUGH_AT_ONCE) {
+                draft.set(new GroupTimer.TopicsDeleted(deletion.topics(), groupId), nowMs);
                 break;
             }
-            decisions.add(removal.ofTopics(groupId, deletion.topics()));
+            draft.happens(removal.ofTopics(groupId, deletion.topics()));
         }
-        return decisions.all().divisible();
+        return draft.nothing().divisible();
     }
 
     /**
@@ -291,43 +296,37 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
      * the rest.
      */
     private CoordinatorDecision<GroupEvent, ApiMessage> expire(GroupTimer.Expiry timer, long nowMs) {
-        Decisions decisions = new Decisions();
+        Draft draft = new Draft(nowMs);
         for (String groupId : groups.groupIds().tailSet(timer.fromGroupId())) {
-            if (decisions.eventCount() >= OffsetRemoval.ENOUGH_AT_ONCE) {
-                return decisions
-                        .set(new GroupTimer.Expiry(groupId), nowMs)
-                        .all()
-                        .divisible();
+            if (draft.events().size() >= OffsetRemoval.ENOUGH_AT_ONCE) {
+                draft.set(new GroupTimer.Expiry(groupId), nowMs);
+                return draft.nothing().divisible();
             }
             GroupFacts facts = groups.facts(groupId).orElseThrow();
-            OffsetRemoval.Expired expired = removal.expired(groupId, facts, topics, nowMs);
-            decisions.add(expired.events());
-            if (expired.nothingLeft() && facts.empty()) {
-                groups.partOf(groupId)
-                        .map(part -> part.removal(groupId))
-                        .ifPresent(group -> decisions.add(group.events()).addTimers(group.timers()));
+            OffsetRemoval.Expired expired = removal.expired(groupId, facts, surroundings.topics(), nowMs);
+            draft.happens(expired.events());
+            // A share group has its offsets elsewhere, and stays until a client deletes it.
+            if (expired.nothingLeft() && facts.empty() && facts.type() != GroupType.SHARE) {
+                draft.takeOver(groups.removal(groupId));
             }
         }
-        return decisions
-                .set(
-                        new GroupTimer.Expiry(GroupTimer.FIRST_GROUP),
-                        Moment.later(nowMs, settings.retentionCheckIntervalMs()))
-                .all()
-                .divisible();
+        planExpiry(draft);
+        return draft.nothing().divisible();
     }
 
     // Events.
 
     @Override
     public void apply(GroupEvent event) {
-        if (event instanceof TopicsChanged changed) {
-            topics = changed.topics();
+        if (event instanceof GroupEvent.Stored(CoordinatorRecord stored)) {
+            if (stored.key() instanceof OffsetCommitKey key) {
+                offsets.apply(key, offset(stored));
+                return;
+            }
+            groups.use(GroupTypes.ofRecord(stored.key()));
         }
-        if (event instanceof GroupEvent.Stored stored && stored.stored().key() instanceof OffsetCommitKey key) {
-            offsets.apply(key, offset(stored.stored()));
-        } else {
-            parts.forEach(part -> part.apply(event));
-        }
+        surroundings.apply(event);
+        groups.parts().forEach(part -> part.apply(event));
     }
 
     @Override

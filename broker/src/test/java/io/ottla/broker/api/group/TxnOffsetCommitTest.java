@@ -93,7 +93,7 @@ class TxnOffsetCommitTest {
                 1L << 40,
                 600_000,
                 new ClassicSettings(Integer.MAX_VALUE, 0, 6_000, 1_800_000));
-        return new GroupCoordinatorKind(settings, any -> configs, new Random(1));
+        return new GroupCoordinatorKind(settings, any -> configs, new Random(1), (effect, origin) -> {});
     }
 
     @Test

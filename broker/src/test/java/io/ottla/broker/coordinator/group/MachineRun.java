@@ -69,7 +69,7 @@ final class MachineRun {
                 RETENTION_MS,
                 RETENTION_CHECK_MS,
                 new ClassicSettings(Integer.MAX_VALUE, 0, 6_000, 1_800_000));
-        this.kind = new GroupCoordinatorKind(settings, any -> CONFIGS, new Random(seed));
+        this.kind = new GroupCoordinatorKind(settings, any -> CONFIGS, new Random(seed), (effect, origin) -> {});
         start();
     }
 

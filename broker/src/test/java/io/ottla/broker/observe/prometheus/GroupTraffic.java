@@ -38,7 +38,8 @@ final class GroupTraffic {
         Settings settings =
                 Settings.builder().set("offsets.topic.num.partitions", "1").build();
         Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators = new Coordinators<>(
-                new GroupCoordinatorKind(settings.groups(), any -> settings.configs(), new Random(1)),
+                new GroupCoordinatorKind(
+                        settings.groups(), any -> settings.configs(), new Random(1), (effect, origin) -> {}),
                 broker.service,
                 new CoordinatorMetrics(metrics, "group_coordinator"));
         groups = new GroupRequests(coordinators);

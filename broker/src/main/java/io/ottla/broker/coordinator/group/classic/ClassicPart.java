@@ -126,11 +126,6 @@ public final class ClassicPart implements GroupPart, ClassicRequests {
     }
 
     @Override
-    public CoordinatorDecision<GroupEvent, ApiMessage> clusterChanged(GroupCommand.ClusterChanged change, long nowMs) {
-        return CoordinatorDecision.nothing();
-    }
-
-    @Override
     public void apply(GroupEvent event) {
         groups.apply(event);
     }

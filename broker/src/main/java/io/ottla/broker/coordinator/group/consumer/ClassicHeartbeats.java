@@ -1,15 +1,14 @@
 package io.ottla.broker.coordinator.group.consumer;
 
-import io.ottla.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.ottla.broker.coordinator.group.consumer.change.ConsumerGroupTimer;
-import io.ottla.broker.coordinator.group.consumer.change.Draft;
-import io.ottla.broker.coordinator.group.consumer.change.TargetAssignment;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupEvent;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroups;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerMember;
 import io.ottla.broker.coordinator.group.consumer.state.MemberState;
+import io.ottla.broker.coordinator.group.part.Draft;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
@@ -68,8 +67,8 @@ final class ClassicHeartbeats {
                 draft.happens(ConsumerGroupEvent.TopicsCompared.at(group.groupId(), draft.nowMs()));
             }
         }
-        int intervalMs = groups.timing(group.groupId()).assignmentIntervalMs();
-        return isTargetOld && TargetAssignment.isDue(group, intervalMs, draft.nowMs());
+
+        return isTargetOld && groups.targetDueInMs(group, draft.nowMs()) == 0;
     }
 
     /** Tells if other members still hold partitions of this member's target. */

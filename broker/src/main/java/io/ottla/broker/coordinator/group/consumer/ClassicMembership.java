@@ -1,10 +1,10 @@
 package io.ottla.broker.coordinator.group.consumer;
 
 import io.ottla.broker.coordinator.group.consumer.change.ConsumerGroupTimer;
-import io.ottla.broker.coordinator.group.consumer.change.Draft;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupEvent;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerMember;
+import io.ottla.broker.coordinator.group.part.Draft;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Optional;
 

@@ -1,10 +1,11 @@
 package io.ottla.broker.coordinator.group.consumer;
 
-import io.ottla.broker.coordinator.group.consumer.assignor.PartitionSet;
+import io.ottla.broker.coordinator.group.consumer.change.GroupLookup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroups;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerMember;
 import io.ottla.broker.coordinator.group.consumer.state.MemberMetadata;
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import io.ottla.broker.coordinator.group.part.TopicsView;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ConsumerGroupDescribeResponse.Assignment;
@@ -23,9 +24,11 @@ final class ConsumerGroupDescriptions {
     private static final byte CONSUMER_MEMBER = 1;
 
     private final ConsumerGroups groups;
+    private final GroupLookup lookup;
 
-    ConsumerGroupDescriptions(ConsumerGroups groups) {
+    ConsumerGroupDescriptions(ConsumerGroups groups, GroupLookup lookup) {
         this.groups = groups;
+        this.lookup = lookup;
     }
 
     DescribedGroup describe(String groupId) {
@@ -34,7 +37,7 @@ final class ConsumerGroupDescriptions {
                 .orElseGet(() -> new DescribedGroup()
                         .groupId(groupId)
                         .errorCode(ErrorCode.GROUP_ID_NOT_FOUND.code())
-                        .errorMessage("Group " + groupId + " not found."));
+                        .errorMessage(lookup.absence(groupId).message()));
     }
 
     private DescribedGroup describe(ConsumerGroup group) {

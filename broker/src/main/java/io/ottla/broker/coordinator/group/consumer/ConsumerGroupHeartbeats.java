@@ -2,12 +2,10 @@ package io.ottla.broker.coordinator.group.consumer;
 
 import io.ottla.broker.coordinator.group.consumer.change.ConsumerGroupTimer;
 import io.ottla.broker.coordinator.group.consumer.change.ConsumerRecords;
-import io.ottla.broker.coordinator.group.consumer.change.Draft;
 import io.ottla.broker.coordinator.group.consumer.change.GroupLookup;
 import io.ottla.broker.coordinator.group.consumer.change.MemberAdmission;
 import io.ottla.broker.coordinator.group.consumer.change.MemberRemovals;
 import io.ottla.broker.coordinator.group.consumer.change.MemberUpdates;
-import io.ottla.broker.coordinator.group.consumer.change.Refusal;
 import io.ottla.broker.coordinator.group.consumer.change.ReportedPartitions;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroups;
@@ -15,9 +13,11 @@ import io.ottla.broker.coordinator.group.consumer.state.ConsumerMember;
 import io.ottla.broker.coordinator.group.consumer.state.CurrentAssignment;
 import io.ottla.broker.coordinator.group.consumer.state.HeldPartitions;
 import io.ottla.broker.coordinator.group.consumer.state.MemberMetadata;
+import io.ottla.broker.coordinator.group.part.Draft;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Caller;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Request;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.Refusal;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
@@ -138,7 +138,7 @@ final class ConsumerGroupHeartbeats {
     private CoordinatorDecision<GroupEvent, ApiMessage> leave(ConsumerGroupHeartbeatRequest message, long nowMs) {
         Optional<ConsumerGroup> group = groups.find(message.groupId());
         if (group.isEmpty()) {
-            return refuse(GroupLookup.noGroup(message.groupId()).refusal());
+            return refuse(lookup.absence(message.groupId()));
         }
         Optional<ConsumerMember> member = message.instanceId() == null
                 ? group.get().member(message.memberId())

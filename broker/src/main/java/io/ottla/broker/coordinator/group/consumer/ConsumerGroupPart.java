@@ -42,6 +42,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -65,15 +66,16 @@ public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
             ClassicGroups classicGroups,
             GroupConversion conversion,
             Supplier<String> newMemberIds,
-            BiPredicate<Caller, String> mayDescribe) {
+            BiPredicate<Caller, String> mayDescribe,
+            Function<String, Optional<GroupType>> types) {
         this.groups = groups;
         RegexLookups lookups = new RegexLookups(groups, mayDescribe);
         MemberUpdates updates = new MemberUpdates(groups, lookups);
         Downgrade downgrade = new Downgrade(groups, conversion);
         MemberRemovals removals = new MemberRemovals(groups, downgrade);
-        GroupLookup lookup = new GroupLookup(groups, classicGroups, conversion);
+        GroupLookup lookup = new GroupLookup(groups, classicGroups, conversion, types);
         this.heartbeats = new ConsumerGroupHeartbeats(groups, lookup, newMemberIds, updates, removals);
-        this.descriptions = new ConsumerGroupDescriptions(groups);
+        this.descriptions = new ConsumerGroupDescriptions(groups, lookup);
         this.timers = new ConsumerGroupTimers(groups, lookups, removals);
         this.joins = new ClassicJoins(groups, newMemberIds, updates, downgrade);
         this.syncs = new ClassicSyncs(groups);
@@ -86,16 +88,18 @@ public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
      * @param classicGroups the classic groups of the same coordinator, which may be converted to consumer groups
      * @param newMemberIds creates ids for members that join without one
      * @param mayDescribe tells if a client may see a topic. The client's regular expressions never match hidden topics
+     * @param types finds the type of any group of the same coordinator
      */
     public static ConsumerGroupPart of(
             BrokerConfigs configs,
             ClassicGroups classicGroups,
             GroupConversion conversion,
             Supplier<String> newMemberIds,
-            BiPredicate<Caller, String> mayDescribe) {
+            BiPredicate<Caller, String> mayDescribe,
+            Function<String, Optional<GroupType>> types) {
         ConsumerGroups groups = new ConsumerGroups(
                 ConfiguredTimings.settings(configs), new ConfiguredTimings(configs, ConfigsImage.EMPTY));
-        return new ConsumerGroupPart(groups, classicGroups, conversion, newMemberIds, mayDescribe);
+        return new ConsumerGroupPart(groups, classicGroups, conversion, newMemberIds, mayDescribe, types);
     }
 
     @Override
@@ -183,7 +187,11 @@ public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
     private CoordinatorDecision<GroupEvent, ApiMessage> describeGroups(ConsumerGroupDescribeRequest request) {
         return CoordinatorDecision.reply(new ConsumerGroupDescribeResponse()
                 .groups(new ArrayList<>(
-                        request.groupIds().stream().map(descriptions::describe).toList())));
+                        request.groupIds().stream().map(this::describe).toList())));
+    }
+
+    ConsumerGroupDescribeResponse.DescribedGroup describe(String groupId) {
+        return descriptions.describe(groupId);
     }
 
     @Override
@@ -204,7 +212,7 @@ public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
                     ConfiguredTimings.settings(change.configs()),
                     new ConfiguredTimings(change.configs(), change.image().configs())));
         }
-        events.add(ImageTopics.changed(change.image(), change.delta()));
+
         return new CoordinatorDecision<>(events, new Outcome.Nothing<>(), List.of(), List.of());
     }
 

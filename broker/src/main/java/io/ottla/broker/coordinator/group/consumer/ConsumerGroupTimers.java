@@ -1,13 +1,13 @@
 package io.ottla.broker.coordinator.group.consumer;
 
 import io.ottla.broker.coordinator.group.consumer.change.ConsumerGroupTimer;
-import io.ottla.broker.coordinator.group.consumer.change.Draft;
 import io.ottla.broker.coordinator.group.consumer.change.MemberRemovals;
 import io.ottla.broker.coordinator.group.consumer.change.RegexLookups;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroups;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerMember;
 import io.ottla.broker.coordinator.group.consumer.state.MemberState;
+import io.ottla.broker.coordinator.group.part.Draft;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.coordinator.runtime.TimerCommand;

@@ -1,7 +1,7 @@
 package io.ottla.broker.coordinator.group.consumer;
 
-import io.ottla.broker.coordinator.group.consumer.change.Refusal;
 import io.ottla.broker.coordinator.group.consumer.state.CurrentAssignment;
+import io.ottla.broker.coordinator.group.part.Refusal;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
 import java.util.List;

@@ -34,6 +34,11 @@ public sealed interface GroupCommand {
     record ClusterChanged(ClusterImage image, Optional<ImageDelta> delta, BrokerConfigs configs)
             implements GroupCommand {}
 
+    /** A command that only one {@link GroupPart} knows, such as the result of one of its effects. */
+    non-sealed interface OfPart extends GroupCommand {
+        GroupType type();
+    }
+
     /**
      * The client that sent a request.
      *

@@ -21,14 +21,21 @@ public interface GroupPart {
     /** Decides on a request that only this part can answer; empty for any other request. */
     Optional<CoordinatorDecision<GroupEvent, ApiMessage>> decideIfOwn(GroupCommand.Request<?> request, long nowMs);
 
+    /** Decides on a command of this part's type. Parts without such commands need not override this method. */
+    default CoordinatorDecision<GroupEvent, ApiMessage> decide(GroupCommand.OfPart command, long nowMs) {
+        throw new IllegalArgumentException("groups of the type " + command.type() + " do not handle " + command);
+    }
+
     /** Decides what to do when a timer of this part fires; empty for any other timer. */
     Optional<CoordinatorDecision<GroupEvent, ApiMessage>> dueIfOwn(TimerCommand.Key timer, long nowMs);
 
-    /** Called once, when the log has been loaded. For example, starts the timers of all members. */
+    /** Called when the log has been loaded, if the part exists by then. For example, starts the timers of all members. */
     CoordinatorDecision<GroupEvent, ApiMessage> loaded(long nowMs);
 
-    /** Decides what to do after a change of the cluster or the configuration. */
-    CoordinatorDecision<GroupEvent, ApiMessage> clusterChanged(GroupCommand.ClusterChanged change, long nowMs);
+    /** Decides what to do after a change of the cluster. The {@link Surroundings} do not show the change yet. */
+    default CoordinatorDecision<GroupEvent, ApiMessage> clusterChanged(GroupCommand.ClusterChanged change, long nowMs) {
+        return CoordinatorDecision.nothing();
+    }
 
     /** Applies an event if it concerns this part, and ignores it otherwise. */
     void apply(GroupEvent event);

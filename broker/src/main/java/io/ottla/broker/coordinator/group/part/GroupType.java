@@ -3,7 +3,9 @@ package io.ottla.broker.coordinator.group.part;
 /** The protocol of a group. */
 public enum GroupType {
     CLASSIC("classic"),
-    CONSUMER("consumer");
+    CONSUMER("consumer"),
+    SHARE("share"),
+    STREAMS("streams");
 
     private final String protocolName;
 

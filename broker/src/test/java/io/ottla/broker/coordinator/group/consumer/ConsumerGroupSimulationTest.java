@@ -3,9 +3,9 @@ package io.ottla.broker.coordinator.group.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
-import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupTiming;
 import io.ottla.broker.coordinator.group.consumer.state.GroupState;
 import io.ottla.broker.coordinator.group.consumer.state.TestTopics;
+import io.ottla.broker.coordinator.group.part.GroupTiming;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
@@ -47,8 +47,7 @@ class ConsumerGroupSimulationTest {
         Run(long seed) {
             random = new Random(seed);
             int intervalMs = random.nextBoolean() ? 0 : 1000;
-            coordinator =
-                    new TestCoordinator(TestCoordinator.SETTINGS, new ConsumerGroupTiming(45_000, 5_000, intervalMs));
+            coordinator = new TestCoordinator(TestCoordinator.SETTINGS, new GroupTiming(45_000, 5_000, intervalMs));
             coordinator.afterEachEvent(after -> check());
         }
 

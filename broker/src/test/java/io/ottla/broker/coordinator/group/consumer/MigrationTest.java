@@ -10,11 +10,11 @@ import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.coordinator.group.classic.state.MemberProtocol;
 import io.ottla.broker.coordinator.group.consumer.change.ClassicPartitions;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupSettings;
-import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupTiming;
 import io.ottla.broker.coordinator.group.consumer.state.HeldPartitions;
 import io.ottla.broker.coordinator.group.consumer.state.MigrationPolicy;
 import io.ottla.broker.coordinator.group.consumer.state.TestTopics;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.GroupTiming;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.WireWriter;
 import io.ottla.wire.message.ConsumerProtocolSubscription;
@@ -312,7 +312,7 @@ class MigrationTest {
                         usual.regexRefreshIntervalMs(),
                         MigrationPolicy.UPGRADE,
                         usual.classic()),
-                new ConsumerGroupTiming(45_000, 5_000, 1_000));
+                new GroupTiming(45_000, 5_000, 1_000));
         script = new Script(coordinator).topic("foo", 4);
         classicGroup(7, "consumer");
         script.join("new", "foo");

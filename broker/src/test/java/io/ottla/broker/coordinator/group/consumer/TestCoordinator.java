@@ -8,13 +8,14 @@ import io.ottla.broker.coordinator.group.classic.state.ClassicGroups;
 import io.ottla.broker.coordinator.group.consumer.change.ConsumerGroupTimer;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupSettings;
-import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupTiming;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroups;
 import io.ottla.broker.coordinator.group.consumer.state.MigrationPolicy;
 import io.ottla.broker.coordinator.group.consumer.state.TestTopics;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Caller;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Request;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.GroupTiming;
+import io.ottla.broker.coordinator.group.part.GroupType;
 import io.ottla.broker.coordinator.group.part.TopicsChanged;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.coordinator.runtime.Outcome;
@@ -46,13 +47,13 @@ final class TestCoordinator {
             600_000,
             MigrationPolicy.BIDIRECTIONAL,
             new ConsumerGroupSettings.ClassicLimits(1000, 6_000, 1_800_000));
-    static final ConsumerGroupTiming TIMING = new ConsumerGroupTiming(45_000, 5_000, 0);
+    static final GroupTiming TIMING = new GroupTiming(45_000, 5_000, 0);
 
     private final Map<TimerCommand.Key, Long> timers = new LinkedHashMap<>();
     private final List<LoggedRecords> log = new ArrayList<>();
     private final Set<String> hidden = new HashSet<>();
     private final ConsumerGroupSettings settings;
-    private final ConsumerGroupTiming timing;
+    private final GroupTiming timing;
     private Consumer<TestCoordinator> afterEvent = coordinator -> {};
     private ConsumerGroups live;
     private ConsumerGroups replayed;
@@ -66,7 +67,7 @@ final class TestCoordinator {
         this(SETTINGS, TIMING);
     }
 
-    TestCoordinator(ConsumerGroupSettings settings, ConsumerGroupTiming timing) {
+    TestCoordinator(ConsumerGroupSettings settings, GroupTiming timing) {
         this.settings = settings;
         this.timing = timing;
         live = empty();
@@ -85,7 +86,8 @@ final class TestCoordinator {
                 classicGroups,
                 conversion,
                 () -> "new-" + ++memberIds,
-                (caller, topic) -> !hidden.contains(topic));
+                (caller, topic) -> !hidden.contains(topic),
+                groupId -> classicGroups.find(groupId).map(group -> GroupType.CLASSIC));
     }
 
     /** Sets a check that runs after each event. */
@@ -167,7 +169,7 @@ final class TestCoordinator {
     }
 
     DescribedGroup describe(String groupId) {
-        return new ConsumerGroupDescriptions(live).describe(groupId);
+        return part.describe(groupId);
     }
 
     /** Advances the time, and fires the timers that are due in the order of their deadlines. */

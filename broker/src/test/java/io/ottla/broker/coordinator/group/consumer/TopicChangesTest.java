@@ -2,7 +2,7 @@ package io.ottla.broker.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupTiming;
+import io.ottla.broker.coordinator.group.part.GroupTiming;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -96,8 +96,7 @@ class TopicChangesTest {
 
     @Test
     void theAssignmentIntervalLimitsNewTargets() {
-        Script slow = new Script(
-                        new TestCoordinator(TestCoordinator.SETTINGS, new ConsumerGroupTiming(45_000, 5_000, 1_000)))
+        Script slow = new Script(new TestCoordinator(TestCoordinator.SETTINGS, new GroupTiming(45_000, 5_000, 1_000)))
                 .topic("foo", 2)
                 .join("a", "foo")
                 .after(500)

@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.consumer.assignor;
 
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.consumer.assignor;
 
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import java.util.Map;
 
 /** Assigns each partition of the subscribed topics to one of the members that subscribe to it. Stateless. */

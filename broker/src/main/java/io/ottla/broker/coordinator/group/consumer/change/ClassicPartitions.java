@@ -1,7 +1,7 @@
 package io.ottla.broker.coordinator.group.consumer.change;
 
-import io.ottla.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.ottla.broker.coordinator.group.consumer.state.HeldPartitions;
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import io.ottla.broker.coordinator.group.part.TopicsView;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.io.WireWriter;

@@ -1,9 +1,9 @@
 package io.ottla.broker.coordinator.group.consumer.change;
 
-import io.ottla.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerMember;
 import io.ottla.broker.coordinator.group.consumer.state.ResolvedRegex;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.group.ConsumerGroupCurrentMemberAssignmentKey;
 import io.ottla.wire.record.group.ConsumerGroupMemberMetadataKey;

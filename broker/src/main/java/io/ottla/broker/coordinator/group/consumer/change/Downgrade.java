@@ -4,12 +4,13 @@ import io.ottla.broker.coordinator.group.classic.GroupConversion;
 import io.ottla.broker.coordinator.group.classic.state.ClassicMember;
 import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.coordinator.group.classic.state.MemberProtocol;
-import io.ottla.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.ottla.broker.coordinator.group.consumer.state.ClassicProtocols;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroups;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerMember;
 import io.ottla.broker.coordinator.group.consumer.state.MemberMetadata;
+import io.ottla.broker.coordinator.group.part.Draft;
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,9 @@ public final class Downgrade {
             Optional<String> rebalanceReason,
             Draft draft) {
         draft.happens(ConsumerGroupRemoval.of(group));
-        group.members().forEach(member -> draft.cancelAll(group.groupId(), member.memberId()));
+        group.members()
+                .forEach(member ->
+                        draft.timers().addAll(ConsumerGroupTimer.cancelAll(group.groupId(), member.memberId())));
         List<ClassicMember> members = new ArrayList<>();
         for (ConsumerMember member : group.members()) {
             if (!leaving.contains(member)) {

@@ -6,7 +6,11 @@ import io.ottla.broker.coordinator.group.classic.state.ClassicGroups;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroups;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerMember;
-import io.ottla.wire.api.ErrorCode;
+import io.ottla.broker.coordinator.group.part.Draft;
+import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.coordinator.group.part.Refusal;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Finds the consumer group of a heartbeat. If the group does not exist, a joining member creates it. An empty classic
@@ -19,12 +23,18 @@ public final class GroupLookup {
     private final ClassicGroups classicGroups;
     private final GroupConversion conversion;
     private final Upgrade upgrade;
+    private final Function<String, Optional<GroupType>> types;
 
-    public GroupLookup(ConsumerGroups groups, ClassicGroups classicGroups, GroupConversion conversion) {
+    public GroupLookup(
+            ConsumerGroups groups,
+            ClassicGroups classicGroups,
+            GroupConversion conversion,
+            Function<String, Optional<GroupType>> types) {
         this.groups = groups;
         this.classicGroups = classicGroups;
         this.conversion = conversion;
         this.upgrade = new Upgrade(groups);
+        this.types = types;
     }
 
     public sealed interface Result {}
@@ -39,8 +49,8 @@ public final class GroupLookup {
         if (known != null) {
             return new Found(known);
         }
-        if (!joins) {
-            return noGroup(groupId);
+        if (!joins || types.apply(groupId).orElse(GroupType.CLASSIC) != GroupType.CLASSIC) {
+            return new NotFound(absence(groupId));
         }
         ClassicGroup classic = classicGroups.find(groupId).orElse(null);
         if (classic == null) {
@@ -64,7 +74,10 @@ public final class GroupLookup {
         };
     }
 
-    public static NotFound noGroup(String groupId) {
-        return new NotFound(new Refusal(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " not found."));
+    /** The refusal for an id that names no consumer group. */
+    public Refusal absence(String groupId) {
+        return types.apply(groupId).isPresent()
+                ? Refusal.otherType(groupId, GroupType.CONSUMER)
+                : Refusal.noGroup(groupId);
     }
 }

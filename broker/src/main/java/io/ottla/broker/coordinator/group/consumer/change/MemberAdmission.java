@@ -4,6 +4,7 @@ import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerMember;
 import io.ottla.broker.coordinator.group.consumer.state.CurrentAssignment;
 import io.ottla.broker.coordinator.group.consumer.state.MemberMetadata;
+import io.ottla.broker.coordinator.group.part.Refusal;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroups;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerMember;
 import io.ottla.broker.coordinator.group.consumer.state.MemberMetadata;
 import io.ottla.broker.coordinator.group.consumer.state.Subscriptions;
+import io.ottla.broker.coordinator.group.part.Draft;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -39,7 +40,7 @@ public final class MemberRemovals {
         TreeSet<String> regexes = new TreeSet<>();
         for (ConsumerMember member : leaving) {
             draft.happens(ConsumerRecords.noMember(group.groupId(), member.memberId()));
-            draft.cancelAll(group.groupId(), member.memberId());
+            draft.timers().addAll(ConsumerGroupTimer.cancelAll(group.groupId(), member.memberId()));
             wanted.change(member.metadata(), MemberMetadata.NOTHING);
             if (member.metadata().hasRegex()) {
                 regexes.add(member.metadata().topicRegex());

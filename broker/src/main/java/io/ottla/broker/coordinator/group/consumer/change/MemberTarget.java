@@ -1,6 +1,6 @@
 package io.ottla.broker.coordinator.group.consumer.change;
 
-import io.ottla.broker.coordinator.group.consumer.assignor.PartitionSet;
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 
 /**
  * The partitions that a member should have. Immutable.

@@ -9,8 +9,10 @@ import io.ottla.broker.coordinator.group.consumer.state.CurrentAssignment;
 import io.ottla.broker.coordinator.group.consumer.state.MemberMetadata;
 import io.ottla.broker.coordinator.group.consumer.state.MemberState;
 import io.ottla.broker.coordinator.group.consumer.state.Subscriptions;
+import io.ottla.broker.coordinator.group.part.Draft;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Caller;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.Refusal;
 import io.ottla.broker.coordinator.group.part.TopicsView;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -62,7 +64,7 @@ public final class MemberUpdates {
         }
         change.replaced().ifPresent(replaced -> {
             draft.happens(replace(group, replaced, change.before()));
-            draft.cancelAll(group.groupId(), replaced.memberId());
+            draft.timers().addAll(ConsumerGroupTimer.cancelAll(group.groupId(), replaced.memberId()));
         });
         boolean isNew = group.member(change.knownId()).isEmpty();
         if (isNew || !after.equals(before)) {
@@ -131,8 +133,8 @@ public final class MemberUpdates {
 
     /** The member's target. Computes a new one if that is due. */
     private MemberTarget target(ConsumerGroup group, int epoch, MemberChange change, Draft draft) {
-        int intervalMs = groups.timing(group.groupId()).assignmentIntervalMs();
-        if (group.targetEpoch() >= epoch || !TargetAssignment.isDue(group, intervalMs, draft.nowMs())) {
+
+        if (group.targetEpoch() >= epoch || groups.targetDueInMs(group, draft.nowMs()) > 0) {
             return new MemberTarget(group.targetEpoch(), group.target(change.knownId()));
         }
         // A former coordinator may have had other assignors.

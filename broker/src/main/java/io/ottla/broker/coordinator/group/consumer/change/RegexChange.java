@@ -4,6 +4,7 @@ import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.MemberMetadata;
 import io.ottla.broker.coordinator.group.consumer.state.Subscriptions;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.Refusal;
 import io.ottla.broker.text.ClientRegex;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;

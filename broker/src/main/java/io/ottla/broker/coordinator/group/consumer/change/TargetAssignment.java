@@ -2,12 +2,12 @@ package io.ottla.broker.coordinator.group.consumer.change;
 
 import io.ottla.broker.coordinator.group.consumer.assignor.AssignmentProblem;
 import io.ottla.broker.coordinator.group.consumer.assignor.Assignor;
-import io.ottla.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroup;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerMember;
 import io.ottla.broker.coordinator.group.consumer.state.MemberMetadata;
 import io.ottla.broker.coordinator.group.consumer.state.Subscriptions;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import io.ottla.broker.coordinator.group.part.TopicsView;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
@@ -25,13 +25,6 @@ import java.util.TreeSet;
  * @param events the changed targets and the new epoch, for the coordinator's log
  */
 public record TargetAssignment(int epoch, Map<String, PartitionSet> targets, List<GroupEvent> events) {
-
-    /** Tells if a new target may be computed: the last one is old enough, or there is none. */
-    public static boolean isDue(ConsumerGroup group, int intervalMs, long nowMs) {
-        long agoMs = nowMs - group.targetComputedAtMs();
-        // A time in the future means that the clock was set back, so the limit does not apply.
-        return group.targetComputedAtMs() == 0 || agoMs >= intervalMs || agoMs < 0;
-    }
 
     /** Computes the target of a group in which one member was changed or added. */
     static TargetAssignment compute(

@@ -1,6 +1,7 @@
 package io.ottla.broker.coordinator.group.consumer.state;
 
 import io.ottla.broker.coordinator.group.consumer.assignor.Assignor;
+import io.ottla.broker.coordinator.group.part.GroupTiming;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.image.ConfigResource;
@@ -15,11 +16,11 @@ import java.util.function.Function;
  * Finds the session timeout and the intervals of a group. The group's own settings take precedence over the broker's.
  * Owned by {@link ConsumerGroups}.
  */
-public final class ConfiguredTimings implements Function<String, ConsumerGroupTiming> {
+public final class ConfiguredTimings implements Function<String, GroupTiming> {
     private final BrokerConfigs broker;
     private final ConfigsImage groups;
-    private final ConsumerGroupTiming usual;
-    private final Map<String, ConsumerGroupTiming> known = new HashMap<>();
+    private final GroupTiming usual;
+    private final Map<String, GroupTiming> known = new HashMap<>();
 
     public ConfiguredTimings(BrokerConfigs broker, ConfigsImage groups) {
         this.broker = broker;
@@ -33,18 +34,15 @@ public final class ConfiguredTimings implements Function<String, ConsumerGroupTi
     }
 
     @Override
-    public ConsumerGroupTiming apply(String groupId) {
+    public GroupTiming apply(String groupId) {
         SortedMap<String, String> own = groups.of(new ConfigResource(ConfigResource.Type.GROUP, groupId));
         return own.isEmpty()
                 ? usual
                 : known.computeIfAbsent(groupId, unknown -> timing(broker.groupValuesInForce(own)));
     }
 
-    private static ConsumerGroupTiming timing(ConfigValues values) {
-        return new ConsumerGroupTiming(
-                values.intValue("consumer.session.timeout.ms"),
-                values.intValue("consumer.heartbeat.interval.ms"),
-                values.intValue("consumer.assignment.interval.ms"));
+    private static GroupTiming timing(ConfigValues values) {
+        return GroupTiming.of(values, "consumer");
     }
 
     /** The settings that all groups of a broker share. */

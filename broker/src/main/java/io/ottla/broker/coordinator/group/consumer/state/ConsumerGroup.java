@@ -1,6 +1,6 @@
 package io.ottla.broker.coordinator.group.consumer.state;
 
-import io.ottla.broker.coordinator.group.consumer.assignor.PartitionSet;
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import io.ottla.wire.io.Uuid;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,6 +1,7 @@
 package io.ottla.broker.coordinator.group.consumer.state;
 
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.GroupTiming;
 import java.util.function.Function;
 
 /** Events of consumer groups that are not stored, and so are lost when the coordinator moves. */
@@ -28,6 +29,6 @@ public sealed interface ConsumerGroupEvent extends GroupEvent.Volatile {
      *
      * @param timings finds the timing of a group by its id
      */
-    record SettingsChanged(ConsumerGroupSettings settings, Function<String, ConsumerGroupTiming> timings)
+    record SettingsChanged(ConsumerGroupSettings settings, Function<String, GroupTiming> timings)
             implements ConsumerGroupEvent {}
 }

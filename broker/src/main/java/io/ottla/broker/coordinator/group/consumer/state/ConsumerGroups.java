@@ -1,7 +1,9 @@
 package io.ottla.broker.coordinator.group.consumer.state;
 
-import io.ottla.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.GroupTiming;
+import io.ottla.broker.coordinator.group.part.PartitionSet;
+import io.ottla.broker.coordinator.group.part.TopicHashes;
 import io.ottla.broker.coordinator.group.part.TopicsChanged;
 import io.ottla.broker.coordinator.group.part.TopicsView;
 import io.ottla.broker.coordinator.runtime.CoordinatorRecord;
@@ -41,10 +43,10 @@ public final class ConsumerGroups {
     private TopicsView topics = TopicsView.NOTHING;
     private long newestTopicsVersion = -1;
     private ConsumerGroupSettings settings;
-    private Function<String, ConsumerGroupTiming> timings;
+    private Function<String, GroupTiming> timings;
 
     /** @param timings finds the timing of a group by its id */
-    public ConsumerGroups(ConsumerGroupSettings settings, Function<String, ConsumerGroupTiming> timings) {
+    public ConsumerGroups(ConsumerGroupSettings settings, Function<String, GroupTiming> timings) {
         this.settings = settings;
         this.timings = timings;
     }
@@ -66,8 +68,13 @@ public final class ConsumerGroups {
         return timings instanceof ConfiguredTimings known && known.areOf(broker, groupConfigs);
     }
 
-    public ConsumerGroupTiming timing(String groupId) {
+    public GroupTiming timing(String groupId) {
         return timings.apply(groupId);
+    }
+
+    /** The time until a new target may be computed for the group; 0 if that is now. */
+    public long targetDueInMs(ConsumerGroup group, long nowMs) {
+        return timing(group.groupId()).targetDueInMs(group.targetComputedAtMs(), nowMs);
     }
 
     public Optional<ConsumerGroup> find(String groupId) {

@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.group.consumer.assignor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import io.ottla.wire.io.Uuid;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.ottla.broker.coordinator.group.consumer.assignor;
 
 import io.ottla.broker.coordinator.group.consumer.assignor.AssignmentProblem.Member;
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.List;

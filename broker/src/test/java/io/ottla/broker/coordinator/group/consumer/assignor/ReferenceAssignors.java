@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.consumer.assignor;
 
+import io.ottla.broker.coordinator.group.part.PartitionSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,8 @@ package io.ottla.broker.coordinator.group.consumer.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.coordinator.group.consumer.hash.HashInput;
+import io.ottla.broker.coordinator.group.hash.HashInput;
+import io.ottla.broker.coordinator.group.part.TopicHashes;
 import io.ottla.broker.coordinator.group.part.TopicsView;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.ottla.broker.coordinator.group.consumer.assignor;
+package io.ottla.broker.coordinator.group.part;
 
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;

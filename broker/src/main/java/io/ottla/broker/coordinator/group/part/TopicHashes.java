@@ -1,7 +1,6 @@
-package io.ottla.broker.coordinator.group.consumer.state;
+package io.ottla.broker.coordinator.group.part;
 
-import io.ottla.broker.coordinator.group.consumer.hash.HashInput;
-import io.ottla.broker.coordinator.group.part.TopicsView;
+import io.ottla.broker.coordinator.group.hash.HashInput;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -9,8 +8,8 @@ import java.util.Map;
 import java.util.SortedSet;
 
 /**
- * Hashes of topics (KIP-1101), which show if a topic has changed. Cached until the topic changes. Owned by
- * {@link ConsumerGroups}.
+ * Hashes of topics (KIP-1101), which show if a topic has changed. Cached until the topic changes. Owned by a
+ * coordinator.
  *
  * <p>A hash of one topic, or of several topics, covers these fields:
  *
@@ -22,16 +21,16 @@ import java.util.SortedSet;
  *
  * <p>The hash of several topics is 0 if none of them exists.
  */
-final class TopicHashes {
+public final class TopicHashes {
     private static final byte VERSION = 0;
 
     private final Map<String, Long> known = new HashMap<>();
 
-    void forget(Collection<String> names) {
+    public void forget(Collection<String> names) {
         names.forEach(known::remove);
     }
 
-    long of(SortedSet<String> names, TopicsView topics) {
+    public long of(SortedSet<String> names, TopicsView topics) {
         HashInput hashes = new HashInput();
         boolean isEmpty = true;
         for (String name : names) {

@@ -1,4 +1,4 @@
-package io.ottla.broker.coordinator.group.consumer.hash;
+package io.ottla.broker.coordinator.group.hash;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

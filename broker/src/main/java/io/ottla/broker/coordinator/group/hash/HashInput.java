@@ -1,4 +1,4 @@
-package io.ottla.broker.coordinator.group.consumer.hash;
+package io.ottla.broker.coordinator.group.hash;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,4 +1,4 @@
-package io.ottla.broker.coordinator.group.consumer;
+package io.ottla.broker.coordinator.group;
 
 import io.ottla.broker.coordinator.group.part.TopicsChanged;
 import io.ottla.broker.coordinator.group.part.TopicsView;
