@@ -1,0 +1,11 @@
+package io.ottla.broker.data.share.state;
+
+import java.util.List;
+/**
+ * The stored state of a share partition.
+ *
+ * @param stateEpoch rises each time the state is initialized; each write must bear it
+ * @param startOffset all records below it are done; {@link ShareStates#UNKNOWN} if the leader has yet to choose it
+ * @param batches sorted, without overlaps, and none below the start offset. Records in no batch were never delivered
+ */
+public record ShareState(int stateEpoch, long startOffset, List<StateBatch> batches) {}
