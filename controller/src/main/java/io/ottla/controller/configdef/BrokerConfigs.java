@@ -127,7 +127,12 @@ public final class BrokerConfigs {
      * @param overrides the topic's own configurations
      */
     public ConfigValues topicValues(Map<String, String> overrides) {
-        return values(ConfigDefinitions.topic(), topicDefaults(), overrides);
+        Map<String, Object> values = values(ConfigDefinitions.topic(), topicDefaults(), overrides);
+        if ((Long) values.get(OttlaConfigKeys.DELIVERY_DELAY_MS) > 0) {
+            // A producer's timestamp could skip the delay, or block the partition.
+            values.put("message.timestamp.type", "LogAppendTime");
+        }
+        return new ConfigValues(values);
     }
 
     /**
@@ -136,7 +141,7 @@ public final class BrokerConfigs {
      * @param overrides the group's own configurations
      */
     public ConfigValues groupValues(Map<String, String> overrides) {
-        return values(ConfigDefinitions.group(), groupDefaults(), overrides);
+        return new ConfigValues(values(ConfigDefinitions.group(), groupDefaults(), overrides));
     }
 
     /**
@@ -146,7 +151,7 @@ public final class BrokerConfigs {
         return GroupConfigCheck.withinBounds(groupValues(overrides), this);
     }
 
-    private static ConfigValues values(
+    private static Map<String, Object> values(
             ConfigDefinitions definitions, Map<String, Object> defaults, Map<String, String> overrides) {
         Map<String, Object> values = new LinkedHashMap<>(defaults);
         for (ConfigKey key : definitions.keys()) {
@@ -157,7 +162,7 @@ public final class BrokerConfigs {
                 values.putIfAbsent(key.name(), key.defaultValue());
             }
         }
-        return new ConfigValues(values);
+        return values;
     }
 
     /** The defaults of the topic keys that depend on broker keys, such as {@code retention.ms}. */

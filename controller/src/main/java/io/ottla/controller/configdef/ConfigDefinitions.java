@@ -6,16 +6,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The definitions of all configuration keys of one kind of resource, in Kafka's order. Immutable. */
+/** The definitions of all configuration keys of one kind of resource, in Kafka's order, and then Ottla's own. Immutable. */
 public final class ConfigDefinitions {
 
     private final String kind;
     private final Map<String, ConfigKey> keys;
 
-    private ConfigDefinitions(String kind, ConfigKey[] keys) {
+    private ConfigDefinitions(String kind, ConfigKey[] keys, ConfigKey... ofOttla) {
         this.kind = kind;
-        Map<String, ConfigKey> byName = LinkedHashMap.newLinkedHashMap(keys.length);
+        Map<String, ConfigKey> byName = LinkedHashMap.newLinkedHashMap(keys.length + ofOttla.length);
         for (ConfigKey key : keys) {
+            byName.put(key.name(), key);
+        }
+        for (ConfigKey key : ofOttla) {
             byName.put(key.name(), key);
         }
         this.keys = Collections.unmodifiableMap(byName);
@@ -95,11 +98,13 @@ public final class ConfigDefinitions {
     }
 
     private static final class Topic {
-        static final ConfigDefinitions DEFINITIONS = new ConfigDefinitions("topic", TopicKeys.keys());
+        static final ConfigDefinitions DEFINITIONS =
+                new ConfigDefinitions("topic", TopicKeys.keys(), OttlaConfigKeys.ofTopic());
     }
 
     private static final class Group {
-        static final ConfigDefinitions DEFINITIONS = new ConfigDefinitions("group", GroupKeys.keys());
+        static final ConfigDefinitions DEFINITIONS =
+                new ConfigDefinitions("group", GroupKeys.keys(), OttlaConfigKeys.ofGroup());
     }
 
     private static final class ClientMetrics {

@@ -25,7 +25,10 @@ public final class KnownConfigRules implements ConfigRules {
             ConfigResource resource, Map<String, String> configs, Map<String, String> before) {
         try {
             switch (resource.type()) {
-                case TOPIC -> TopicConfigCheck.check(before, configs, file);
+                case TOPIC -> {
+                    TopicConfigCheck.check(before, configs, file);
+                    TopicConfigCheck.checkDelay(resource.name(), configs);
+                }
                 case GROUP -> GroupConfigCheck.check(configs, file);
                 case CLIENT_METRICS -> ClientMetricsCheck.check(resource.name(), configs);
                 // A broker checks its configurations before it asks the controller.

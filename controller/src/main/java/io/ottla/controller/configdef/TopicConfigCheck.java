@@ -28,6 +28,26 @@ public final class TopicConfigCheck {
         checkRemoteStorage(before, values);
     }
 
+    /** Checks that a topic with a valid configuration can deliver late, if it is asked to. */
+    static void checkDelay(String topic, Map<String, String> after) {
+        String delay = OttlaConfigKeys.DELIVERY_DELAY_MS;
+        if (ConfigDefinitions.topic()
+                .get(delay)
+                .parse(after.getOrDefault(delay, "0"))
+                .equals(0L)) {
+            return;
+        }
+        if (topic.startsWith("__")) {
+            throw new InvalidConfigException(
+                    delay + " cannot be set for internal topics, whose names start with '__'.");
+        }
+        if (after.getOrDefault("message.timestamp.type", "").trim().equals("CreateTime")) {
+            throw new InvalidConfigException(
+                    delay + " needs the broker's timestamps. Delete the topic's message.timestamp.type,"
+                            + " or set it to LogAppendTime.");
+        }
+    }
+
     private static void checkCompactionLag(ConfigValues values) {
         long min = values.longValue("min.compaction.lag.ms");
         long max = values.longValue("max.compaction.lag.ms");

@@ -24,7 +24,7 @@ class KeysLikeReferenceTest {
     @ParameterizedTest
     @MethodSource("definitions")
     void allKeysExistInKafkasOrder(ReferenceDefinitions definitions) {
-        assertThat(definitions.ours().keys().stream().map(ConfigKey::name))
+        assertThat(definitions.ours().keys().stream().map(ConfigKey::name).filter(name -> !name.startsWith("ottla.")))
                 .containsExactlyElementsOf(definitions.theirs().configKeys().keySet());
     }
 

@@ -16,7 +16,10 @@ final class RandomConfigs {
     }
 
     Map<String, String> some(ConfigDefinitions definitions, int count, Predicate<ConfigKey> eligible) {
-        List<ConfigKey> keys = definitions.keys().stream().filter(eligible).toList();
+        List<ConfigKey> keys = definitions.keys().stream()
+                .filter(key -> !key.name().startsWith("ottla."))
+                .filter(eligible)
+                .toList();
         Map<String, String> configs = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
             ConfigKey key = keys.get(random.nextInt(keys.size()));
