@@ -85,11 +85,11 @@ public final class LogCompactor {
     }
 
     /**
-     * Compaction stops before records that a crash could still lose, and before open transactions. For example, the old
+     * Compaction stops before records that a crash could still lose, before held ones, and before open transactions. For example, the old
      * record of a key must stay until the new record is on disk.
      */
     private long limitOffset() {
-        return Math.min(guard.lastStableOffset(), flusher.decidedOffset());
+        return Math.min(log.heldOffset, Math.min(guard.lastStableOffset(), flusher.decidedOffset()));
     }
 
     private Optional<DirtyRange> findDirtyRange(long nowMs) throws IOException {

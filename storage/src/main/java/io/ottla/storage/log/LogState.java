@@ -28,6 +28,8 @@ final class LogState {
     long logStartOffset;
     long logEndOffset;
     long highWatermark;
+    /** Retention and compaction leave the records from this offset on alone. */
+    long heldOffset = PartitionLog.NOTHING_HELD;
 
     /** The number of segments when the {@link SegmentList} was last updated; 0 if it was dropped since. */
     int listedSegments;

@@ -63,7 +63,10 @@ final class LogTruncation {
     private int count(Retention retention, long nowMs) throws IOException {
         return retention.count(
                 log.segments.all(),
-                new Retention.Bounds(log.logStartOffset, log.highWatermark, log.logEndOffset),
+                new Retention.Bounds(
+                        log.logStartOffset,
+                        Math.min(log.highWatermark, Math.max(log.heldOffset, log.logStartOffset)),
+                        log.logEndOffset),
                 nowMs);
     }
 

@@ -88,6 +88,25 @@ public final class OffsetSearch {
         return new TimestampSearch.NothingFound();
     }
 
+    /** Finds the header of the first batch from {@code fromOffset} on that has a timestamp of {@code timestampMs} or later. */
+    public Optional<RecordBatch> firstBatchAtOrAfter(long timestampMs, long fromOffset) {
+        return guard.runRepeatable("searching", () -> findBatch(timestampMs, fromOffset));
+    }
+
+    private Optional<RecordBatch> findBatch(long timestampMs, long fromOffset) throws IOException {
+        for (int i = Math.max(0, log.segments.floor(fromOffset)); i < log.segments.count(); i++) {
+            LogSegment segment = log.segments.get(i);
+            if (segment.maxTimestamp() >= timestampMs) {
+                Optional<BatchPlace> place =
+                        segment.find(Math.max(segment.offsetFloorOf(timestampMs), fromOffset), timestampMs);
+                if (place.isPresent()) {
+                    return segment.headerAt(place.get().lastOffset());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Finds the first record with the largest timestamp; empty when no record has a timestamp. */
     public Optional<FoundOffset> maxTimestamp() {
         return guard.runRepeatable("searching", this::findMaxTimestamp);

@@ -35,6 +35,9 @@ public final class PartitionLog {
     /** The file in a partition's folder that holds the topic's id. */
     public static final String METADATA_FILE_NAME = "partition.metadata";
 
+    /** The {@link #heldOffset} of a log that holds no records back. */
+    public static final long NOTHING_HELD = Long.MAX_VALUE;
+
     private final LogState log;
     private final LogFlusher flusher;
     private final LogAppender appender;
@@ -159,6 +162,16 @@ public final class PartitionLog {
     /** The high watermark, or the start of the first open transaction if that is lower. */
     public long lastStableOffset() {
         return guard.lastStableOffset();
+    }
+
+    /** The first offset that consumers may not read yet, though it may be committed. Never below the log's start. */
+    public long heldOffset() {
+        return Math.max(log.heldOffset, log.logStartOffset);
+    }
+
+    /** Sets the {@link #heldOffset}. Retention and compaction stop there. */
+    public void holdFrom(long offset) {
+        log.heldOffset = offset;
     }
 
     /** Records below this offset are on disk. Goes into {@code recovery-point-offset-checkpoint}. */

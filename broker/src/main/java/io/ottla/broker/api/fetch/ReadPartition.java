@@ -102,9 +102,13 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
     }
 
     private FetchedRecords.Offsets offsets() {
+        // A consumer's lag counts only the records that are due.
+        long limit = terms.isolation() == Isolation.LOG_END
+                ? Long.MAX_VALUE
+                : partition.log().heldOffset();
         return new FetchedRecords.Offsets(
-                partition.highWatermark(),
-                partition.log().lastStableOffset(),
+                Math.min(limit, partition.highWatermark()),
+                Math.min(limit, partition.log().lastStableOffset()),
                 partition.log().logStartOffset());
     }
 

@@ -92,6 +92,15 @@ public final class ColdReadGate {
         run(partition, read, turn -> then.accept(read, turn));
     }
 
+    /** Runs long work on records, such as unpacking, as {@link DiskWork} does. A broker that stops runs it at once. */
+    public void runElsewhere(Runnable task, Consumer<Optional<Throwable>> done) {
+        if (open) {
+            DiskWork.run(task, done);
+        } else {
+            readers.submit(task, done);
+        }
+    }
+
     /** Runs a read that no reader waits for. */
     private void run(Partition partition, ColdRead read, Consumer<ShardTurn> then) {
         if (open) {

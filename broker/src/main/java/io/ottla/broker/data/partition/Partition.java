@@ -146,12 +146,12 @@ public final class Partition {
         return epochStartOffset;
     }
 
-    /** The offset below which a reader may read. */
+    /** The offset below which a reader may read. Consumers of a delayed topic read only records that are due. */
     public long bound(Isolation isolation) {
         return switch (isolation) {
             case LOG_END -> log.logEndOffset();
-            case HIGH_WATERMARK -> log.highWatermark();
-            case LAST_STABLE -> log.lastStableOffset();
+            case HIGH_WATERMARK -> Math.min(log.highWatermark(), log.heldOffset());
+            case LAST_STABLE -> Math.min(log.lastStableOffset(), log.heldOffset());
         };
     }
 
@@ -235,6 +235,7 @@ public final class Partition {
     /** Continues the partition in {@code moved}, a complete copy of its log in another data folder. */
     public void moveTo(PartitionLog moved) {
         long highWatermark = log.highWatermark();
+        moved.holdFrom(log.heldOffset());
         log = moved;
         log.updateHighWatermark(highWatermark);
         lowerPassedOffset();

@@ -55,6 +55,9 @@ public final class PartitionTable {
     private final Watchers watchers = new Watchers();
     private final ReplicatedPartitions replicated = new ReplicatedPartitions(this);
     private final PartitionLifecycle lifecycle = new TableLifecycle(this, hosted);
+    /** Null until a topic has a delay. */
+    private DelayedPartitions delayed;
+
     private boolean burstEndDue;
     private boolean closing;
     private boolean closed;
@@ -171,6 +174,16 @@ public final class PartitionTable {
             compacted.add(partition);
         } else {
             compacted.remove(partition);
+        }
+    }
+
+    /** Holds back the records that are not due, after a change of the partition's log or settings. */
+    void noteDelay(Partition partition, ShardTurn turn) {
+        if (delayed == null && partition.settings().deliveryDelayMs() > 0) {
+            delayed = new DelayedPartitions(this);
+        }
+        if (delayed != null && !closing) {
+            delayed.note(partition, turn);
         }
     }
 
@@ -326,6 +339,9 @@ public final class PartitionTable {
     /** Makes {@link #find} fail from now on, while the logs can still be used. */
     void beginClosing() {
         closing = true;
+        if (delayed != null) {
+            delayed.stop();
+        }
     }
 
     /** Makes {@link #online} and {@link #find} find no partition from now on. */
@@ -344,6 +360,9 @@ public final class PartitionTable {
         burst.remove(partition);
         compacted.remove(partition);
         replicated.forget(partition);
+        if (delayed != null) {
+            delayed.forget(partition);
+        }
         partition.fail(error);
         watchers.gone(partition.name());
         waits.changed(partition.name(), turn);
@@ -379,6 +398,7 @@ public final class PartitionTable {
         flushIfDue(partition, turn);
         partition.settle(turn.steadyMs());
         dirtyCheckpoints.note(partition);
+        noteDelay(partition, turn);
         waits.changed(partition.name(), turn);
     }
 

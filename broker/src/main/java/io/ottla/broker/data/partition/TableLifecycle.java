@@ -42,8 +42,13 @@ final class TableLifecycle implements PartitionLifecycle {
             return;
         }
         Hosted before = hosted.put(partition.name(), new Hosted.Online(partition));
+        table.noteDelay(partition, turn);
         if (before instanceof Hosted.Opening opening) {
-            opening.waiting().forEach(receiver -> receiver.found(partition));
+            opening.waiting().forEach(receiver -> table.find(partition.name(), receiver));
+        }
+        if (table.online(partition.name()) != partition) {
+            // The first use of the log has failed.
+            return;
         }
         table.noteCompacted(partition);
         table.replicated().note(partition, turn);

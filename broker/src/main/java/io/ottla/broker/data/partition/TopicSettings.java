@@ -1,6 +1,8 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.controller.configdef.ConfigValues;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.storage.Moment;
 import io.ottla.storage.compaction.CompactionConfig;
 import io.ottla.storage.log.CleanupPolicy;
 import io.ottla.storage.log.FlushConfig;
@@ -22,9 +24,15 @@ import java.util.Optional;
  * @param isTiered {@code remote.storage.enable}, which only a controller of Kafka turns on. This broker keeps its
  *     replicas of such a topic offline. As a leader, it would take its first local record for the log's start. Kafka's
  *     brokers would adopt that start, and delete the older records from the remote storage
+ * @param deliveryDelayMs {@code ottla.delivery.delay.ms}; 0 for a topic that delivers at once
  */
 public record TopicSettings(
-        LogConfig log, BatchRules batches, int minInSyncReplicas, boolean acceptsLoss, boolean isTiered) {
+        LogConfig log,
+        BatchRules batches,
+        int minInSyncReplicas,
+        boolean acceptsLoss,
+        boolean isTiered,
+        long deliveryDelayMs) {
     /** The reason why a replica of a tiered topic is offline, and the remedy. For the broker's log. */
     public static final String WHY_TIERED_IS_OFFLINE = "its topic has remote.storage.enable=true, and Ottla has no"
             + " tiered storage. Reassign the partition to brokers of Kafka, or turn the setting off and then restart"
@@ -47,7 +55,8 @@ public record TopicSettings(
                 batches(values),
                 values.intValue("min.insync.replicas"),
                 values.booleanValue("unclean.leader.election.enable"),
-                values.booleanValue("remote.storage.enable"));
+                values.booleanValue("remote.storage.enable"),
+                values.longValue(OttlaConfigKeys.DELIVERY_DELAY_MS));
     }
 
     private static LogConfig log(ConfigValues values) {
@@ -60,7 +69,7 @@ public record TopicSettings(
                         values.intValue("index.interval.bytes")),
                 new FlushConfig(values.longValue("flush.messages"), values.longValue("flush.ms")),
                 CleanupPolicy.of(values.list("cleanup.policy")),
-                new Retention(values.longValue("retention.ms"), values.longValue("retention.bytes")),
+                new Retention(retentionMs(values), values.longValue("retention.bytes")),
                 new CompactionConfig(
                         values.doubleValue("min.cleanable.dirty.ratio"),
                         values.longValue("min.compaction.lag.ms"),
@@ -68,6 +77,14 @@ public record TopicSettings(
                         values.longValue("delete.retention.ms")),
                 stampsAppendTime(values),
                 values.longValue("file.delete.delay.ms"));
+    }
+
+    /** The retention of a delayed record begins when it is due, so that consumers have the whole time to read it. */
+    private static long retentionMs(ConfigValues values) {
+        long retentionMs = values.longValue("retention.ms");
+        return retentionMs < 0
+                ? retentionMs
+                : Moment.later(retentionMs, values.longValue(OttlaConfigKeys.DELIVERY_DELAY_MS));
     }
 
     /** Kafka's tests set {@code internal.segment.bytes} to get smaller segments than {@code segment.bytes} allows. */

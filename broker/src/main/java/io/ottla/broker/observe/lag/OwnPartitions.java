@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.lag;
 
+import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
 import io.ottla.broker.data.partition.PartitionReader;
@@ -51,7 +52,7 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
     private static OptionalLong endOf(Partition partition) {
         return partition.checkLeader(ANY_EPOCH) == ErrorCode.NONE
                         && partition.epochStartOffset() <= partition.highWatermark()
-                ? OptionalLong.of(partition.highWatermark())
+                ? OptionalLong.of(partition.bound(Isolation.HIGH_WATERMARK))
                 : OptionalLong.empty();
     }
 
