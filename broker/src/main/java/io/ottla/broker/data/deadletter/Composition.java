@@ -1,0 +1,106 @@
+package io.ottla.broker.data.deadletter;
+
+import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionReader;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.AtLeast;
+import io.ottla.storage.log.LogSlice;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.BatchRules;
+import io.ottla.wire.io.Bytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Makes one {@link LetterBatch}. It finds the records on the shard, and leaves reading and compression to another thread.
+ * One of the two listeners is called, on either thread.
+ *
+ * @param letters with rising offsets
+ * @param onFault gets the description of a fault that may pass
+ */
+record Composition(
+        PartitionTable table,
+        List<Letter> letters,
+        BatchRules rules,
+        Consumer<LetterBatch> onBatch,
+        Consumer<String> onFault) {
+    void begin(Partition source, boolean copies, ShardTurn turn) {
+        long startOffset = Math.max(letters.getFirst().offset(), source.log().logStartOffset());
+        if (copies && startOffset < source.log().logEndOffset()) {
+            table.read(source.name(), startOffset, LetterBatch.BYTES_MAX, turn, new SourceReader(turn.nowMs()));
+        } else {
+            build(letters, Optional.empty(), turn.nowMs());
+        }
+    }
+
+    private void build(List<Letter> first, Optional<LogSlice> slice, long nowMs) {
+        Runnable work = () -> {
+            ByteBuffer piece = slice.map(Composition::bytesOf).orElse(ByteBuffer.allocate(0));
+            onBatch.accept(LetterBatch.of(first, piece, rules, nowMs));
+        };
+        table.coldReads().runElsewhere(work, failure -> {
+            slice.ifPresent(LogSlice::release);
+            failure.ifPresent(cause -> onFault.accept("their batch cannot be built: " + cause));
+        });
+    }
+
+    private static ByteBuffer bytesOf(LogSlice slice) {
+        ByteBuffer bytes = Bytes.allocate(slice.sizeInBytes());
+        try {
+            slice.copyTo(bytes);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+        return bytes.flip();
+    }
+
+    private final class SourceReader implements PartitionReader {
+        private final long nowMs;
+
+        SourceReader(long nowMs) {
+            this.nowMs = nowMs;
+        }
+
+        @Override
+        public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
+            // The records were delivered, so they are committed. A new leader's high watermark may not show that yet.
+            if (partition.log().read(startOffset, maxBytes, AtLeast.ONE_BATCH, partition.bound(Isolation.LOG_END))
+                    instanceof LogSlice slice) {
+                build(letters, Optional.of(slice), nowMs);
+            } else {
+                failed(ErrorCode.OFFSET_OUT_OF_RANGE);
+            }
+        }
+
+        @Override
+        public void failed(ErrorCode error) {
+            if (error == ErrorCode.CORRUPT_MESSAGE) {
+                // No other replica has this record. The next one may be intact.
+                build(letters.subList(0, 1), Optional.empty(), nowMs);
+            } else {
+                onFault.accept("their records cannot be read: " + error);
+            }
+        }
+
+        @Override
+        public boolean waitsForLog() {
+            return false;
+        }
+
+        @Override
+        public boolean waitsFor(int maxBytes) {
+            return true;
+        }
+
+        @Override
+        public void passOver(Partition partition) {
+            throw new IllegalStateException("this reader waits for the disk");
+        }
+    }
+}

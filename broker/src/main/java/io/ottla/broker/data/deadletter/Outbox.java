@@ -1,0 +1,223 @@
+package io.ottla.broker.data.deadletter;
+
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.LineLimit;
+import io.ottla.broker.shard.ShardMessage;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.broker.text.LogText;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.Admission;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The unwritten letters of one group and partition, in the order of their arrival. The group's limit of records in flight
+ * bounds them. One batch is under way at a time, and each attempt reads the settings and the records anew. Owned by the
+ * partition's shard.
+ */
+final class Outbox {
+    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+    private static final int FIRST_PAUSE_MS = 20;
+    private static final int LONGEST_PAUSE_MS = 2_000;
+
+    /** Errors that last until a setting or a right is changed. To wait for that would stop the group. */
+    private static final Set<ErrorCode> LASTING = EnumSet.of(
+            ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+            ErrorCode.INVALID_TOPIC_EXCEPTION,
+            ErrorCode.POLICY_VIOLATION,
+            ErrorCode.MESSAGE_TOO_LARGE,
+            ErrorCode.RECORD_LIST_TOO_LARGE,
+            ErrorCode.INVALID_RECORD,
+            ErrorCode.INVALID_TIMESTAMP);
+
+    private final Source source;
+    private final PartitionTable table;
+    private final Supplier<ClusterView> views;
+    private final LetterSender sender;
+    private final LineLimit lines;
+    private final Runnable onEnd;
+    private final Queue<Letter> letters = new ArrayDeque<>();
+    private final Queue<Caller> callers = new ArrayDeque<>();
+    private int pauseMs = FIRST_PAUSE_MS;
+
+    record Source(String groupId, Partition partition, int leaderEpoch) {
+        @Override
+        public String toString() {
+            return "group " + LogText.quoted(groupId) + " for " + partition;
+        }
+    }
+
+    /** Waits for some consecutive letters. */
+    private static final class Caller {
+        private final DeadLetters.Done done;
+        private int open;
+        private int written;
+
+        Caller(DeadLetters.Done done, int open) {
+            this.done = done;
+            this.open = open;
+        }
+    }
+
+    /** @param onEnd called when no letter is left, or the leader epoch is over */
+    Outbox(
+            Source source,
+            PartitionTable table,
+            Supplier<ClusterView> views,
+            LetterSender sender,
+            LineLimit lines,
+            Runnable onEnd) {
+        this.source = source;
+        this.table = table;
+        this.views = views;
+        this.sender = sender;
+        this.lines = lines;
+        this.onEnd = onEnd;
+    }
+
+    /** Starts to write, in a later message. */
+    void begin() {
+        later(this::attempt);
+    }
+
+    void add(List<DeadLetters.Range> records, DeadLetters.Done done) {
+        int before = letters.size();
+        for (DeadLetters.Range range : records) {
+            for (long offset = range.firstOffset(); offset <= range.lastOffset(); offset++) {
+                letters.add(new Letter(
+                        source.groupId(), source.partition().name(), offset, range.deliveryCount(), range.cause()));
+            }
+        }
+        callers.add(new Caller(done, letters.size() - before));
+    }
+
+    /** Continues on the shard, unless the leader epoch is over. Called from any thread. */
+    private void later(ShardMessage step) {
+        table.shard().sendEvenIfFull(turn -> {
+            Partition partition = source.partition();
+            if (table.online(partition.name()) == partition
+                    && partition.checkLeader(source.leaderEpoch()) == ErrorCode.NONE) {
+                step.deliver(turn);
+            } else {
+                onEnd.run();
+            }
+        });
+    }
+
+    private void attempt(ShardTurn turn) {
+        if (letters.isEmpty()) {
+            onEnd.run();
+            callers.forEach(withoutLetters -> withoutLetters.done.done(0, turn));
+            return;
+        }
+        switch (Destination.of(source.groupId(), source.partition().name(), views.get())) {
+            case Destination.Forbidden forbidden -> drop(letters.size(), forbidden.reason(), turn);
+            // After a success, the pause lets this broker learn of the topic.
+            case Destination.Missing missing ->
+                sender.create(
+                        missing.topic(),
+                        error -> later(next ->
+                                retryOrDrop(letters.size(), error, "the creation of " + missing.topic(), next)));
+            case Destination.Found to ->
+                new Composition(
+                                table,
+                                risingLetters(),
+                                to.rules(),
+                                batch -> later(next -> send(to, batch, next)),
+                                reason -> later(next -> retry(reason, next)))
+                        .begin(source.partition(), to.copies(), turn);
+        }
+    }
+
+    /** The first letters, as far as one pass over the log finds their records. */
+    private List<Letter> risingLetters() {
+        List<Letter> rising = new ArrayList<>();
+        for (Letter letter : letters) {
+            if (!rising.isEmpty() && letter.offset() <= rising.getLast().offset()) {
+                break;
+            }
+            rising.add(letter);
+        }
+        return rising;
+    }
+
+    private void send(Destination.Found to, LetterBatch batch, ShardTurn turn) {
+        switch (batch.admission()) {
+            case Admission.Refused refused ->
+                drop(
+                        batch.count(),
+                        "the settings of " + to.partition().topic() + " refuse them: " + refused.reason(),
+                        turn);
+            case Admission.Admitted admitted ->
+                sender.send(to, admitted.batch().bytes(), error -> later(next -> sent(to, batch.count(), error, next)));
+        }
+    }
+
+    private void sent(Destination.Found to, int count, ErrorCode error, ShardTurn turn) {
+        if (error == ErrorCode.NONE) {
+            finish(count, true, turn);
+        } else {
+            retryOrDrop(count, error, "the append to " + to.partition(), turn);
+        }
+    }
+
+    private void retryOrDrop(int count, ErrorCode error, String step, ShardTurn turn) {
+        String reason = step + " was answered with " + error;
+        if (LASTING.contains(error)) {
+            drop(count, reason + ". Check the topic's name and settings, and the brokers' right to write to it", turn);
+        } else {
+            retry(reason, turn);
+        }
+    }
+
+    private void retry(String reason, ShardTurn turn) {
+        turn.timers().at(turn.nowMs() + pauseMs, nowMs -> begin());
+        int doubledMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+        if (pauseMs < doubledMs && doubledMs == LONGEST_PAUSE_MS && lines.admits(turn)) {
+            LOG.warn("The dead letters of {} wait, and are tried again: {}", source, LogText.printable(reason));
+        }
+        pauseMs = doubledMs;
+    }
+
+    private void drop(int count, String reason, ShardTurn turn) {
+        if (lines.admits(turn)) {
+            LOG.warn(
+                    "Dropped {} dead letters of {}, the first for offset {}: {}",
+                    count,
+                    source,
+                    letters.element().offset(),
+                    LogText.printable(reason));
+        }
+        finish(count, false, turn);
+    }
+
+    /** Removes the first letters, and tells the callers that have no others. */
+    private void finish(int count, boolean areWritten, ShardTurn turn) {
+        for (int i = 0; i < count; i++) {
+            letters.remove();
+        }
+        pauseMs = FIRST_PAUSE_MS;
+        begin();
+        int left = count;
+        while (left > 0) {
+            Caller caller = callers.element();
+            int own = Math.min(left, caller.open);
+            left -= own;
+            caller.open -= own;
+            caller.written += areWritten ? own : 0;
+            if (caller.open == 0) {
+                callers.remove();
+                caller.done.done(caller.written, turn);
+            }
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
+import io.ottla.broker.data.deadletter.DeadLetterWriter;
+import io.ottla.broker.data.deadletter.DeadLetters;
+import io.ottla.broker.data.deadletter.LetterSender;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.peer.PeerCalls;
+import java.util.Optional;
+
+/** The writer of dead letters. It has connections of its own, since its answers wait for followers. */
+final class DeadLetterWiring {
+    private final int nodeId;
+    private final PartitionService service;
+    private final Optional<LetterSender.Remote> remote;
+
+    DeadLetterWiring(Node node, NetworkWiring network, PartitionService service, Optional<OtherBrokers> others) {
+        this.nodeId = node.id();
+        this.service = service;
+        this.remote = others.isEmpty() ? Optional.empty() : Optional.of(remote(node, network, others.get()));
+    }
+
+    private static LetterSender.Remote remote(Node node, NetworkWiring network, OtherBrokers others) {
+        PeerCalls peers = network.connections(network.toBrokers());
+        node.parts().add("The connections for dead letters", peers::close);
+        return new LetterSender.Remote(peers, others::addressOf, others.timeoutMs());
+    }
+
+    /** Makes the writer. Called once, on any thread. */
+    DeadLetters letters(ControllerAccess cluster) {
+        var sender = new LetterSender(nodeId, service.partitions(), remote, cluster.commands()::createTopics);
+        return new DeadLetterWriter(service.partitions(), service.views()::current, sender);
+    }
+}
