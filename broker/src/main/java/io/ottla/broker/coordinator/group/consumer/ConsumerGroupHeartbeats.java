@@ -17,6 +17,7 @@ import io.ottla.broker.coordinator.group.part.Draft;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Caller;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Request;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.GroupTiming;
 import io.ottla.broker.coordinator.group.part.Refusal;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.wire.api.ErrorCode;
@@ -121,10 +122,21 @@ final class ConsumerGroupHeartbeats {
                 yield draft.reply(new ConsumerGroupHeartbeatResponse()
                         .memberId(updated.member().memberId())
                         .memberEpoch(updated.member().epoch())
-                        .heartbeatIntervalMs(groups.timing(group.groupId()).heartbeatIntervalMs())
+                        .heartbeatIntervalMs(heartbeatIntervalMs(group, updated))
                         .assignment(tellsAssignment ? toResponse(assigned) : null));
             }
         };
+    }
+
+    /**
+     * While the next target has to wait, members come back when it is certainly due. The time that is left would be
+     * shorter, but a repeated request must get the same answer.
+     */
+    private int heartbeatIntervalMs(ConsumerGroup group, MemberUpdates.Updated updated) {
+        GroupTiming timing = groups.timing(group.groupId());
+        return updated.targetEpoch() < updated.groupEpoch()
+                ? timing.heartbeatIntervalMs(timing.assignmentIntervalMs())
+                : timing.heartbeatIntervalMs();
     }
 
     private static Assignment toResponse(HeldPartitions assigned) {

@@ -41,8 +41,9 @@ public final class MemberUpdates {
     /**
      * @param member the member after the update
      * @param groupEpoch the group's epoch after the update
+     * @param targetEpoch below {@code groupEpoch} while the next target has to wait
      */
-    public record Updated(ConsumerMember member, int groupEpoch) implements Result {}
+    public record Updated(ConsumerMember member, int groupEpoch, int targetEpoch) implements Result {}
 
     public record Refused(Refusal refusal) implements Result {}
 
@@ -84,7 +85,7 @@ public final class MemberUpdates {
                 new ConsumerGroupTimer.Session(group.groupId(), change.after().memberId()),
                 draft.nowMs() + groups.sessionTimeoutMs(group, change.after()));
         return reconcile(group, target, change, wantsOtherNames || regex.happened(), reported, draft)
-                .<Result>map(member -> new Updated(member, epoch))
+                .<Result>map(member -> new Updated(member, epoch, target.epoch()))
                 .orElseGet(() -> new Refused(new Refusal(
                         ErrorCode.FENCED_MEMBER_EPOCH,
                         "The member's state is unknown. Give up all partitions and join again with epoch 0.")));
