@@ -9,6 +9,7 @@ import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.GroupFacts;
 import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.coordinator.group.share.ShareGroupPart;
 import io.ottla.broker.coordinator.runtime.CoordinatorKind;
 import io.ottla.broker.coordinator.runtime.CoordinatorMachine;
 import io.ottla.broker.coordinator.runtime.Effect;
@@ -92,6 +93,7 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
                 groupId -> groups.facts(groupId).map(GroupFacts::type));
         groups.add(GroupType.CLASSIC, classic);
         groups.add(GroupType.CONSUMER, consumer);
+        groups.addOnFirstUse(GroupType.SHARE, () -> new ShareGroupPart(surroundings));
         return new GroupMachine(groups, surroundings, new ClassicRouter(groups, classic, consumer), offsets);
     }
 

@@ -7,6 +7,7 @@ import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.coordinator.runtime.CoordinatorMachine;
 import io.ottla.broker.coordinator.runtime.CoordinatorRecord;
+import io.ottla.broker.coordinator.runtime.Effect;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.runtime.TimerCommand;
 import io.ottla.broker.coordinator.runtime.Wake;
@@ -47,6 +48,10 @@ final class MachineRun {
     private static final String NOT_COORDINATOR = ErrorCode.NOT_COORDINATOR.name();
 
     final List<CoordinatorRecord> log = new ArrayList<>();
+
+    /** The effects that the machine has asked for. The test carries them out. */
+    final List<Effect> effects = new ArrayList<>();
+
     private final Map<TimerCommand.Key, Long> timers = new LinkedHashMap<>();
     private final Map<String, Consumer<Object>> parked = new LinkedHashMap<>();
     private final GroupCoordinatorKind kind;
@@ -154,6 +159,11 @@ final class MachineRun {
         return answers.isEmpty() ? "waits" : answers.getFirst();
     }
 
+    /** Reports the result of an effect. */
+    void report(GroupCommand result) {
+        carryOut(machine.decide(result, nowMs), answer -> {});
+    }
+
     private void carryOut(CoordinatorDecision<GroupEvent, ApiMessage> decision, Consumer<Object> answer) {
         for (GroupEvent event : decision.events()) {
             machine.apply(event);
@@ -165,6 +175,7 @@ final class MachineRun {
                 case TimerCommand.Cancel cancel -> timers.remove(cancel.key());
             }
         }
+        effects.addAll(decision.effects());
         for (Wake<ApiMessage> wake : decision.wakes()) {
             Consumer<Object> waiter = parked.remove(wake.waiterKey());
             if (waiter != null) {
@@ -215,7 +226,12 @@ final class MachineRun {
     Uuid createTopic(String name, int partitions) {
         Uuid id = new Uuid(name.hashCode(), partitions);
         images.apply(new TopicRecord().name(name).topicId(id));
-        for (int partition = 0; partition < partitions; partition++) {
+        addPartitions(id, 0, partitions);
+        return id;
+    }
+
+    void addPartitions(Uuid id, int from, int to) {
+        for (int partition = from; partition < to; partition++) {
             images.apply(new PartitionRecord()
                     .topicId(id)
                     .partitionId(partition)
@@ -224,7 +240,6 @@ final class MachineRun {
                     .leader(1));
         }
         tell();
-        return id;
     }
 
     void deleteTopic(Uuid id) {

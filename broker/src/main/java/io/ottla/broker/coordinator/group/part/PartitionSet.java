@@ -8,7 +8,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A set of partitions. Immutable, and sorted by topic id and partition. */
 public final class PartitionSet {
@@ -23,6 +28,21 @@ public final class PartitionSet {
         this.partitions = partitions;
     }
 
+    /** All partitions of these topics. */
+    public static PartitionSet allOf(Stream<TopicsView.Topic> topics) {
+        Builder all = new Builder();
+        topics.forEach(topic -> all.addAll(
+                topic.id(), IntStream.range(0, topic.partitionCount()).boxed().toList()));
+        return all.build();
+    }
+
+    /** Reads the topics of a record or a message. */
+    public static <T> PartitionSet read(List<T> topics, Function<T, Uuid> id, Function<T, List<Integer>> partitions) {
+        Builder all = new Builder();
+        topics.forEach(topic -> all.addAll(id.apply(topic), partitions.apply(topic)));
+        return all.build();
+    }
+
     /** The number of partitions. */
     public int size() {
         int size = 0;
@@ -30,6 +50,10 @@ public final class PartitionSet {
             size += ofTopic.length;
         }
         return size;
+    }
+
+    public boolean isEmpty() {
+        return partitions.isEmpty();
     }
 
     public Set<Uuid> topics() {
@@ -50,6 +74,35 @@ public final class PartitionSet {
                 action.accept(topic.getKey(), partition);
             }
         }
+    }
+
+    public PartitionSet plus(PartitionSet more) {
+        Builder all = new Builder();
+        forEach(all::add);
+        more.forEach(all::add);
+        return all.build();
+    }
+
+    public PartitionSet minus(PartitionSet unwanted) {
+        Builder rest = new Builder();
+        forEach((topic, partition) -> {
+            if (!unwanted.contains(topic, partition)) {
+                rest.add(topic, partition);
+            }
+        });
+        return rest.build();
+    }
+
+    /** The partitions of the wanted topics. */
+    public PartitionSet ofTopics(Predicate<Uuid> wanted) {
+        NavigableMap<Uuid, int[]> kept = new TreeMap<>(partitions);
+        kept.keySet().removeIf(wanted.negate());
+        return new PartitionSet(kept);
+    }
+
+    /** One item for each topic, made of its id and its partitions. */
+    public <T> List<T> byTopic(BiFunction<Uuid, List<Integer>, T> item) {
+        return topics().stream().map(topic -> item.apply(topic, of(topic))).toList();
     }
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * The types that {@code GroupMachine}, the state machine of a group coordinator, exchanges with its parts. One part has
- * the classic groups, and another has the consumer groups.
+ * The types that {@code GroupMachine}, the state machine of a group coordinator, exchanges with its parts. Each part has
+ * the groups of one type.
  *
  * <pre>
  *   GroupCommand ──► GroupMachine ──► GroupPart    decides, and returns events

@@ -1,0 +1,103 @@
+package io.ottla.broker.api.sharegroup;
+
+import io.ottla.broker.api.discovery.AuthorizedOperations;
+import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.dispatch.Access;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Parted;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.ShareGroupDescribeRequest;
+import io.ottla.wire.message.ShareGroupDescribeResponse;
+import io.ottla.wire.message.ShareGroupDescribeResponse.DescribedGroup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * ShareGroupDescribe, version 1: describes share groups and their members. Each group is described by its coordinator.
+ */
+record ShareGroupDescribeHandler(GroupRequests groups, ShareProtocol protocol)
+        implements ApiHandler<ShareGroupDescribeRequest, ShareGroupDescribeResponse> {
+    @Override
+    public ApiKey key() {
+        return ApiKey.SHARE_GROUP_DESCRIBE;
+    }
+
+    @Override
+    public ErrorCode refusal(ShareGroupDescribeRequest request) {
+        return protocol.refusal();
+    }
+
+    @Override
+    public Permit<ShareGroupDescribeRequest, ShareGroupDescribeResponse> permit(
+            RequestContext context, ShareGroupDescribeRequest request) {
+        return Parted.groups(context, Operation.DESCRIBE, request.groupIds(), id -> id)
+                .permit(
+                        request::groupIds,
+                        (response, refused, error) ->
+                                response.groups(Parted.joined(failed(refused, error), response.groups())));
+    }
+
+    @Override
+    public void handle(
+            RequestContext context,
+            ShareGroupDescribeRequest request,
+            Responder<ShareGroupDescribeResponse> responder) {
+        List<DescribedGroup> all = new ArrayList<>();
+        List<GroupRequests.Part<DescribedGroup>> parts = new ArrayList<>();
+        for (String groupId : request.groupIds()) {
+            if (groupId.isEmpty()) {
+                all.add(failed(groupId, ErrorCode.INVALID_GROUP_ID));
+            } else {
+                parts.add(new GroupRequests.Part<>(
+                        groupId,
+                        new ShareGroupDescribeRequest().groupIds(List.of(groupId)),
+                        error -> failed(groupId, error)));
+            }
+        }
+        groups.askAll(
+                context,
+                parts,
+                response -> ((ShareGroupDescribeResponse) response).groups().getFirst(),
+                described -> {
+                    described.forEach(group -> all.add(shown(context.access(), request, group)));
+                    responder.send(new ShareGroupDescribeResponse().groups(all));
+                },
+                responder::fail);
+    }
+
+    /** Returns an error instead of the group if the client has no right to describe one of its topics. */
+    private static DescribedGroup shown(Access access, ShareGroupDescribeRequest request, DescribedGroup group) {
+        boolean isVisible = group.members().stream()
+                .flatMap(member -> member.assignment().topicPartitions().stream())
+                .map(ShareGroupDescribeResponse.TopicPartitions::topicName)
+                .distinct()
+                .allMatch(topic -> access.may(Operation.DESCRIBE, ResourceKind.TOPIC, topic));
+        if (!isVisible) {
+            return failed(group.groupId(), ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+        }
+        return request.includeAuthorizedOperations() && group.errorCode() == ErrorCode.NONE.code()
+                ? group.authorizedOperations(AuthorizedOperations.ofGroup(access, group.groupId()))
+                : group;
+    }
+
+    @Override
+    public Optional<ShareGroupDescribeResponse> failure(
+            RequestContext context, ShareGroupDescribeRequest request, ErrorCode error) {
+        return Optional.of(new ShareGroupDescribeResponse().groups(failed(request.groupIds(), error)));
+    }
+
+    private static List<DescribedGroup> failed(List<String> groupIds, ErrorCode error) {
+        return groupIds.stream().map(groupId -> failed(groupId, error)).toList();
+    }
+
+    private static DescribedGroup failed(String groupId, ErrorCode error) {
+        return new DescribedGroup().groupId(groupId).errorCode(error.code());
+    }
+}

@@ -1,0 +1,58 @@
+package io.ottla.broker.coordinator.group.share;
+
+import io.ottla.broker.coordinator.group.part.GroupCommand;
+import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.coordinator.group.part.PartitionSet;
+import io.ottla.broker.coordinator.runtime.Effect;
+import io.ottla.broker.data.share.state.SharePartitionKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.AlterShareGroupOffsetsResponse;
+import io.ottla.wire.message.DeleteShareGroupOffsetsResponse;
+import java.util.Map;
+
+/** A change to the states of a group's partitions, which share coordinators carry out. It fails if any part fails. */
+public sealed interface StateJob extends Effect {
+    Change change();
+
+    /**
+     * Creates the states of partitions to which members have newly subscribed. No client waits for it.
+     *
+     * @param isRetry whether an earlier attempt has failed, or was lost with its coordinator
+     */
+    record Initialize(Restart change, long beganMs, boolean isRetry) implements StateJob {}
+
+    /** @param response the answer to the waiting client if the job succeeds */
+    record AlterOffsets(Restart change, AlterShareGroupOffsetsResponse response) implements StateJob {}
+
+    /** @param response the answer to the waiting client if the job succeeds */
+    record DeleteOffsets(Deletion change, DeleteShareGroupOffsetsResponse response) implements StateJob {}
+
+    record DeleteGroup(Deletion change) implements StateJob {}
+
+    /** The part of a job that share coordinators see. */
+    sealed interface Change {
+        String groupId();
+
+        PartitionSet partitions();
+    }
+
+    /** Replaces states by empty ones. The epoch fences the leaders that have read the old states, and earlier jobs. */
+    record Restart(String groupId, int stateEpoch, Map<SharePartitionKey, Long> startOffsets) implements Change {
+        @Override
+        public PartitionSet partitions() {
+            PartitionSet.Builder partitions = new PartitionSet.Builder();
+            startOffsets.keySet().forEach(key -> partitions.add(key.topicId(), key.partition()));
+            return partitions.build();
+        }
+    }
+
+    record Deletion(String groupId, PartitionSet partitions) implements Change {}
+
+    /** Tells the group how its job has ended. */
+    record Result(StateJob job, ErrorCode error) implements GroupCommand.OfPart {
+        @Override
+        public GroupType type() {
+            return GroupType.SHARE;
+        }
+    }
+}
