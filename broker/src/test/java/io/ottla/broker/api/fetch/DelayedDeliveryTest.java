@@ -12,7 +12,6 @@ import io.ottla.storage.log.PartitionLog;
 import io.ottla.wire.batch.BatchBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DelayedDeliveryTest {
     private static final String DELAY = "ottla.delivery.delay.ms";
 
-    private final SimulatedBroker broker = SimulatedBroker.start(2, Map.of("log.retention.check.interval.ms", "100"));
+    private final SimulatedBroker broker = SimulatedBroker.start(2);
     private final Requests requests = new Requests(broker);
 
     private List<String> readable() {
@@ -120,6 +119,7 @@ class DelayedDeliveryTest {
         ReplicatedTopic topic = new ReplicatedTopic(broker, "t", 2, 1, 2);
         broker.setConfig("t", DELAY, "1000");
         var produced = topic.produce("a");
+        broker.settle();
         assertThat(Records.values(topic.fetch(ReplicatedTopic.TWO, 0).records()))
                 .containsExactly("0:a");
         assertThat(topic.fetch(ReplicatedTopic.TWO, 1).highWatermark()).isEqualTo(1);
@@ -134,9 +134,9 @@ class DelayedDeliveryTest {
         requests.appendAll("t", 0, "a", "b");
         PartitionLog log = broker.partition("t", 0).log();
         broker.advance(keptMs);
-        assertThat(log.logStartOffset()).isZero();
-        broker.advance(2_000);
-        assertThat(log.logStartOffset()).isPositive();
+        assertThat(log.applyRetention(broker.nowMs())).isZero();
+        broker.advance(100);
+        assertThat(log.applyRetention(broker.nowMs())).isPositive();
     }
 
     @Test

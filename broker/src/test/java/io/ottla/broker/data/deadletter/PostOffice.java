@@ -63,6 +63,7 @@ final class PostOffice {
                 .resourceName("g")
                 .name(key)
                 .value(value));
+        broker.publishWithoutSettling();
     }
 
     /** Rejects records, each by a call of its own, in one turn of the shard. */
