@@ -309,7 +309,7 @@ class FormatProgramTest {
                 "-s -t two                                  | '--cluster-id' (ID) should be specified only once",
                 "-s --ignore-formated                       | Unknown option: '--ignore-formated'",
                 "-s -r 4.5                                  | no release \"4.5\", only 3.3, 3.4, 3.5",
-                "-s -f share.version=1                      | no feature \"share.version\", only eligible.leader",
+                "-s -f other.version=1                      | no feature \"other.version\", only eligible.leader",
                 "-s -f group.version=9                      | no level \"9\" of group.version, only 0-1",
                 "-s -f group.version=x                      | no level \"x\" of group.version, only 0-1",
                 "-s -f metadata.version=30 -r 4.0           | --release-version and --feature metadata.version exclude",

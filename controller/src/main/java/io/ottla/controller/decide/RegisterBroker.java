@@ -10,6 +10,8 @@ import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.record.VersionedRecord;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.record.metadata.FeatureLevelRecord;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +25,9 @@ import org.pcollections.TreePMap;
 /**
  * Controller command: registers a new broker, or a new start of a known broker. The broker begins fenced. The reply is
  * the broker epoch.
+ *
+ * <p>Nodes of different releases may found a cluster together, and any of them may write its first feature levels. So
+ * until the first group of any type is used, a broker that lacks share groups or streams groups turns them off.
  *
  * @param clusterId the cluster id in the broker's own files
  * @param incarnationId a random id, new at each start of the broker
@@ -41,6 +46,7 @@ public record RegisterBroker(
         List<Uuid> logDirs,
         OptionalLong previousBrokerEpoch)
         implements Command<Long> {
+    private static final String TOPIC_OF_GROUPS = "__consumer_offsets";
 
     public RegisterBroker {
         listeners = List.copyOf(listeners);
@@ -64,6 +70,10 @@ public record RegisterBroker(
         BrokerRegistration registration = registration(same ? existing : null, input);
         MetadataVersion version = input.version();
         List<VersionedRecord> records = updates.records();
+        for (String feature : featuresToTurnOff(input.image())) {
+            records.add(
+                    new VersionedRecord(new FeatureLevelRecord().name(feature).featureLevel((short) 0), 0));
+        }
         // The registration comes last. A failure that loses some of these records thus loses the registration, too. The
         // broker then registers again, and the lost records are written anew.
         records.add(new VersionedRecord(registration.toRecord(version), version.registerBrokerRecordVersion()));
@@ -168,6 +178,16 @@ public record RegisterBroker(
         return Optional.empty();
     }
 
+    private List<String> featuresToTurnOff(ClusterImage image) {
+        List<String> lacking = new ArrayList<>();
+        for (String feature : List.of(FeaturesImage.SHARE_VERSION, FeaturesImage.STREAMS_VERSION)) {
+            if (image.features().level(feature) > 0 && !features.containsKey(feature)) {
+                lacking.add(feature);
+            }
+        }
+        return image.topics().topic(TOPIC_OF_GROUPS) == null ? lacking : List.of();
+    }
+
     private Optional<ApiError> checkFeatures(DecisionInput input) {
         if (!features.containsKey(MetadataVersion.FEATURE)) {
             return error(
@@ -177,6 +197,7 @@ public record RegisterBroker(
         FeaturesImage finalised = input.image().features();
         SortedMap<String, Short> levels =
                 new TreeMap<>(input.rules().features().effectiveLevels(finalised, input.kraftVersion()));
+        levels.keySet().removeAll(featuresToTurnOff(input.image()));
         features.keySet().forEach(name -> levels.putIfAbsent(name, (short) 0));
         for (Map.Entry<String, Short> entry : levels.entrySet()) {
             FeatureRange range = features.getOrDefault(entry.getKey(), FeatureRange.DISABLED);

@@ -24,11 +24,13 @@ public record Release(MetadataVersion version) {
     /** The release, and what may follow it: a single level, or the number of a bug fix release. */
     private static final Pattern FORM = Pattern.compile("(\\d+\\.\\d+)(-IV\\d+|(?:\\.\\d+)*)");
 
-    /** For some features, the lowest level of {@code metadata.version} at which a new cluster has the feature. */
-    private static final Map<String, Integer> SINCE = Map.of(
-            FeaturePolicy.GROUP_VERSION, 22,
-            FeaturePolicy.TRANSACTION_VERSION, 24,
-            FeaturesImage.ELIGIBLE_LEADER_REPLICAS_VERSION, 26);
+    /** For each level of a feature, from 1 on: the lowest {@code metadata.version} at which a new cluster has it. */
+    private static final Map<String, List<Integer>> SINCE = Map.of(
+            FeaturePolicy.GROUP_VERSION, List.of(22),
+            FeaturePolicy.TRANSACTION_VERSION, List.of(24, 24),
+            FeaturesImage.ELIGIBLE_LEADER_REPLICAS_VERSION, List.of(26),
+            FeaturesImage.SHARE_VERSION, List.of(28, 31),
+            FeaturesImage.STREAMS_VERSION, List.of(29));
 
     /**
      * Reads a single level, such as {@code 4.0-IV1}, or a release, such as {@code 4.0} or {@code 4.0.1}. A release
@@ -60,7 +62,12 @@ public record Release(MetadataVersion version) {
     /** The feature levels of a new cluster with this {@code metadata.version}, without {@code kraft.version}. */
     public SortedMap<String, Short> levelsOfNewCluster(FeaturePolicy features) {
         SortedMap<String, Short> levels = new TreeMap<>(features.levelsOfNewCluster());
-        levels.keySet().removeIf(name -> version.level() < SINCE.getOrDefault(name, 0));
+        SINCE.forEach((name, versions) -> {
+            long reached =
+                    versions.stream().filter(since -> since <= version.level()).count();
+            levels.computeIfPresent(name, (feature, highest) -> (short) Math.min(highest, reached));
+        });
+        levels.values().removeIf(level -> level == 0);
         levels.put(MetadataVersion.FEATURE, version.level());
         return levels;
     }

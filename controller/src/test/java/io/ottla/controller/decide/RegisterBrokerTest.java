@@ -144,9 +144,36 @@ final class RegisterBrokerTest {
                 .isEqualTo("Request features do not contain 'metadata.version'");
     }
 
+    /** Turns share groups and streams groups on, and returns the registration of a broker that lacks them. */
+    private RegisterBroker withoutNewerGroups() {
+        SortedMap<String, FeatureRange> old = new TreeMap<>(FeaturePolicy.CURRENT.supported());
+        for (String feature : List.of("share.version", "streams.version")) {
+            cluster.apply(new FeatureLevelRecord().name(feature).featureLevel((short) 1));
+            old.remove(feature);
+        }
+        return with(List.of(DecidingCluster.directory(1)), old, OptionalLong.empty());
+    }
+
+    @Test
+    void anOlderBrokerKeepsNewerGroupsOffInAClusterWithoutGroups() {
+        cluster.accept(withoutNewerGroups());
+
+        assertThat(cluster.image().features().levels()).doesNotContainKeys("share.version", "streams.version");
+        var upgrade = new UpdateFeatures.Update("share.version", (short) 1, UpdateFeatures.UpgradeType.UPGRADE);
+        assertThat(cluster.refuse(new UpdateFeatures(List.of(upgrade), false)).message())
+                .endsWith("Broker 1 does not support this feature.");
+    }
+
+    @Test
+    void anOlderBrokerIsRefusedOnceNewerGroupsMayExist() {
+        cluster.withBrokers(2).withTopic("__consumer_offsets", List.of(List.of(2)));
+
+        assertThat(cluster.refuse(withoutNewerGroups()).message()).contains("version 1 of share.version");
+    }
+
     @Test
     void aFinalisedFeatureUnknownToThisBuildIsIgnored() {
-        cluster.apply(new FeatureLevelRecord().name("share.version").featureLevel((short) 1));
+        cluster.apply(new FeatureLevelRecord().name("future.version").featureLevel((short) 1));
 
         assertThat(cluster.accept(cluster.registration(1, FIRST))).isPositive();
     }

@@ -63,8 +63,8 @@ final class UpdateFeaturesTest {
     void unsupportedFeaturesAndLevelsAreRefused() {
         DecidingCluster cluster = DecidingCluster.latest();
 
-        assertThat(refusal(cluster, update("share.version", 1, UpgradeType.UPGRADE)))
-                .isEqualTo("Invalid update version 1 for feature share.version. Local controller 1 does not support"
+        assertThat(refusal(cluster, update("future.version", 1, UpgradeType.UPGRADE)))
+                .isEqualTo("Invalid update version 1 for feature future.version. Local controller 1 does not support"
                         + " this feature.");
         assertThat(refusal(cluster, update(METADATA, MetadataVersion.HIGHEST + 1, UpgradeType.UPGRADE)))
                 .isEqualTo("Invalid update version " + (MetadataVersion.HIGHEST + 1)

@@ -35,11 +35,20 @@ final class ControllerStartTest {
         assertThat(harness.image().metadataVersion().level()).isEqualTo(MetadataVersion.HIGHEST);
         assertThat(harness.loop().finalizedFeatures())
                 .isEqualTo(Map.of(
-                        "metadata.version", MetadataVersion.HIGHEST,
-                        "kraft.version", (short) 1,
-                        "group.version", (short) 1,
-                        "transaction.version", (short) 2,
-                        "eligible.leader.replicas.version", (short) 1));
+                        "metadata.version",
+                        MetadataVersion.HIGHEST,
+                        "kraft.version",
+                        (short) 1,
+                        "group.version",
+                        (short) 1,
+                        "transaction.version",
+                        (short) 2,
+                        "share.version",
+                        (short) 2,
+                        "streams.version",
+                        (short) 1,
+                        "eligible.leader.replicas.version",
+                        (short) 1));
     }
 
     @Test

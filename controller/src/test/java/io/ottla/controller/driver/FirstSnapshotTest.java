@@ -93,10 +93,6 @@ class FirstSnapshotTest {
         }
         List<String> arguments = new ArrayList<>(
                 List.of("format", "-t", CLUSTER_ID, "-c", file.toString(), "--release-version", release));
-        if (release.equals("4.4")) {
-            // Ottla lacks these features.
-            arguments.addAll(List.of("--feature", "share.version=0", "--feature", "streams.version=0"));
-        }
         arguments.addAll(List.of(options));
         int result =
                 StorageTool.execute(arguments.toArray(String[]::new), new PrintStream(OutputStream.nullOutputStream()));

@@ -8,7 +8,6 @@ import io.ottla.controller.image.FeaturesImage;
 import io.ottla.controller.image.MetadataVersion;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -18,9 +17,6 @@ import java.util.SortedMap;
  */
 record FirstLevels(Release release, SortedMap<String, Short> levels) {
     private static final FeaturePolicy FEATURES = FeaturePolicy.CURRENT;
-
-    /** Features of Kafka that Ottla lacks. Their level 0 is accepted, since it turns them off. */
-    private static final Set<String> LACKING = Set.of("share.version", "streams.version");
 
     /**
      * @param releaseName the value of {@code --release-version}
@@ -58,9 +54,6 @@ record FirstLevels(Release release, SortedMap<String, Short> levels) {
 
     private static short level(String feature, String text) {
         FeatureRange range = FEATURES.supported().get(feature);
-        if (range == null && LACKING.contains(feature) && text.equals("0")) {
-            return 0;
-        }
         if (range == null) {
             throw new SettingsException("--feature: Ottla has no feature \"" + feature + "\", only "
                     + String.join(", ", FEATURES.supported().keySet()));
