@@ -1,6 +1,8 @@
 package io.ottla.broker.coordinator;
 
 import io.ottla.broker.coordinator.runtime.ReplicaCounts;
+import io.ottla.broker.coordinator.share.ShareCoordinatorSettings;
+import io.ottla.broker.coordinator.share.ShareCoordinators;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinatorSettings;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
@@ -87,16 +89,48 @@ public final class InternalTopicCreation {
     }
 
     private static Map<String, String> configs(TransactionCoordinatorSettings settings, int replicas) {
-        // The default is one less than the number of replicas, so that transactions go on when one broker is lost.
-        int minInSync = settings.topicMinInSyncReplicas() == ReplicaCounts.AS_MANY_AS_BROKERS
-                ? Math.max(1, replicas - 1)
-                : settings.topicMinInSyncReplicas();
         return Map.of(
                 "cleanup.policy", "compact",
                 "compression.type", "uncompressed",
-                "min.insync.replicas", Integer.toString(minInSync),
+                "min.insync.replicas", minInSync(settings.topicMinInSyncReplicas(), replicas),
                 "segment.bytes", Integer.toString(settings.topicSegmentBytes()),
                 "unclean.leader.election.enable", "false");
+    }
+
+    /**
+     * The topic of the share coordinators, which cut their logs themselves.
+     *
+     * @param brokers how many brokers the cluster has when the topic is created
+     */
+    public static InternalTopicCreation ofShareStates(
+            TopicCreator creator, ShareCoordinatorSettings settings, IntSupplier brokers) {
+        String name = ShareCoordinators.TOPIC;
+        return new InternalTopicCreation(
+                creator,
+                name,
+                replicas(settings.topicReplicationFactor(), brokers),
+                replicas -> new NewTopic(
+                        name,
+                        settings.topicPartitions(),
+                        (short) replicas,
+                        List.of(),
+                        shareConfigs(settings, replicas)));
+    }
+
+    private static Map<String, String> shareConfigs(ShareCoordinatorSettings settings, int replicas) {
+        return Map.of(
+                "cleanup.policy", "delete",
+                "compression.type", "producer",
+                "min.insync.replicas", minInSync(settings.topicMinInSyncReplicas(), replicas),
+                "retention.bytes", "-1",
+                "retention.ms", "-1",
+                "segment.bytes", Integer.toString(settings.topicSegmentBytes()));
+    }
+
+    /** The default is one less than the number of replicas, so that coordinators go on when one broker is lost. */
+    private static String minInSync(int configured, int replicas) {
+        return Integer.toString(
+                configured == ReplicaCounts.AS_MANY_AS_BROKERS ? Math.max(1, replicas - 1) : configured);
     }
 
     public String topic() {

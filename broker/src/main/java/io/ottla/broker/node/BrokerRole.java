@@ -42,8 +42,9 @@ final class BrokerRole {
         membership = new MembershipWiring(node, network, RegisteredDirs.of(dirs));
         partitions = new PartitionWiring(node, network.shards(), dirs, membership, membership::epoch);
         PartitionService service = partitions.service();
-        groups = new GroupWiring(node, service);
         replication = new ReplicationWiring(node, network, service, membership::epoch);
+        var shareStates = new ShareStateWiring(node, service, replication);
+        groups = new GroupWiring(node, service);
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
@@ -53,6 +54,7 @@ final class BrokerRole {
         var scrub = new ScrubWiring(node, service.partitions());
         parts = List.of(
                 partitions,
+                shareStates,
                 groups,
                 transactions,
                 membership,

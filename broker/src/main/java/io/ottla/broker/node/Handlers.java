@@ -14,8 +14,11 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.control.link.BrokerCommands;
 import io.ottla.broker.control.link.ControllerLink;
+import io.ottla.broker.coordinator.CoordinatorTopics;
 import io.ottla.broker.coordinator.InternalTopicCreation;
+import io.ottla.broker.coordinator.TopicCreator;
 import io.ottla.broker.coordinator.group.GroupCoordinatorSettings;
+import io.ottla.broker.coordinator.share.ShareCoordinatorSettings;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.net.tls.TlsEndpoints;
@@ -26,6 +29,7 @@ import io.ottla.controller.configdef.BrokerConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * The handlers of all APIs that the broker offers to clients. The response to ApiVersions lists these APIs. Filled on
@@ -94,19 +98,23 @@ final class Handlers {
                 controller::image,
                 addresses,
                 autoCreation,
-                offsetsTopic(),
-                InternalTopicCreation.ofTransactions(commands::createTopics, settings.transactions(), this::brokers),
+                coordinatorTopics(settings, controller, commands),
                 settings.broker().maxRequestPartitions());
     }
 
-    private InternalTopicCreation offsetsTopic() {
-        GroupCoordinatorSettings groupSettings = settings.groups();
-        return InternalTopicCreation.ofOffsets(
-                commands::createTopics,
-                groupSettings.topicPartitions(),
-                groupSettings.topicReplicationFactor(),
-                groupSettings.topicSegmentBytes(),
-                this::brokers);
+    static CoordinatorTopics coordinatorTopics(Settings settings, Controller controller, BrokerCommands commands) {
+        TopicCreator creator = commands::createTopics;
+        IntSupplier brokers = () -> brokers(settings, controller);
+        GroupCoordinatorSettings groups = settings.groups();
+        return new CoordinatorTopics(
+                InternalTopicCreation.ofOffsets(
+                        creator,
+                        groups.topicPartitions(),
+                        groups.topicReplicationFactor(),
+                        groups.topicSegmentBytes(),
+                        brokers),
+                InternalTopicCreation.ofTransactions(creator, settings.transactions(), brokers),
+                InternalTopicCreation.ofShareStates(creator, ShareCoordinatorSettings.of(settings.configs()), brokers));
     }
 
     /**
@@ -114,7 +122,7 @@ final class Handlers {
      * nodes of a cluster start, not all brokers are registered yet. If this node is both broker and controller, the
      * other voters are assumed to be brokers too, so the result is at least the number of voters.
      */
-    private int brokers() {
+    private static int brokers(Settings settings, Controller controller) {
         int registered = controller.image().nodes().allBrokers().size();
         return settings.node().isController()
                 ? Math.max(registered, controller.quorum().voters().size())

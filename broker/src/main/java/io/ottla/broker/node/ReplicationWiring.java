@@ -44,7 +44,8 @@ final class ReplicationWiring implements BrokerPart {
                 node.settings().broker().requestTimeoutMs());
     }
 
-    private CallsUntilFenced callsUntilFenced() {
+    /** New connections to other brokers, which the caller closes. Called before {@link #follow}. */
+    CallsUntilFenced callsUntilFenced() {
         calls.add(new CallsUntilFenced(network.connections(network.toBrokers()), this::isFenced));
         return calls.getLast();
     }

@@ -7,6 +7,7 @@ import io.ottla.broker.api.DecidingController;
 import io.ottla.broker.api.discovery.NodeAddresses;
 import io.ottla.broker.api.group.GroupHandlers;
 import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.api.sharestate.ShareStateHandlers;
 import io.ottla.broker.api.transaction.TransactionHandlers;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.link.BrokerCommands;
@@ -68,6 +69,7 @@ class RefusedVersionsTest {
         handlers.add(DataHandlers.of(broker.service, null, quotas, settings, new Random(1)));
         handlers.add(GroupHandlers.of(groups, settings.configs(), controller::image));
         handlers.add(TransactionHandlers.of(transactions, groups, controller::image));
+        handlers.add(ShareStateHandlers.of(() -> null));
         handlers.add(ControllerHandlers.forVoters(settings, quorum));
         return handlers.table(Optional.empty());
     }

@@ -1,6 +1,6 @@
 package io.ottla.broker.api.discovery;
 
-import io.ottla.broker.coordinator.InternalTopicCreation;
+import io.ottla.broker.coordinator.CoordinatorTopics;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.controller.Controller;
 import io.ottla.controller.image.ClusterImage;
@@ -17,14 +17,13 @@ public final class DiscoveryHandlers {
             Supplier<ClusterImage> images,
             NodeAddresses addresses,
             Optional<AutoCreation> autoCreation,
-            InternalTopicCreation offsetsTopic,
-            InternalTopicCreation transactionsTopic,
+            CoordinatorTopics coordinatorTopics,
             int partitionsMax) {
         return List.of(
                 new MetadataHandler(images, addresses, autoCreation),
                 new DescribeClusterHandler(new BrokerMembers(images, addresses)),
                 new DescribeTopicPartitionsHandler(images, addresses, partitionsMax),
-                new FindCoordinatorHandler(images, addresses, offsetsTopic, transactionsTopic));
+                new FindCoordinatorHandler(images, addresses, coordinatorTopics));
     }
 
     public static List<ApiHandler<?, ?>> ofController(Controller controller) {

@@ -1,7 +1,9 @@
 package io.ottla.broker.api.discovery;
 
+import io.ottla.broker.coordinator.CoordinatorTopics;
 import io.ottla.broker.coordinator.InternalTopicCreation;
 import io.ottla.broker.coordinator.runtime.KeyPlacement;
+import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
@@ -29,8 +31,8 @@ import java.util.function.Supplier;
  * <p>If the topic is missing, the request creates it, and waits for the controller's reply. Kafka does not wait, and
  * answers that there is no coordinator yet.
  *
- * <p>From version 6 on, clients can ask about share partitions. Ottla has no coordinator for them. It answers
- * {@code COORDINATOR_NOT_AVAILABLE}, so clients ask again.
+ * <p>From version 6 on, brokers can ask about share partitions. Each belongs to a partition of
+ * {@code __share_group_state}.
  */
 final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest, FindCoordinatorResponse> {
     private static final int FIRST_VERSION_OF_MANY_KEYS = 4;
@@ -43,18 +45,12 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest,
 
     private final Supplier<ClusterImage> images;
     private final NodeAddresses addresses;
-    private final InternalTopicCreation ofGroups;
-    private final InternalTopicCreation ofTransactions;
+    private final CoordinatorTopics topics;
 
-    FindCoordinatorHandler(
-            Supplier<ClusterImage> images,
-            NodeAddresses addresses,
-            InternalTopicCreation ofGroups,
-            InternalTopicCreation ofTransactions) {
+    FindCoordinatorHandler(Supplier<ClusterImage> images, NodeAddresses addresses, CoordinatorTopics topics) {
         this.images = images;
         this.addresses = addresses;
-        this.ofGroups = ofGroups;
-        this.ofTransactions = ofTransactions;
+        this.topics = topics;
     }
 
     @Override
@@ -86,17 +82,21 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest,
     public void handle(
             RequestContext context, FindCoordinatorRequest request, Responder<FindCoordinatorResponse> responder) {
         switch (request.keyType()) {
-            case GROUP -> find(context, request, ofGroups, responder);
-            case TRANSACTION -> find(context, request, ofTransactions, responder);
-            case SHARE -> responder.send(failed(context, request, shareError(context)));
+            case GROUP -> find(context, request, topics.ofGroups(), responder);
+            case TRANSACTION -> find(context, request, topics.ofTransactions(), responder);
+            case SHARE -> find(context, request, topics.ofShares(), responder);
             default -> responder.send(failed(context, request, ErrorCode.INVALID_REQUEST));
         }
     }
 
-    private static ErrorCode shareError(RequestContext context) {
-        return context.apiVersion() >= FIRST_VERSION_WITH_SHARE
-                ? ErrorCode.COORDINATOR_NOT_AVAILABLE
-                : ErrorCode.INVALID_REQUEST;
+    /** The text whose hash chooses the coordinator; empty if the key is invalid. */
+    private static Optional<String> placed(RequestContext context, FindCoordinatorRequest request, String key) {
+        if (request.keyType() != SHARE) {
+            return Optional.of(key);
+        }
+        return context.apiVersion() < FIRST_VERSION_WITH_SHARE
+                ? Optional.empty()
+                : SharePartitionKey.parse(key).map(SharePartitionKey::coordinatorKey);
     }
 
     private void find(
@@ -104,7 +104,9 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest,
             FindCoordinatorRequest request,
             InternalTopicCreation stateTopic,
             Responder<FindCoordinatorResponse> responder) {
-        if (images.get().topics().topic(stateTopic.topic()) != null) {
+        if (images.get().topics().topic(stateTopic.topic()) != null
+                || keys(context, request).stream()
+                        .allMatch(key -> placed(context, request, key).isEmpty())) {
             responder.send(found(context, request, stateTopic.topic()));
         } else {
             stateTopic.create(refused -> responder.send(found(context, request, stateTopic.topic())));
@@ -114,7 +116,9 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest,
     private FindCoordinatorResponse found(RequestContext context, FindCoordinatorRequest request, String stateTopic) {
         ClientView view = new ClientView(images.get(), addresses, context.connection());
         List<Coordinator> coordinators = keys(context, request).stream()
-                .map(key -> found(view, stateTopic, key))
+                .map(key -> placed(context, request, key)
+                        .map(placed -> found(view, stateTopic, placed).key(key))
+                        .orElseGet(() -> failed(key, ErrorCode.INVALID_REQUEST)))
                 .toList();
         return response(context, coordinators);
     }

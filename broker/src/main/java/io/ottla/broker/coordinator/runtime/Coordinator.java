@@ -107,7 +107,10 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
         }
         for (LogPiece.Entry<E> entry : piece.entries()) {
             switch (entry) {
-                case LogPiece.Entry.Event<E> event -> machine.apply(event.event());
+                case LogPiece.Entry.Event<E> event -> {
+                    machine.reached(event.offset());
+                    machine.apply(event.event());
+                }
                 case LogPiece.Entry.Pending<E> pending ->
                     replay(transactional -> transactional.applyPending(pending.producerId(), pending.event()));
                 case LogPiece.Entry.TransactionEnd<E> end ->
@@ -259,6 +262,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
     }
 
     private void carryOut(CoordinatorDecision<E, R> decision, List<EncodedRecord> records, CoordinatorReply<R> reply) {
+        machine.reached(partition.log().logEndOffset());
         if (!applied(decision.events(), machine::apply)) {
             reply.reject(ErrorCode.UNKNOWN_SERVER_ERROR);
             return;
@@ -312,6 +316,17 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
     @Override
     public int leaderEpoch() {
         return partition.leadership().epoch();
+    }
+
+    @Override
+    public void deleteRecordsBefore(long offset) {
+        PartitionTable table = environment.table();
+        table.shard().sendEvenIfFull(later -> {
+            if (stage == CoordinatorStage.ACTIVE && offset > partition.log().logStartOffset()) {
+                table.failures().guarded(partition, later, () -> partition.log().advanceLogStartOffset(offset));
+                table.touch(partition, later);
+            }
+        });
     }
 
     @Override

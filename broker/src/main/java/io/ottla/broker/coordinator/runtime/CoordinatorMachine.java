@@ -25,6 +25,9 @@ public interface CoordinatorMachine<C, E extends CoordinatorEvent, R> {
      */
     void apply(E event);
 
+    /** Tells a machine that cuts its own log where the next events lie: at this offset, or after it. */
+    default void reached(long offset) {}
+
     /**
      * Called once, when the whole log has been applied and before the first request of a client. Returns the work that
      * no request starts, such as setting the session timers of members.

@@ -45,7 +45,7 @@ public final class Coordinators<C, E extends CoordinatorEvent, R> {
             CoordinatorTable<C, E, R> table =
                     new CoordinatorTable<>(kind, service.partitions().tableOf(shard), metrics);
             tables.add(table);
-            shard.send(table::beginCensus);
+            shard.sendEvenIfFull(table::beginCensus);
         }
     }
 
@@ -56,7 +56,7 @@ public final class Coordinators<C, E extends CoordinatorEvent, R> {
     public void begin() {
         for (Shard shard : shards) {
             CoordinatorTable<C, E, R> table = tables.get(shard.index());
-            shard.send(turn -> service.partitions().tableOf(shard).watch(table, turn));
+            shard.sendEvenIfFull(turn -> service.partitions().tableOf(shard).watch(table, turn));
         }
     }
 

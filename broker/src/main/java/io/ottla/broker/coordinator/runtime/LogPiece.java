@@ -30,7 +30,7 @@ record LogPiece<E extends CoordinatorEvent>(
     static final int UNPACKED_BYTES_MAX = 64 << 20;
 
     sealed interface Entry<E> {
-        record Event<E>(E event) implements Entry<E> {}
+        record Event<E>(long offset, E event) implements Entry<E> {}
 
         /** An event in a transaction. It counts only if the producer commits. */
         record Pending<E>(long producerId, E event) implements Entry<E> {}
@@ -93,6 +93,6 @@ record LogPiece<E extends CoordinatorEvent>(
         return kind.read(record.key(), record.value())
                 .map(event -> batch.isTransactional()
                         ? new Entry.Pending<>(batch.producerId(), event)
-                        : new Entry.Event<>(event));
+                        : new Entry.Event<>(record.offset(), event));
     }
 }

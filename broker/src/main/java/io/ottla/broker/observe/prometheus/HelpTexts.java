@@ -142,6 +142,16 @@ final class HelpTexts {
             entry("group_coordinator_offset_deletions_total", "Committed offsets that were deleted or have expired"),
             entry("group_coordinator_consumer_group_rebalances_total", "Rebalances of groups of the consumer protocol"),
             entry(
+                    "share_coordinator_partitions",
+                    "Partitions of __share_group_state that this broker coordinates, by state"),
+            entry(
+                    "share_coordinator_partition_load_time_ms",
+                    "How long it took to load a partition of __share_group_state"),
+            entry(
+                    "share_coordinator_batch_flush_time_ms",
+                    "Time from the append of a coordinator's batch until it is committed"),
+            entry("share_coordinator_states", "Stored states, one for each share group and partition"),
+            entry(
                     "transaction_coordinator_partitions",
                     "Partitions of __transaction_state that this broker coordinates, by state"),
             entry(

@@ -3,7 +3,10 @@ package io.ottla.broker.api.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.CoordinatorTopics;
 import io.ottla.broker.coordinator.InternalTopicCreation;
+import io.ottla.broker.coordinator.TopicCreator;
+import io.ottla.broker.coordinator.share.ShareCoordinatorSettings;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.net.LogLines;
 import io.ottla.controller.CommandReply;
@@ -29,15 +32,16 @@ class FindCoordinatorHandlerTest {
     private final FindCoordinatorHandler handler = handler(true);
 
     private FindCoordinatorHandler handler(boolean creates) {
+        TopicCreator creator = (command, reply) -> create(command, reply, creates);
+        Settings settings = Settings.builder().build();
         return new FindCoordinatorHandler(
                 () -> broker.service.views().current().image(),
                 new NodeAddresses(SimulatedBroker.NODE_ID, Set.of()),
-                InternalTopicCreation.ofOffsets(
-                        (command, reply) -> create(command, reply, creates), 50, (short) 1, 1 << 20, () -> 1),
-                InternalTopicCreation.ofTransactions(
-                        (command, reply) -> create(command, reply, creates),
-                        Settings.builder().build().transactions(),
-                        () -> 1));
+                new CoordinatorTopics(
+                        InternalTopicCreation.ofOffsets(creator, 50, (short) 1, 1 << 20, () -> 1),
+                        InternalTopicCreation.ofTransactions(creator, settings.transactions(), () -> 1),
+                        InternalTopicCreation.ofShareStates(
+                                creator, ShareCoordinatorSettings.of(settings.configs()), () -> 1)));
     }
 
     private void create(CreateTopics command, CommandReply<List<CreateTopics.Outcome>> reply, boolean succeeds) {
@@ -133,14 +137,44 @@ class FindCoordinatorHandlerTest {
         }
     }
 
-    /** Key type 2 is for share groups, which Ottla does not have. Versions before 6 do not know this type. */
-    @ParameterizedTest
-    @CsvSource({"5, 2, INVALID_REQUEST", "6, 2, COORDINATOR_NOT_AVAILABLE", "6, 3, INVALID_REQUEST"})
-    void otherTypesOfKeysAreRefused(int version, byte keyType, ErrorCode expected) {
+    @Test
+    void theCoordinatorOfASharePartitionIsFound() {
+        String key = "a:group:" + new Uuid(7, 7) + ":3";
         FindCoordinatorRequest request =
-                new FindCoordinatorRequest().keyType(keyType).coordinatorKeys(List.of("key"));
+                new FindCoordinatorRequest().keyType((byte) 2).coordinatorKeys(List.of(key, "group"));
+
+        assertThat(broker.call(handler, 6, request).coordinators())
+                .extracting(found -> found.key() + ": " + ErrorCode.forCode(found.errorCode()) + " " + found.nodeId())
+                .containsExactly(key + ": NONE 1", "group: INVALID_REQUEST -1");
+        CreateTopics.NewTopic topic = created.getFirst().topics().getFirst();
+        assertThat(topic.name()).isEqualTo("__share_group_state");
+        assertThat(topic.replicationFactor()).isOne();
+        assertThat(topic.configs())
+                .isEqualTo(Map.of(
+                        "cleanup.policy", "delete",
+                        "compression.type", "producer",
+                        "min.insync.replicas", "1",
+                        "retention.bytes", "-1",
+                        "retention.ms", "-1",
+                        "segment.bytes", "104857600"));
+    }
+
+    /** Key type 2 is for share partitions. Versions before 6 do not know this type. */
+    @ParameterizedTest
+    @CsvSource({
+        "5, 2, group:AAAAAAAAAAcAAAAAAAAABw:0",
+        "6, 2, :AAAAAAAAAAcAAAAAAAAABw:0",
+        "6, 2, group:AAAAAAAAAAcAAAAAAAAABw:",
+        "6, 2, group:topic:0",
+        "6, 3, key"
+    })
+    void invalidKeysAreRefusedAndCreateNoTopic(int version, byte keyType, String key) {
+        FindCoordinatorRequest request =
+                new FindCoordinatorRequest().keyType(keyType).coordinatorKeys(List.of(key));
+
         assertThat(broker.call(handler, version, request).coordinators())
-                .singleElement()
-                .satisfies(coordinator -> assertThat(coordinator.errorCode()).isEqualTo(expected.code()));
+                .extracting(found -> ErrorCode.forCode(found.errorCode()))
+                .containsExactly(ErrorCode.INVALID_REQUEST);
+        assertThat(created).isEmpty();
     }
 }

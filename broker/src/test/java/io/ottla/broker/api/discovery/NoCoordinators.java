@@ -1,13 +1,17 @@
 package io.ottla.broker.api.discovery;
 
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.CoordinatorTopics;
 import io.ottla.broker.coordinator.InternalTopicCreation;
+import io.ottla.broker.coordinator.share.ShareCoordinatorSettings;
 import io.ottla.controller.CommandReply;
+import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -20,9 +24,16 @@ public final class NoCoordinators {
         return new FindCoordinatorHandler(
                 () -> ClusterImage.empty("cluster"),
                 new NodeAddresses(1, Set.of()),
-                InternalTopicCreation.ofOffsets(NoCoordinators::refuse, 50, (short) 1, 1 << 20, () -> 1),
-                InternalTopicCreation.ofTransactions(
-                        NoCoordinators::refuse, Settings.builder().build().transactions(), () -> 1));
+                new CoordinatorTopics(
+                        InternalTopicCreation.ofOffsets(NoCoordinators::refuse, 50, (short) 1, 1 << 20, () -> 1),
+                        InternalTopicCreation.ofTransactions(
+                                NoCoordinators::refuse,
+                                Settings.builder().build().transactions(),
+                                () -> 1),
+                        InternalTopicCreation.ofShareStates(
+                                NoCoordinators::refuse,
+                                ShareCoordinatorSettings.of(BrokerConfigs.of(Map.of())),
+                                () -> 1)));
     }
 
     private static void refuse(CreateTopics command, CommandReply<List<CreateTopics.Outcome>> reply) {

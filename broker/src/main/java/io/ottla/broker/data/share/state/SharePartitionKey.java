@@ -1,7 +1,9 @@
 package io.ottla.broker.data.share.state;
 
-import java.util.Optional;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.io.Uuid;
+import java.util.Optional;
+
 /** Names a share partition: one partition, as one share group consumes it. */
 public record SharePartitionKey(String groupId, Uuid topicId, int partition) {
 
@@ -21,6 +23,11 @@ public record SharePartitionKey(String groupId, Uuid topicId, int partition) {
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
+    }
+
+    /** Tells if the cluster has the partition. */
+    public boolean existsIn(ClusterImage image) {
+        return image.topics().partition(topicId, partition) != null;
     }
 
     /** The key in a FindCoordinator request. Its hash chooses the coordinator. */
