@@ -44,7 +44,7 @@ final class BrokerRole {
         PartitionService service = partitions.service();
         replication = new ReplicationWiring(node, network, service, membership::epoch);
         var shareStates = new ShareStateWiring(node, service, replication);
-        groups = new GroupWiring(node, service);
+        groups = new GroupWiring(node, service, shareStates);
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
@@ -56,6 +56,7 @@ final class BrokerRole {
                 partitions,
                 shareStates,
                 groups,
+                new ShareGroupWiring(groups, shareStates, service, replication),
                 transactions,
                 membership,
                 stalls,

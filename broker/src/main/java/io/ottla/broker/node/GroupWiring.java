@@ -6,6 +6,8 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.share.StateCalls;
+import io.ottla.broker.coordinator.group.share.StateJob;
 import io.ottla.broker.coordinator.runtime.CoordinatorMetrics;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.Effect;
@@ -18,10 +20,12 @@ import java.util.List;
 /** The group coordinators and their APIs. */
 final class GroupWiring implements BrokerPart {
     private final Node node;
+    private final ShareStateWiring shareStates;
     private final Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators;
 
-    GroupWiring(Node node, PartitionService partitions) {
+    GroupWiring(Node node, PartitionService partitions, ShareStateWiring shareStates) {
         this.node = node;
+        this.shareStates = shareStates;
         Settings settings = node.settings();
         coordinators = new Coordinators<>(
                 new GroupCoordinatorKind(
@@ -35,7 +39,11 @@ final class GroupWiring implements BrokerPart {
     }
 
     private void carryOut(Effect effect, EffectOrigin<GroupCommand> origin) {
-        throw new IllegalArgumentException("group coordinators cannot carry out the effect " + effect);
+        if (effect instanceof StateJob job) {
+            StateCalls.start(job, shareStates.states(), origin::tell);
+        } else {
+            throw new IllegalArgumentException("group coordinators cannot carry out the effect " + effect);
+        }
     }
 
     Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators() {
