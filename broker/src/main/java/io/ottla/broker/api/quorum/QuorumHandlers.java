@@ -2,7 +2,9 @@ package io.ottla.broker.api.quorum;
 
 import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.LazyHandler;
 import io.ottla.controller.Controller;
+import io.ottla.wire.api.ApiKey;
 import java.util.List;
 
 /** The handlers of the APIs of the controllers' quorum. */
@@ -23,6 +25,11 @@ public final class QuorumHandlers {
     /** The requests that only read. Every node offers them, also one that no other can join. */
     public static List<ApiHandler<?, ?>> forReaders(Controller controller) {
         return List.of(new DescribeQuorumHandler(controller::quorum));
+    }
+
+    /** Refuses the requests that add and remove voters, at a node that no other can join. */
+    public static List<ApiHandler<?, ?>> forLoneVoter() {
+        return LazyHandler.family(() -> LoneVoterHandler.both(), ApiKey.ADD_RAFT_VOTER, ApiKey.REMOVE_RAFT_VOTER);
     }
 
     /** The requests that add and remove voters. Brokers and controllers of a cluster offer them. */
