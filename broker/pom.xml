@@ -27,6 +27,12 @@
       <artifactId>jose4j</artifactId>
     </dependency>
     <dependency>
+      <!-- Optional, so that an embedded broker never changes the version that a project's generated code needs. -->
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-javalite</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
     </dependency>

@@ -122,6 +122,7 @@ class ArrowsTest {
         "io.netty.., io.ottla.broker.[net|peer|cli.certificate]..",
         "io.prometheus.., io.ottla.broker.observe.prometheus..",
         "com.sun.net.httpserver.., io.ottla.broker.observe.[console|prometheus]..",
+        "com.google.protobuf.., io.ottla.broker.observe.telemetry",
         "org.jose4j.., io.ottla.broker.security.oauth",
         "org.apache.kafka.., nobody"
     })

@@ -48,7 +48,6 @@ final class KeysWithoutEffect {
             "replication.quota.window.size.seconds",
             "server.max.startup.time.ms",
             "share.fetch.purgatory.purge.interval.requests",
-            "telemetry.max.bytes",
             "transaction.state.log.load.buffer.size",
             "unstable.feature.versions.enable");
 

@@ -1,5 +1,6 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.api.quorum.QuorumHandlers;
 import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.control.membership.RegisteredDirs;
 import io.ottla.broker.data.follow.CopiedPartitions;
@@ -30,6 +31,7 @@ final class BrokerRole {
     private final TrafficWiring traffic;
     private final RepairWiring repair;
     private final StallWiring stalls;
+    private final TelemetryWiring telemetry;
 
     /** The parts get each image in this order. The network comes last, since it lets clients in. */
     private final List<BrokerPart> parts;
@@ -52,6 +54,7 @@ final class BrokerRole {
         stalls = new StallWiring(node, network, membership, partitions);
         var logReports = new LogReportWiring(node, service);
         var scrub = new ScrubWiring(node, service.partitions());
+        telemetry = new TelemetryWiring(node);
         parts = List.of(
                 partitions,
                 shareStates,
@@ -65,6 +68,7 @@ final class BrokerRole {
                 repair,
                 scrub,
                 logReports,
+                telemetry,
                 network);
     }
 
@@ -102,7 +106,7 @@ final class BrokerRole {
         Handlers handlers = new Handlers(
                 node.settings(), cluster.controller(), cluster.commands(), network.nodeAddresses(), network.tls());
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
-        handlers.add(quorum.map(QuorumEndpoint::voterHandlers).orElse(List.of()));
+        handlers.add(quorum.map(QuorumEndpoint::voterHandlers).orElseGet(QuorumHandlers::forLoneVoter));
         return handlers.table(cluster.link());
     }
 
@@ -121,6 +125,10 @@ final class BrokerRole {
 
     StallWiring stalls() {
         return stalls;
+    }
+
+    TelemetryWiring telemetry() {
+        return telemetry;
     }
 
     NetworkWiring network() {

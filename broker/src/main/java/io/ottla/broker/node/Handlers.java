@@ -26,6 +26,7 @@ import io.ottla.broker.net.tls.TlsException;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.controller.Controller;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.wire.api.VersionRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,8 +86,14 @@ final class Handlers {
     HandlerTable table(Optional<ControllerLink> link) {
         List<ApiHandler<?, ?>> offered =
                 new ArrayList<>(link.isPresent() ? link.get().forwarding(all) : all);
-        offered.add(new ApiVersionsHandler(
-                List.copyOf(all), node(), new ClusterFeatures(controller), link.map(active -> active::offered)));
+        ApiVersionsHandler.Offer offer = (key, own) -> {
+            if (TelemetryWiring.hides(key, settings, controller)) {
+                return VersionRange.EMPTY;
+            }
+            return link.isPresent() ? link.get().offered(key, own) : own;
+        };
+        offered.add(
+                new ApiVersionsHandler(List.copyOf(all), node(), new ClusterFeatures(controller), Optional.of(offer)));
         return new HandlerTable(offered);
     }
 

@@ -63,6 +63,8 @@ public final class NodeStart {
     /** Empty if the metrics endpoint is off. */
     private Optional<ScrapedValues> scraped = Optional.empty();
 
+    private Optional<MetricsEndpoint> metricsPage = Optional.empty();
+
     /** Empty until the data folders are open, and if the node is no broker. */
     private Optional<BrokerRole> broker = Optional.empty();
 
@@ -188,6 +190,7 @@ public final class NodeStart {
         node.parts().add("The reading of metrics", values::close);
         opened.serveAlso(values::samples);
         scraped = Optional.of(values);
+        metricsPage = Optional.of(opened);
         Endpoint reachable = new Endpoint(wanted.host().isEmpty() ? "localhost" : wanted.host(), opened.port());
         LOG.info("Metrics are at http://{}{}", reachable, MetricsEndpoint.PATH);
         return Optional.of(reachable);
@@ -200,6 +203,7 @@ public final class NodeStart {
         if (broker.isPresent()) {
             values.add(broker.get().partitions());
             values.add(broker.get().groupLags());
+            metricsPage.orElseThrow().serveFirst(broker.get().telemetry()::page);
         }
     }
 

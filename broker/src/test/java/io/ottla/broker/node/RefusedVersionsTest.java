@@ -9,6 +9,7 @@ import io.ottla.broker.api.group.GroupHandlers;
 import io.ottla.broker.api.group.GroupRequests;
 import io.ottla.broker.api.sharegroup.ShareGroupHandlers;
 import io.ottla.broker.api.sharestate.ShareStateHandlers;
+import io.ottla.broker.api.telemetry.TelemetryHandlers;
 import io.ottla.broker.api.transaction.TransactionHandlers;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.link.BrokerCommands;
@@ -73,6 +74,7 @@ class RefusedVersionsTest {
         handlers.add(TransactionHandlers.of(transactions, groups, controller::image));
         handlers.add(ShareStateHandlers.of(() -> null));
         handlers.add(ControllerHandlers.forVoters(settings, quorum));
+        handlers.add(TelemetryHandlers.of(null, new Random(1)));
         return handlers.table(Optional.empty());
     }
 

@@ -30,6 +30,12 @@ public record ConfigsImage(TreePMap<ConfigResource, TreePMap<String, String>> by
         return of(ConfigResource.CLUSTER_DEFAULT);
     }
 
+    /** Tells if any resource of this type has a configuration. */
+    public boolean hasAny(ConfigResource.Type type) {
+        ConfigResource first = byResource.ceilingKey(new ConfigResource(type, ""));
+        return first != null && first.type() == type;
+    }
+
     /** A copy with a new value for {@code key}; a null value removes the key. */
     ConfigsImage with(ConfigResource resource, String key, String value) {
         TreePMap<String, String> before = byResource.getOrDefault(resource, TreePMap.empty());

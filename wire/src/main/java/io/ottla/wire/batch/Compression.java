@@ -5,6 +5,9 @@ import io.ottla.wire.batch.codec.GzipCodec;
 import io.ottla.wire.batch.codec.Lz4Codec;
 import io.ottla.wire.batch.codec.SnappyCodec;
 import io.ottla.wire.batch.codec.ZstdCodec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -61,6 +64,33 @@ public enum Compression {
     /** Tells if the level is valid. */
     public boolean hasLevel(int level) {
         return level == levels.standard || (level >= levels.lowest && level <= levels.highest);
+    }
+
+    /** Tells if the library for this compression can be used. Loads it on first use. */
+    public boolean isAvailable() {
+        return missingLibrary().isEmpty();
+    }
+
+    /**
+     * Unpacks the remaining bytes of a buffer all at once. The compression must be {@linkplain #isAvailable available}.
+     *
+     * @throws IOException when the bytes are invalid, or grow to more than {@code bytesMax}
+     */
+    public byte[] unpack(ByteBuffer packed, int bytesMax) throws IOException {
+        if (this == NONE) {
+            byte[] bytes = new byte[packed.remaining()];
+            packed.duplicate().get(bytes);
+            return bytes;
+        }
+        try (InputStream in = codec().unpack(packed)) {
+            byte[] bytes = in.readNBytes(bytesMax);
+            if (in.read() >= 0) {
+                throw new IOException("the unpacked size exceeds " + bytesMax + " bytes");
+            }
+            return bytes;
+        } catch (RuntimeException e) {
+            throw new IOException("the bytes are not valid " + configName, e);
+        }
     }
 
     /** Loads the library for this compression on first use. Returns an error text if that fails. */

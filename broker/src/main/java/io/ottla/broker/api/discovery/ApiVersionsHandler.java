@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
  * <p>A client that expects another cluster or node than this one is told to look for its brokers again (KIP-1242). This
  * broker may have taken over the address of the one that the client knew.
  *
- * <p>The name and version of the client's software are checked, but not kept.
+ * <p>The name and version of the client's software are checked, and kept as {@link ClientSoftware}.
  */
 public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, ApiVersionsResponse> {
     private static final int FIRST_VERSION_WITH_CLIENT_SOFTWARE = 3;
@@ -95,6 +95,9 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     @Override
     public void handle(RequestContext context, ApiVersionsRequest request, Responder<ApiVersionsResponse> responder) {
         ErrorCode error = error(context.apiVersion(), request);
+        if (error == ErrorCode.NONE && context.apiVersion() >= FIRST_VERSION_WITH_CLIENT_SOFTWARE) {
+            ClientSoftware.keep(context.connection(), request);
+        }
         responder.send(
                 error == ErrorCode.NONE
                         ? answer(context.apiVersion(), features.get())

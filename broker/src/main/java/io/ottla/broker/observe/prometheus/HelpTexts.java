@@ -78,6 +78,11 @@ final class HelpTexts {
             entry(
                     "cut_records",
                     "Offsets that this broker has cut off because their leaders lack them, and keeps in files"),
+            entry(
+                    "client_metrics_instances",
+                    "Clients that have lately asked this broker for subscriptions, or pushed metrics"),
+            entry("client_metrics_series", "Series that this broker shows for its clients"),
+            entry("client_metrics_dropped_total", "Values that clients have pushed and that exceeded a limit"),
             entry("build_info", "Always 1; the labels have the versions of Ottla and Java"),
             entry("process_cpu_us_total", "CPU time that the process has taken"),
             entry("process_start_time_ms", "Start of the process, in seconds since 1970"),

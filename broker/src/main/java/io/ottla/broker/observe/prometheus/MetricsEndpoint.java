@@ -7,8 +7,12 @@ import io.ottla.broker.metrics.Sample;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +43,7 @@ public final class MetricsEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsEndpoint.class);
     private static final int DEFAULT_BACKLOG = 0;
     private static final int NO_BODY = -1;
+    private static final int UNKNOWN_LENGTH = 0;
     private static final String GET = "GET";
     private static final String HEAD = "HEAD";
     private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
@@ -46,6 +51,8 @@ public final class MetricsEndpoint implements AutoCloseable {
     private final Metrics metrics;
     /** Reads the metrics that are measured only when a client asks for the page. */
     private volatile Supplier<List<Sample>> scraped = List::of;
+
+    private volatile Supplier<PageSection> firstSection = () -> PageSection.EMPTY;
     /** Tells why the node is not ready. */
     private final Supplier<Optional<String>> lacking;
 
@@ -56,11 +63,20 @@ public final class MetricsEndpoint implements AutoCloseable {
     private final ExpositionFormatWriter text = PrometheusTextFormatWriter.create();
     private final ExpositionFormatWriter openMetrics = OpenMetricsTextFormatWriter.create();
 
-    /** An answer: its status, the type of its body, and the body. */
-    private record Page(int status, String type, byte[] body) {
-        static Page line(int status, String text) {
-            return new Page(status, PLAIN_TEXT, (text + "\n").getBytes(StandardCharsets.UTF_8));
+    /** An answer: its status, the type and length of its body, and the body. */
+    private record Page(int status, String type, int length, Body body) {
+        static Page of(int status, String type, byte[] bytes) {
+            return new Page(status, type, bytes.length, out -> out.write(bytes));
         }
+
+        static Page line(int status, String text) {
+            return of(status, PLAIN_TEXT, (text + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    @FunctionalInterface
+    private interface Body {
+        void writeTo(OutputStream out) throws IOException;
     }
 
     /** Makes the answer to a request. */
@@ -106,6 +122,11 @@ public final class MetricsEndpoint implements AutoCloseable {
         scraped = samples;
     }
 
+    /** Begins the page of metrics with a section. Each scrape calls the supplier, on any thread. */
+    public void serveFirst(Supplier<PageSection> section) {
+        firstSection = section;
+    }
+
     public int port() {
         return server.getAddress().getPort();
     }
@@ -127,8 +148,8 @@ public final class MetricsEndpoint implements AutoCloseable {
             if (method.equals(HEAD)) {
                 exchange.sendResponseHeaders(page.status(), NO_BODY);
             } else {
-                exchange.sendResponseHeaders(page.status(), page.body().length);
-                exchange.getResponseBody().write(page.body());
+                exchange.sendResponseHeaders(page.status(), page.length());
+                page.body().writeTo(exchange.getResponseBody());
             }
         } catch (RuntimeException e) {
             // The HTTP server would close the connection without a log line.
@@ -144,7 +165,16 @@ public final class MetricsEndpoint implements AutoCloseable {
         List<Sample> samples = new ArrayList<>(metrics.snapshot());
         samples.addAll(scraped.get());
         format.write(body, Exposition.of(samples));
-        return new Page(HttpURLConnection.HTTP_OK, format.getContentType(), body.toByteArray());
+        PageSection first = firstSection.get();
+        if (first == PageSection.EMPTY) {
+            return Page.of(HttpURLConnection.HTTP_OK, format.getContentType(), body.toByteArray());
+        }
+        return new Page(HttpURLConnection.HTTP_OK, format.getContentType(), UNKNOWN_LENGTH, out -> {
+            Writer lines = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+            first.writeTo(lines, format == text ? PageSection.Format.PROMETHEUS : PageSection.Format.OPEN_METRICS);
+            lines.flush();
+            body.writeTo(out);
+        });
     }
 
     private Page readiness() {

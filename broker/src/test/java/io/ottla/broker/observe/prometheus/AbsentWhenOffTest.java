@@ -32,6 +32,8 @@ class AbsentWhenOffTest {
                         || line.contains("io.prometheus")
                         || line.contains("httpserver")
                         || line.contains("org.jose4j")
+                        || line.contains("com.google.protobuf")
+                        || line.contains("io.ottla.broker.api.telemetry")
                         || line.contains("io.ottla.broker.observe.health.Readiness"));
     }
 

@@ -16,6 +16,7 @@ import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.node.Traffic;
 import io.ottla.broker.observe.health.BrokerHealth;
 import io.ottla.broker.observe.scrape.AllValues;
+import io.ottla.broker.observe.telemetry.TelemetryMetrics;
 import io.ottla.broker.security.sasl.SaslLogins;
 import io.ottla.broker.security.sasl.SaslMechanism;
 import io.ottla.broker.security.sasl.SaslSettings;
@@ -96,6 +97,7 @@ class MetricsPageTest {
         add(transactions(), samples);
         add(replicas(), samples);
         add(logins(), samples);
+        add(clients(), samples);
         AllValues.samples().forEach(sample -> samples.put(sample.name(), sample));
 
         List<Line> exposed = Exposition.of(new ArrayList<>(samples.values())).stream()
@@ -123,6 +125,12 @@ class MetricsPageTest {
         transactions.end(5, 4_000, 0, true);
         transactions.broker.advance(CENSUS_MS);
         return transactions.metrics;
+    }
+
+    private static Metrics clients() {
+        MetricsRegistry metrics = new MetricsRegistry();
+        TelemetryMetrics unused = new TelemetryMetrics(metrics);
+        return metrics;
     }
 
     private static Metrics logins() {

@@ -1,0 +1,87 @@
+package io.ottla.broker.observe.telemetry;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Keeps one copy of each {@link Series}, and limits the series of all clients. Most clients have the same series, so
+ * each costs them only a reference and a value. A full pool refuses new series, and keeps those that it has.
+ */
+final class SeriesPool {
+    /** The limit for the lines of the page. */
+    static final int USES_MAX = 200_000;
+
+    /** The limit for the heap that distinct series take. */
+    static final int BYTES_MAX = 16 << 20;
+
+    private static final int SERIES_CHARS_MAX = 1_000;
+
+    /** The heap for a distinct series, without its characters. */
+    private static final int ENTRY_BYTES = 160;
+
+    private final Map<Series, Shared> distinct = new HashMap<>();
+    private int uses;
+    private int bytes;
+
+    private static final class Shared {
+        private final Series series;
+        private int uses;
+
+        Shared(Series series) {
+            this.series = series;
+        }
+    }
+
+    /** Exchanges the series that a client holds for those that it wants, as far as they fit. Returns these. */
+    SortedMap<Series, Double> exchange(Series[] held, Map<Series, Double> wanted) {
+        SortedMap<Series, Double> granted = new TreeMap<>();
+        for (Series series : held) {
+            Double value = wanted.get(series);
+            if (value == null) {
+                release(series);
+            } else {
+                granted.put(series, value);
+            }
+        }
+        wanted.forEach((series, value) -> {
+            if (!granted.containsKey(series) && hasRoomFor(series)) {
+                granted.put(take(series), value);
+            }
+        });
+        return granted;
+    }
+
+    /** The number of series of all clients. */
+    int uses() {
+        return uses;
+    }
+
+    private boolean hasRoomFor(Series series) {
+        return uses < USES_MAX
+                && series.chars() <= SERIES_CHARS_MAX
+                && (distinct.containsKey(series) || bytes + bytesOf(series) <= BYTES_MAX);
+    }
+
+    private Series take(Series series) {
+        Shared shared = distinct.computeIfAbsent(series, Shared::new);
+        if (shared.uses++ == 0) {
+            bytes += bytesOf(series);
+        }
+        uses++;
+        return shared.series;
+    }
+
+    void release(Series series) {
+        if (--distinct.get(series).uses == 0) {
+            distinct.remove(series);
+            bytes -= bytesOf(series);
+        }
+        uses--;
+    }
+
+    private static int bytesOf(Series series) {
+        return ENTRY_BYTES + Character.BYTES * series.chars();
+    }
+}

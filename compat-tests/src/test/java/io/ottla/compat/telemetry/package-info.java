@@ -1,0 +1,2 @@
+/** Tests of the metrics that clients push (KIP-714). */
+package io.ottla.compat.telemetry;
