@@ -87,6 +87,8 @@ public final class Membership {
 
     private Timers.Timer next;
     private boolean leaving;
+    private boolean isBeatOpen;
+    private boolean isBeatDue;
     private boolean isWithdrawn;
     private volatile boolean fenced = true;
     private volatile long heardMs;
@@ -276,10 +278,13 @@ public final class Membership {
         }
     }
 
+    /** Sends one heartbeat at a time. Otherwise, a retried one could arrive last, and fence the broker again. */
     private void beat() {
-        if (gone.isDone()) {
+        isBeatDue = isBeatOpen;
+        if (gone.isDone() || isBeatOpen) {
             return;
         }
+        isBeatOpen = true;
         BrokerHeartbeat heartbeat = new BrokerHeartbeat(
                 introduction.brokerId(),
                 epoch,
@@ -289,7 +294,20 @@ public final class Membership {
                 List.copyOf(offlineLogDirs),
                 Optional.of(cordonedLogDirs.get()));
         controller.heartbeat(
-                heartbeat, onOwner(this::heard, (turn, error) -> refused(turn, heartbeat.brokerEpoch(), error)));
+                heartbeat,
+                onOwner(
+                        endingBeat(this::heard),
+                        endingBeat((turn, error) -> refused(turn, heartbeat.brokerEpoch(), error))));
+    }
+
+    private <T> Step<T> endingBeat(Step<T> reader) {
+        return (turn, answer) -> {
+            isBeatOpen = false;
+            reader.take(turn, answer);
+            if (isBeatDue) {
+                beatNow();
+            }
+        };
     }
 
     private void heard(ShardTurn turn, BrokerHeartbeat.Reply reply) {

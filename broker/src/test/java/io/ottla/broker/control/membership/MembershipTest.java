@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -89,6 +90,21 @@ class MembershipTest {
 
         pass(INTERVAL_MS);
         assertThat(reportedCordoned()).hasSize(3);
+    }
+
+    @Test
+    void aHeartbeatWaitsForTheAnswerToTheLast() {
+        var unused = membership.join();
+        pass(0);
+        Queue<Runnable> held = new ArrayDeque<>();
+        controller.answers = held::add;
+        membership.wantFence(true);
+        membership.wantFence(false);
+        assertThat(held).hasSize(1);
+
+        held.remove().run();
+        pass(0);
+        assertThat(controller.heartbeats).extracting(BrokerHeartbeat::wantFence).containsExactly(false, true, false);
     }
 
     /** A stopping broker waits until the heartbeats of all other brokers show that they know the new leaders. */
@@ -245,6 +261,7 @@ class MembershipTest {
         private final List<BrokerHeartbeat> heartbeats = new ArrayList<>();
         private final List<RegisterBroker> registrations = new ArrayList<>();
         private final Queue<ErrorCode> refusals = new ArrayDeque<>();
+        private Executor answers = Runnable::run;
         private ClusterImage image = ClusterImage.empty("cluster");
 
         @Override
@@ -254,7 +271,8 @@ class MembershipTest {
                 reply.refused(new ApiError(refusals.remove(), null));
             } else if (command instanceof BrokerHeartbeat heartbeat) {
                 heartbeats.add(heartbeat);
-                reply.done((R) new BrokerHeartbeat.Reply(true, heartbeat.wantFence(), false, false));
+                answers.execute(
+                        () -> reply.done((R) new BrokerHeartbeat.Reply(true, heartbeat.wantFence(), false, false)));
             } else {
                 registrations.add((RegisterBroker) command);
                 reply.done((R) (Object) (long) registrations.size());
