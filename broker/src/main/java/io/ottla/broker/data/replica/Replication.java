@@ -27,6 +27,9 @@ import java.util.Optional;
  * for this replica (KIP-497).
  */
 public final class Replication {
+    /** The longest wait for a follower that is about to join the in-sync replicas. Its disk may just have filled. */
+    private static final long JOINING_MAX_MS = 5_000;
+
     private final ReplicaBrokers brokers;
     private final long lagMaxMs;
     private final List<Follower> followers = new ArrayList<>();
@@ -206,7 +209,9 @@ public final class Replication {
      * the follower, the follower might never join.
      */
     private boolean isAwaited(Follower follower, long logEndOffset, long nowMs) {
-        return counts(follower.id()) || (follower.isCaughtUp(logEndOffset, nowMs, lagMaxMs) && mayBeInSync(follower));
+        return counts(follower.id())
+                || (follower.isCaughtUp(logEndOffset, nowMs, Math.min(lagMaxMs, JOINING_MAX_MS))
+                        && mayBeInSync(follower));
     }
 
     private boolean counts(int replicaId) {
