@@ -33,6 +33,9 @@ final class LogAppender {
     private long stagedFirstTimestamp;
     private long lastStagedMs;
 
+    /** Null while the log is sound. */
+    private ProducerDoubts doubts;
+
     LogAppender(LogState log, LogFlusher flusher) {
         this.log = log;
         this.flusher = flusher;
@@ -101,6 +104,11 @@ final class LogAppender {
             verdict = log.producers.decide(marker.get(), request.origin(), request.transactionVersion());
         } else {
             verdict = decide(ProducerAppends.records(batch, firstOffset), request);
+            if (isDoubtful(verdict, batch.producerId(), request)) {
+                return new StageResult.Rejected(
+                        ErrorCode.KAFKA_STORAGE_ERROR,
+                        "The log of this replica is damaged, and may hide the producer's last batch. Try again");
+            }
         }
         if (verdict instanceof AppendVerdict.Accepted) {
             return null;
@@ -110,15 +118,18 @@ final class LogAppender {
                     earlier.firstOffset(), earlier.lastOffset(), earlier.timestampMs(), log.logStartOffset);
         }
         AppendVerdict.Rejected rejected = (AppendVerdict.Rejected) verdict;
-        if (rejected.error() == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER
-                && log.health.isDamaged()
-                && log.health.isWatched()) {
-            // A start may have skipped the producer's last batch. The producer retries until a sound replica leads.
-            return new StageResult.Rejected(
-                    ErrorCode.KAFKA_STORAGE_ERROR,
-                    rejected.reason() + ". The log of this replica is damaged; try again");
-        }
         return new StageResult.Rejected(rejected.error(), rejected.reason());
+    }
+
+    private boolean isDoubtful(AppendVerdict verdict, long producerId, AppendRequest request) {
+        if (!log.health.isDamaged() || !log.health.isWatched()) {
+            doubts = null;
+            return false;
+        }
+        if (doubts == null) {
+            doubts = new ProducerDoubts(log);
+        }
+        return request.origin() == AppendOrigin.CLIENT && doubts.concern(verdict, producerId, request.nowMs());
     }
 
     private AppendVerdict decide(ProducerAppend.Records records, AppendRequest request) throws IOException {

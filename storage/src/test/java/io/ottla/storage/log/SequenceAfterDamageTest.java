@@ -18,6 +18,26 @@ class SequenceAfterDamageTest {
         assertThat(errorOfThirdBatch(bed)).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
     }
 
+    @Test
+    void aBatchThatTheDamageMayHoldWaitsForTheHandover() {
+        LogTestBed bed = LogTestBed.simulated(1).open();
+        bed.log.health().watch(() -> {});
+        bed.append(bed.builder("before").producer(7, (short) 0, 0));
+        bed.append("damaged");
+        bed.append(bed.builder("after").producer(8, (short) 0, 0));
+        bed.log.health().noteDamage(1, 2);
+
+        assertThat(secondBatch(bed, 7)).isInstanceOf(StageResult.Rejected.class);
+        assertThat(secondBatch(bed, 8)).isInstanceOf(StageResult.Appended.class);
+        bed.nowMs += ProducerDoubts.HANDOVER_MS;
+        assertThat(secondBatch(bed, 7)).isInstanceOf(StageResult.Appended.class);
+    }
+
+    private static StageResult secondBatch(LogTestBed bed, long producerId) {
+        return bed.stage(
+                bed.builder("second").producer(producerId, (short) 0, 1).build());
+    }
+
     private static ErrorCode errorOfThirdBatch(LogTestBed bed) {
         return ((StageResult.Rejected)
                         bed.stage(bed.builder("third").producer(7, (short) 0, 2).build()))
