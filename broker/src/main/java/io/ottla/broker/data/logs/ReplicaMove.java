@@ -45,6 +45,7 @@ final class ReplicaMove {
     private boolean flushed;
     private boolean mustRestart;
     private long copiedTo;
+    private long checkedFrom = -1;
     private long copiedBytes;
     /** The copy is durable up to this offset, which is below {@code copiedTo} until a flush. */
     private long durableTo = Long.MIN_VALUE;
@@ -201,6 +202,13 @@ final class ReplicaMove {
     private boolean isDeletion(RuntimeException failure) {
         return failure.getCause() instanceof NoSuchFileException missing
                 && swap.current().toString().equals(missing.getFile());
+    }
+
+    /** True once for each piece. A piece is checked before it is copied, so that its damage is repaired first. */
+    boolean beginsCheckAt(long fromOffset) {
+        boolean isNew = fromOffset != checkedFrom;
+        checkedFrom = fromOffset;
+        return isNew;
     }
 
     /** Copies a slice on the calling thread, and releases it. */

@@ -176,6 +176,10 @@ final class ShardMoves {
             return;
         }
         long end = partition.log().logEndOffset();
+        if (partition.leadership().replicated() && fromOffset < end && move.beginsCheckAt(fromOffset)) {
+            table.coldReads().scrub(partition, fromOffset, PIECE_BYTES, (read, next) -> step(move, next));
+            return;
+        }
         LogSlice slice;
         try {
             slice = read(partition, fromOffset, PIECE_BYTES, end);
