@@ -60,9 +60,7 @@ final class LeftoverFiles {
             clearReplacements(found);
             found = list();
         }
-        List<SegmentFileName> kept = withoutOrphans(found);
-        orphaned.removeIf(baseOffset -> all.contains(SegmentFileName.of(baseOffset, Kind.LOG) + ".deleted"));
-        return kept;
+        return withoutOrphans(found, all);
     }
 
     /** The base offsets of the index files whose segment is gone, although no broker was deleting it. */
@@ -132,7 +130,7 @@ final class LeftoverFiles {
         disk.forceDirectory(folder);
     }
 
-    private List<SegmentFileName> withoutOrphans(List<SegmentFileName> found) throws IOException {
+    private List<SegmentFileName> withoutOrphans(List<SegmentFileName> found, List<String> all) throws IOException {
         NavigableSet<Long> logs = new TreeSet<>();
         found.stream().filter(name -> name.kind() == Kind.LOG).forEach(name -> logs.add(name.baseOffset()));
 
@@ -145,6 +143,7 @@ final class LeftoverFiles {
                 kept.add(name);
             }
         }
+        orphaned.removeIf(baseOffset -> all.contains(SegmentFileName.of(baseOffset, Kind.LOG) + ".deleted"));
         orphaned.forEach(baseOffset -> warnOfMissingLog(baseOffset, logs));
         return kept;
     }

@@ -23,7 +23,7 @@ public interface BatchVisitor {
      * Returns a reason to take the last batch of a segment for damaged. The CRC covers neither its offset nor its leader
      * epoch, and no later batch confirms them. Only a recovery asks, and then ends the segment before the batch.
      *
-     * @param dueOffset the end of the batch before it
+     * @param dueOffset the end of the batch before it; its own offset if that batch is damaged
      */
     default Optional<String> doubtLast(RecordBatch batch, long dueOffset) {
         return Optional.empty();

@@ -54,7 +54,7 @@ final class NextGoodBatch {
         return -1;
     }
 
-    /** True if a good batch is at the position, followed by another batch or the end. */
+    /** True if a good batch is at the position, followed by the end or by another batch, which may be torn. */
     private boolean isGood(long position) throws IOException {
         if (!load(position) || batch.baseOffset() < offsetMin || batch.baseOffset() > offsetMax) {
             return false;
@@ -76,6 +76,7 @@ final class NextGoodBatch {
         return end - next < RecordBatch.HEADER_SIZE
                 || !load(next)
                 || LegacyMessage.hasMagic(batch)
+                || batch.baseOffset() == nextOffset
                 || isPlausible(next, nextOffset);
     }
 

@@ -29,7 +29,7 @@ public final class SegmentCheck {
      *
      * @param endOffset all offsets of the segment are lower
      * @param stopOffset the check ends before this offset, where the segment ends or known damage begins
-     * @param epochs the epochs of the batches. A batch before the first of them may have any epoch
+     * @param epochs the epochs of the batches. A batch before the first of them may have any epoch from 0 on
      */
     public record Expected(long endOffset, long stopOffset, LeaderEpochCache epochs) {}
 
@@ -88,8 +88,9 @@ public final class SegmentCheck {
     private boolean hasWrongEpoch() throws IOException {
         RecordBatch batch = scan.batch();
         int epoch = batch.partitionLeaderEpoch();
+        int possible = expected.epochs().latestEpoch().isPresent() ? Math.max(epoch, 0) : epoch;
         if (epoch == RecordBatch.NO_LEADER_EPOCH
-                || epoch == expected.epochs().epochForOffset(batch.lastOffset()).orElse(epoch)) {
+                || epoch == expected.epochs().epochForOffset(batch.lastOffset()).orElse(possible)) {
             return false;
         }
         BatchScan near = segment.file().pool().scan();

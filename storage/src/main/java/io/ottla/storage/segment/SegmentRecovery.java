@@ -31,6 +31,14 @@ final class SegmentRecovery {
         long nextOffset = bounds.firstOffset();
         while (scan.advance()) {
             RecordBatch batch = scan.batch();
+            long dueOffset = scan.damage() == null ? nextOffset : batch.baseOffset();
+            Optional<String> doubt = scan.isUnconfirmed() ? visitor.doubtLast(batch, dueOffset) : Optional.empty();
+            if (doubt.isPresent()) {
+                indexes.finish();
+                List<AbortedTransaction> aborted = endedWithin(formerlyAborted, nextOffset, Long.MAX_VALUE);
+                return new SegmentEnd(
+                        nextOffset, goodBytes, segment.sizeBytes() - goodBytes, true, doubt.get(), aborted);
+            }
             if (scan.damage() != null) {
                 LOG.warn("{}", scan.describeDamage(batch.baseOffset()));
                 visitor.passDamage(nextOffset, batch.baseOffset());
@@ -39,15 +47,6 @@ final class SegmentRecovery {
                     visitor.passDamagedMarker(transaction.producerId(), transaction.lastOffset());
                 }
                 scan.reportDamagedMarkers(nextOffset, batch.baseOffset(), visitor);
-            }
-            Optional<String> doubt = scan.damage() == null && scan.isUnconfirmed()
-                    ? visitor.doubtLast(batch, nextOffset)
-                    : Optional.empty();
-            if (doubt.isPresent()) {
-                indexes.finish();
-                List<AbortedTransaction> aborted = endedWithin(formerlyAborted, nextOffset, Long.MAX_VALUE);
-                return new SegmentEnd(
-                        nextOffset, goodBytes, segment.sizeBytes() - goodBytes, true, doubt.get(), aborted);
             }
             nextOffset = scan.nextOffset();
             goodBytes = scan.endPosition();
