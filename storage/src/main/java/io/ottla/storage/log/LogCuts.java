@@ -66,7 +66,17 @@ public final class LogCuts {
         owner.compactor().cancel();
         // The time makes the names unique, even if the clock was set back.
         long cutMs = files().stream().mapToLong(file -> file.cutMs() + 1).reduce(nowMs, Math::max);
-        return guard.runRepeatable("truncating", () -> plan(startOfGap(offset), reason, cutMs));
+        return guard.runRepeatable(
+                "truncating",
+                () -> plan(
+                        isCompactedBeyond(offset) ? Math.min(offset, log.logStartOffset) : startOfGap(offset),
+                        reason,
+                        cutMs));
+    }
+
+    /** True if the records to cut may have replaced earlier ones. The leader still has those, so all is copied again. */
+    private boolean isCompactedBeyond(long offset) {
+        return owner.compactor().cleanedOffset().orElse(offset) > offset;
     }
 
     /**
