@@ -57,6 +57,8 @@ final class ClusterChecks {
             Partition partition = node.partition(records.id);
             if (partition != null && node.hasServed()) {
                 records.see(node, partition);
+            } else {
+                records.seeOffline(node);
             }
         }
     }
@@ -78,9 +80,11 @@ final class ClusterChecks {
         checkKept();
         List<CommittedRecords> all = all();
         List<Long> before = all.stream().map(records -> records.intactTo(host)).toList();
+        // A leader may still commit records that the host has reported, and loses now.
+        List<Long> bytes = all.stream().map(records -> records.bytesOn(host)).toList();
         fault.run();
         for (int i = 0; i < all.size(); i++) {
-            if (all.get(i).intactTo(host) < before.get(i)) {
+            if (all.get(i).intactTo(host) < before.get(i) || all.get(i).bytesOn(host) < bytes.get(i)) {
                 all.get(i).accepted.shortened();
             }
             all.get(i).countSurvivors();

@@ -46,6 +46,9 @@ final class CommittedRecords {
     /** The newest epoch in which a leader has acted. */
     private int ledEpoch = -1;
 
+    /** The leader of that epoch, and its replica, while that is online. */
+    private Map<SimulatedProcess, Partition> led = Map.of();
+
     /** Replicas that were last in sync before this epoch may hold batches that have left the history. */
     private int firstEpoch;
 
@@ -88,6 +91,7 @@ final class CommittedRecords {
         }
         if (partition.leadership().leads() && epoch > ledEpoch) {
             ledEpoch = epoch;
+            led = Map.of(node, partition);
             checkNewLeader(node, partition);
             accepted.led(epoch);
         }
@@ -107,6 +111,34 @@ final class CommittedRecords {
             }
         }
         checkedTo.put(partition, at);
+    }
+
+    /** Adds the batches that the leader has committed in the turn in which its log went offline. */
+    void seeOffline(SimulatedProcess node) {
+        Partition last = led.get(node);
+        if (last != null && ledEpoch >= firstEpoch && !isBeyondRepair) {
+            led = Map.of();
+            StoredFiles files = node.host.files();
+            for (Path segment : files.segmentsIn(last.log().folder())) {
+                for (RecordBatch batch : files.batches(segment)) {
+                    if (batch.baseOffset() == end && end < last.highWatermark()) {
+                        take(
+                                "broker " + node.id,
+                                RecordBatch.at(ByteBuffer.wrap(files.copyOf(segment)), batch.position()));
+                    }
+                }
+            }
+        }
+    }
+
+    boolean isSpoiledOn(SimulatedHost host) {
+        return spoiled.contains(host.id);
+    }
+
+    long bytesOn(SimulatedHost host) {
+        return filesOn(host, StoredFiles::isSegment).stream()
+                .mapToLong(ByteBuffer::limit)
+                .sum();
     }
 
     private boolean seemsInSync(SimulatedProcess node, Partition partition) {

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /** Damages the files of a node whose process has ended. An instance serves one run. */
 final class DiskFaults {
@@ -84,8 +85,16 @@ final class DiskFaults {
                         && !file.endsWith("meta.properties"))
                 .toList();
         if (!files.isEmpty()) {
-            delete(host, cluster.anyOf(files));
+            Path file = cluster.anyOf(files);
+            if (!file.endsWith("ottla-ledger") || !hasHadHoles(host)) {
+                delete(host, file);
+            }
         }
+    }
+
+    /** Deleting the ledger is the operator's way to make a node forget damage. Only the ledger knows of a hole. */
+    private boolean hasHadHoles(SimulatedHost host) {
+        return cluster.checks().all().stream().anyMatch(records -> records.isSpoiledOn(host));
     }
 
     /** Cuts a log as a disk does that has only claimed to have forced its end. */
@@ -110,7 +119,8 @@ final class DiskFaults {
             if (!batches.isEmpty()) {
                 RecordBatch batch = cluster.anyOf(batches);
                 int bit = random.nextInt(Byte.SIZE * (random.nextBoolean() ? BEFORE_CRC_BYTES : batch.sizeInBytes()));
-                if (givesPossibleEpoch(records, batch, bit)) {
+                if (givesPossibleEpoch(records, batch, bit)
+                        || (bit < Long.SIZE && hasGap(host.files().batches(segment)))) {
                     return;
                 }
                 records.spoil(host);
@@ -131,6 +141,12 @@ final class DiskFaults {
         int epoch = batch.partitionLeaderEpoch() ^ (1 << (bit % Byte.SIZE));
         return bit / Byte.SIZE == EPOCH_LOW_BYTE
                 && epoch <= cluster.metadata().of(records.id).leaderEpoch() + 1;
+    }
+
+    /** True if an offset has flipped already. Two such offsets in a row look like the gaps of a compaction. */
+    private static boolean hasGap(List<RecordBatch> batches) {
+        return IntStream.range(1, batches.size())
+                .anyMatch(i -> batches.get(i).baseOffset() != batches.get(i - 1).nextOffset());
     }
 
     /** The number of other voters that have all committed metadata. */

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 record Healing(SimulatedCluster cluster) {
     private static final int PATIENCE_MS = 60_000;
 
+    /** Replicas that are all damaged take turns, with growing pauses. */
+    private static final int REPAIR_PATIENCE_MS = 600_000;
+
     void run() {
         cluster.network().heal();
         cluster.hosts().forEach(SimulatedHost::heal);
@@ -28,7 +31,10 @@ record Healing(SimulatedCluster cluster) {
         until("all logs are equal and fully read", forAll(this::isFinished));
         cluster.clients().check(repairable());
         repairable().forEach(cluster.clients()::readAgain);
-        until("all damage is repaired", forAll(records -> isFinished(records) && isIntact(records)));
+        until(
+                "all damage is repaired",
+                REPAIR_PATIENCE_MS,
+                forAll(records -> isFinished(records) && isIntact(records)));
         cluster.clients().check(repairable());
         cluster.checks().all().forEach(CommittedRecords::checkKept);
         until(
@@ -40,9 +46,13 @@ record Healing(SimulatedCluster cluster) {
         cluster.metadata().compareLogs();
     }
 
-    /** Meanwhile, a supervisor starts each node that has ended. */
     private void until(String what, BooleanSupplier condition) {
-        cluster.runUntil(what, PATIENCE_MS, () -> {
+        until(what, PATIENCE_MS, condition);
+    }
+
+    /** Meanwhile, a supervisor starts each node that has ended. */
+    private void until(String what, int patienceMs, BooleanSupplier condition) {
+        cluster.runUntil(what, patienceMs, () -> {
             cluster.hosts().forEach(SimulatedHost::start);
             return condition.getAsBoolean();
         });
