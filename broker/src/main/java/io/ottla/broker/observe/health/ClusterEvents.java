@@ -73,6 +73,9 @@ public final class ClusterEvents implements ImageListener {
                 events.add(new Event(Level.INFO, "Broker " + id + " is back"));
             }
         }
+        if (reports && delta.features()) {
+            addTurnedOff(before, after, events);
+        }
         if (reports && !isOnlyBrokerDown(after) && !areAllStopping(after)) {
             // Internal topics come last, or their many partitions would crowd the users' topics out of a line.
             List<ChangedPartition> changed = delta.changedPartitions().stream()
@@ -83,6 +86,23 @@ public final class ClusterEvents implements ImageListener {
             addUnclean(changed, events);
         }
         return events;
+    }
+
+    /** The features that were turned off for the sake of an older broker. */
+    private static void addTurnedOff(ClusterImage before, ClusterImage after, List<Event> events) {
+        before.features().levels().forEach((feature, level) -> {
+            List<Integer> lacking = after.nodes().allBrokers().stream()
+                    .filter(broker -> !broker.features().containsKey(feature))
+                    .map(BrokerRegistration::id)
+                    .toList();
+            if (after.features().level(feature) == 0 && !lacking.isEmpty()) {
+                events.add(new Event(
+                        Level.WARN,
+                        "Turned off " + feature + ", which the brokers " + lacking
+                                + " lack. Upgrade them, and then run: kafka-features upgrade --feature " + feature + "="
+                                + level));
+            }
+        });
     }
 
     /** The stop of a cluster's only broker leaves all partitions without a leader. That is no reason for a warning. */

@@ -7,6 +7,7 @@ import io.ottla.controller.image.ImageBuilder;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
+import io.ottla.wire.record.metadata.FeatureLevelRecord;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import io.ottla.wire.record.metadata.PartitionRecord;
 import io.ottla.wire.record.metadata.RegisterBrokerRecord;
@@ -76,6 +77,19 @@ class ClusterEventsTest {
 
     private void endLeadership() {
         images.apply(new PartitionChangeRecord().topicId(ORDERS).partitionId(0).leader(-1));
+    }
+
+    @Test
+    void aFeatureThatIsTurnedOffForOlderBrokersIsNamed() {
+        images.apply(new FeatureLevelRecord().name("share.version").featureLevel((short) 2));
+        assertThat(news()).isEmpty();
+
+        images.apply(new FeatureLevelRecord().name("share.version").featureLevel((short) 0));
+
+        assertThat(news())
+                .containsExactly(
+                        "WARN Turned off share.version, which the brokers [1, 2] lack. Upgrade them, and then run:"
+                                + " kafka-features upgrade --feature share.version=2");
     }
 
     @Test
