@@ -5,13 +5,11 @@ import io.ottla.broker.coordinator.CoordinatorTopics;
 import io.ottla.broker.coordinator.InternalTopicCreation;
 import io.ottla.broker.coordinator.share.ShareCoordinatorSettings;
 import io.ottla.controller.CommandReply;
-import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -32,7 +30,8 @@ public final class NoCoordinators {
                                 () -> 1),
                         InternalTopicCreation.ofShareStates(
                                 NoCoordinators::refuse,
-                                ShareCoordinatorSettings.of(BrokerConfigs.of(Map.of())),
+                                ShareCoordinatorSettings.of(
+                                        Settings.builder().build().configs()),
                                 () -> 1)));
     }
 

@@ -76,7 +76,13 @@ final class RemoteCalls<C extends StateCommand.Request<T>, T> {
                 version -> api.request(lane.groupId(), commands),
                 api::answers,
                 link.timeoutMs());
-        link.peers().call(lane.broker(), request, outcome -> home.sendEvenIfFull(turn -> ended(lane, calls, outcome)));
+        try {
+            link.peers()
+                    .call(lane.broker(), request, outcome -> home.sendEvenIfFull(turn -> ended(lane, calls, outcome)));
+        } catch (RuntimeException unwritable) {
+            // A group id that was no valid UTF-8 may have become too long.
+            fail(lane, calls, StateAnswer.failed(ErrorCode.INVALID_GROUP_ID, unwritable.getMessage()));
+        }
     }
 
     /** Takes the calls for one request. A response has only one result for each partition. */
@@ -104,14 +110,16 @@ final class RemoteCalls<C extends StateCommand.Request<T>, T> {
             sendNext(lane);
             answer(lane, calls, answered.response());
         } else {
-            // The calls that wait fail too, since their coordinators may have moved by now.
-            StateAnswer<T> failure = StateAnswer.failed(
-                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                    "Broker " + lane.broker().nodeId() + " has not answered.");
-            Queue<Call<C, T>> waiting = lanes.remove(lane);
-            calls.values().forEach(call -> call.then().accept(failure));
-            waiting.forEach(call -> call.then().accept(failure));
+            String message = "Broker " + lane.broker().nodeId() + " has not answered.";
+            fail(lane, calls, StateAnswer.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE, message));
         }
+    }
+
+    /** The calls that wait fail too, since their coordinators may have moved by now. */
+    private void fail(Lane lane, Map<SharePartitionKey, Call<C, T>> calls, StateAnswer<T> failure) {
+        Queue<Call<C, T>> waiting = lanes.remove(lane);
+        calls.values().forEach(call -> call.then().accept(failure));
+        waiting.forEach(call -> call.then().accept(failure));
     }
 
     private void answer(Lane lane, Map<SharePartitionKey, Call<C, T>> calls, List<PartitionAnswer<T>> results) {
