@@ -47,6 +47,10 @@ final class KeysWithoutEffect {
             "replication.quota.window.num",
             "replication.quota.window.size.seconds",
             "server.max.startup.time.ms",
+            "share.coordinator.append.linger.ms",
+            "share.coordinator.cached.buffer.max.bytes",
+            "share.coordinator.load.buffer.size",
+            "share.coordinator.threads",
             "share.fetch.purgatory.purge.interval.requests",
             "transaction.state.log.load.buffer.size",
             "unstable.feature.versions.enable");

@@ -6,6 +6,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.api.ReplicatedTopic;
 import io.ottla.broker.api.TransactionBroker;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.share.StateBroker;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.metrics.MetricName;
@@ -95,6 +96,7 @@ class MetricsPageTest {
         groups.run();
         add(groups.metrics, samples);
         add(transactions(), samples);
+        add(shareStates(), samples);
         add(replicas(), samples);
         add(logins(), samples);
         add(clients(), samples);
@@ -146,6 +148,12 @@ class MetricsPageTest {
                 0);
         SaslLogins unused = new SaslLogins(settings, () -> SecurityImage.EMPTY, metrics, "EXTERNAL");
         return metrics;
+    }
+
+    private static Metrics shareStates() {
+        StateBroker states = StateBroker.withStateTopic();
+        states.broker.advance(CENSUS_MS);
+        return states.metrics;
     }
 
     private static Metrics replicas() {
