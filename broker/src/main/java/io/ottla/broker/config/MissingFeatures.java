@@ -24,6 +24,8 @@ final class MissingFeatures {
         drop(keys, "kafka.metrics.reporters", NO_REPORTERS);
         drop(keys, "unstable.api.versions.enable", "only stable versions of requests are offered");
         drop(keys, "transaction.two.phase.commit.enable", "clients are not offered two-phase commit");
+        drop(keys, "group.streams.assignors", "streams groups use the assignor sticky");
+        drop(keys, "group.streams.topology.description.plugin.class", "descriptions of topologies are not stored");
         if (!keys.get(SELECTOR).equals(RACK_AWARE_SELECTOR)) {
             drop(keys, SELECTOR, "consumers read from leaders, since the only selector is " + RACK_AWARE_SELECTOR);
         }

@@ -106,6 +106,7 @@ public record Settings(
         properties.put("log.dir", "data");
         // The first consumer of a group starts at once. By default, it would wait 3 s for other consumers.
         properties.put("group.initial.rebalance.delay.ms", "0");
+        properties.put("group.streams.initial.rebalance.delay.ms", "0");
         return new Builder(properties);
     }
 

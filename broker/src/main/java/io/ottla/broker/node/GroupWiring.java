@@ -2,26 +2,35 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.api.group.GroupHandlers;
 import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.api.streams.StreamsHandlers;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.share.StateCalls;
 import io.ottla.broker.coordinator.group.share.StateJob;
+import io.ottla.broker.coordinator.group.streams.CreateInternalTopics;
 import io.ottla.broker.coordinator.runtime.CoordinatorMetrics;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.Effect;
 import io.ottla.broker.coordinator.runtime.EffectOrigin;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.io.ApiMessage;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The group coordinators and their APIs. */
 final class GroupWiring implements BrokerPart {
     private final Node node;
     private final ShareStateWiring shareStates;
     private final Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators;
+
+    /** Set before the coordinators begin. */
+    private volatile ControllerAccess cluster;
 
     GroupWiring(Node node, PartitionService partitions, ShareStateWiring shareStates) {
         this.node = node;
@@ -41,6 +50,8 @@ final class GroupWiring implements BrokerPart {
     private void carryOut(Effect effect, EffectOrigin<GroupCommand> origin) {
         if (effect instanceof StateJob job) {
             StateCalls.start(job, shareStates.states(), origin::tell);
+        } else if (effect instanceof CreateInternalTopics creation) {
+            creation.carryOut(cluster.commands()::createTopics, origin);
         } else {
             throw new IllegalArgumentException("group coordinators cannot carry out the effect " + effect);
         }
@@ -52,13 +63,18 @@ final class GroupWiring implements BrokerPart {
 
     @Override
     public void follow(ControllerAccess cluster) {
+        this.cluster = cluster;
         cluster.controller().addListener((before, after, delta) -> coordinators.clusterChanged(after, delta));
     }
 
     @Override
     public List<ApiHandler<?, ?>> handlers(ControllerAccess cluster) {
-        return GroupHandlers.of(
-                new GroupRequests(coordinators), node.settings().configs(), cluster.controller()::image);
+        GroupRequests groups = new GroupRequests(coordinators);
+        BrokerConfigs configs = node.settings().configs();
+        Supplier<ClusterImage> images = cluster.controller()::image;
+        List<ApiHandler<?, ?>> all = new ArrayList<>(GroupHandlers.of(groups, configs, images));
+        all.addAll(StreamsHandlers.of(groups, configs, images));
+        return all;
     }
 
     @Override

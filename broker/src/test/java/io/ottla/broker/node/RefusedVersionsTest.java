@@ -9,6 +9,7 @@ import io.ottla.broker.api.group.GroupHandlers;
 import io.ottla.broker.api.group.GroupRequests;
 import io.ottla.broker.api.sharegroup.ShareGroupHandlers;
 import io.ottla.broker.api.sharestate.ShareStateHandlers;
+import io.ottla.broker.api.streams.StreamsHandlers;
 import io.ottla.broker.api.telemetry.TelemetryHandlers;
 import io.ottla.broker.api.transaction.TransactionHandlers;
 import io.ottla.broker.config.Settings;
@@ -71,6 +72,7 @@ class RefusedVersionsTest {
         handlers.add(DataHandlers.of(broker.service, null, quotas, settings, new Random(1)));
         handlers.add(ShareGroupHandlers.of(groups, () -> null, null, controller::image));
         handlers.add(GroupHandlers.of(groups, settings.configs(), controller::image));
+        handlers.add(StreamsHandlers.of(groups, settings.configs(), controller::image));
         handlers.add(TransactionHandlers.of(transactions, groups, controller::image));
         handlers.add(ShareStateHandlers.of(() -> null));
         handlers.add(ControllerHandlers.forVoters(settings, quorum));

@@ -23,7 +23,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) implemen
      * The highest number of partitions that one request may ask for. A request for more is refused as a whole, before
      * any of its topics is checked.
      */
-    static final int PARTITIONS_MAX = 10_000;
+    public static final int PARTITIONS_MAX = 10_000;
 
     /** Stands for the default number of partitions or replicas. */
     public static final int DEFAULT = -1;

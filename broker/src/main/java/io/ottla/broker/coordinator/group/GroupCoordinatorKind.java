@@ -10,6 +10,7 @@ import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.GroupFacts;
 import io.ottla.broker.coordinator.group.part.GroupType;
 import io.ottla.broker.coordinator.group.share.ShareGroupPart;
+import io.ottla.broker.coordinator.group.streams.StreamsGroupPart;
 import io.ottla.broker.coordinator.runtime.CoordinatorKind;
 import io.ottla.broker.coordinator.runtime.CoordinatorMachine;
 import io.ottla.broker.coordinator.runtime.Effect;
@@ -94,6 +95,7 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
         groups.add(GroupType.CLASSIC, classic);
         groups.add(GroupType.CONSUMER, consumer);
         groups.addOnFirstUse(GroupType.SHARE, () -> new ShareGroupPart(surroundings));
+        groups.addOnFirstUse(GroupType.STREAMS, () -> new StreamsGroupPart(surroundings));
         return new GroupMachine(groups, surroundings, new ClassicRouter(groups, classic, consumer), offsets);
     }
 

@@ -1,0 +1,129 @@
+package io.ottla.broker.api.streams;
+
+import io.ottla.broker.api.discovery.AuthorizedOperations;
+import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.dispatch.Access;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.Parted;
+import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.StreamsGroupDescribeRequest;
+import io.ottla.wire.message.StreamsGroupDescribeResponse;
+import io.ottla.wire.message.StreamsGroupDescribeResponse.DescribedGroup;
+import io.ottla.wire.message.StreamsGroupDescribeResponse.Subtopology;
+import io.ottla.wire.message.StreamsGroupDescribeResponse.TopicInfo;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * StreamsGroupDescribe, versions 0 and 1: describes streams groups with their topologies, members and tasks. The
+ * description of a topology's processors (KIP-1331) is always reported as not stored.
+ */
+final class StreamsGroupDescribeHandler
+        implements ApiHandler<StreamsGroupDescribeRequest, StreamsGroupDescribeResponse> {
+    private static final byte DESCRIPTION_NOT_STORED = 1;
+
+    private final GroupRequests groups;
+    private final StreamsProtocol protocol;
+
+    StreamsGroupDescribeHandler(GroupRequests groups, StreamsProtocol protocol) {
+        this.groups = groups;
+        this.protocol = protocol;
+    }
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.STREAMS_GROUP_DESCRIBE;
+    }
+
+    @Override
+    public Permit<StreamsGroupDescribeRequest, StreamsGroupDescribeResponse> permit(
+            RequestContext context, StreamsGroupDescribeRequest request) {
+        return Parted.groups(context, Operation.DESCRIBE, request.groupIds(), id -> id)
+                .permit(
+                        request::groupIds,
+                        (response, refused, error) ->
+                                response.groups(Parted.joined(allFailed(refused, error), response.groups())));
+    }
+
+    @Override
+    public ErrorCode refusal(StreamsGroupDescribeRequest request) {
+        return protocol.refusal();
+    }
+
+    @Override
+    public void handle(
+            RequestContext context,
+            StreamsGroupDescribeRequest request,
+            Responder<StreamsGroupDescribeResponse> responder) {
+        List<DescribedGroup> all = new ArrayList<>();
+        List<GroupRequests.Part<DescribedGroup>> parts = new ArrayList<>();
+        for (String groupId : new LinkedHashSet<>(request.groupIds())) {
+            if (groupId.isEmpty()) {
+                all.add(failed(groupId, ErrorCode.INVALID_GROUP_ID));
+            } else {
+                parts.add(new GroupRequests.Part<>(
+                        groupId,
+                        new StreamsGroupDescribeRequest().groupIds(List.of(groupId)),
+                        error -> failed(groupId, error)));
+            }
+        }
+        groups.askAll(
+                context,
+                parts,
+                response -> ((StreamsGroupDescribeResponse) response).groups().getFirst(),
+                described -> {
+                    described.forEach(group -> all.add(forClient(context.access(), request, group)));
+                    responder.send(new StreamsGroupDescribeResponse().groups(all));
+                },
+                responder::fail);
+    }
+
+    private static DescribedGroup forClient(Access access, StreamsGroupDescribeRequest request, DescribedGroup group) {
+        if (group.errorCode() != ErrorCode.NONE.code()) {
+            return group;
+        }
+        boolean isVisible = group.topology().subtopologies().stream()
+                .flatMap(StreamsGroupDescribeHandler::topicsOf)
+                .allMatch(topic -> access.may(Operation.DESCRIBE, ResourceKind.TOPIC, topic));
+        if (!isVisible) {
+            return failed(group.groupId(), ErrorCode.TOPIC_AUTHORIZATION_FAILED)
+                    .errorMessage("The client needs the right DESCRIBE on each topic of the group's topology.");
+        }
+        if (request.includeAuthorizedOperations()) {
+            group.authorizedOperations(AuthorizedOperations.ofGroup(access, group.groupId()));
+        }
+        return request.includeTopologyDescription() ? group.topologyDescriptionStatus(DESCRIPTION_NOT_STORED) : group;
+    }
+
+    private static Stream<String> topicsOf(Subtopology subtopology) {
+        return Stream.concat(
+                Stream.concat(subtopology.sourceTopics().stream(), subtopology.repartitionSinkTopics().stream()),
+                Stream.concat(
+                                subtopology.repartitionSourceTopics().stream(),
+                                subtopology.stateChangelogTopics().stream())
+                        .map(TopicInfo::name));
+    }
+
+    @Override
+    public Optional<StreamsGroupDescribeResponse> failure(
+            RequestContext context, StreamsGroupDescribeRequest request, ErrorCode error) {
+        return Optional.of(new StreamsGroupDescribeResponse().groups(allFailed(request.groupIds(), error)));
+    }
+
+    private static List<DescribedGroup> allFailed(List<String> groupIds, ErrorCode error) {
+        return groupIds.stream().map(groupId -> failed(groupId, error)).toList();
+    }
+
+    private static DescribedGroup failed(String groupId, ErrorCode error) {
+        return new DescribedGroup().groupId(groupId).errorCode(error.code());
+    }
+}

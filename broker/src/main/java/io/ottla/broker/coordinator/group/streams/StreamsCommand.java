@@ -1,0 +1,49 @@
+package io.ottla.broker.coordinator.group.streams;
+
+import io.ottla.broker.coordinator.group.part.GroupCommand;
+import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.coordinator.group.streams.task.HeldTasks;
+import io.ottla.broker.coordinator.group.streams.task.Tasks;
+import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
+import io.ottla.wire.message.StreamsGroupHeartbeatRequest.TaskIds;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The commands that only streams groups know. */
+public sealed interface StreamsCommand extends GroupCommand.OfPart {
+    @Override
+    default GroupType type() {
+        return GroupType.STREAMS;
+    }
+
+    /**
+     * A heartbeat that has passed the {@link HeartbeatRules}.
+     *
+     * @param mayCreate tells if the client has the right to create a topic
+     */
+    record Heartbeat(GroupCommand.Caller caller, StreamsGroupHeartbeatRequest request, Predicate<String> mayCreate)
+            implements StreamsCommand {
+        boolean joins() {
+            return request.memberEpoch() == HeldTasks.JOINING;
+        }
+
+        /** The tasks that the member says it has; empty if they are the same as in its last heartbeat. */
+        Optional<Tasks> reported() {
+            return Optional.ofNullable(request.activeTasks())
+                    .map(active -> Tasks.read(
+                            active,
+                            request.standbyTasks(),
+                            request.warmupTasks(),
+                            TaskIds::subtopologyId,
+                            TaskIds::partitions));
+        }
+    }
+
+    /**
+     * The controller's answer to {@link CreateInternalTopics}.
+     *
+     * @param failures each topic that was not created, with the reason
+     */
+    record CreationResult(String groupId, List<String> failures) implements StreamsCommand {}
+}

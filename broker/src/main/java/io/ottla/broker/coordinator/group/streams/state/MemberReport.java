@@ -1,0 +1,38 @@
+package io.ottla.broker.coordinator.group.streams.state;
+
+import io.ottla.broker.coordinator.group.streams.task.Task;
+import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The facts of a member that are not stored. The member sends them again to a new coordinator. Immutable.
+ *
+ * @param offsets for each task whose state the member has, the sum of its changelog offsets
+ * @param endOffsets the sums of the ends of these changelogs
+ * @param knowsTasks whether the member has confirmed the tasks that are now assigned to it
+ */
+public record MemberReport(Map<Task, Long> offsets, Map<Task, Long> endOffsets, boolean knowsTasks) {
+    public static final MemberReport NONE = new MemberReport(Map.of(), Map.of(), false);
+
+    /** @param exists tells if the group has a task. Offsets of other tasks are dropped, which bounds their memory */
+    public MemberReport updatedBy(StreamsGroupHeartbeatRequest request, Predicate<Task> exists) {
+        return new MemberReport(
+                request.taskOffsets() == null ? offsets : byTask(request.taskOffsets(), exists),
+                request.taskEndOffsets() == null ? endOffsets : byTask(request.taskEndOffsets(), exists),
+                knowsTasks);
+    }
+
+    private static Map<Task, Long> byTask(List<StreamsGroupHeartbeatRequest.TaskOffset> sent, Predicate<Task> exists) {
+        Map<Task, Long> byTask = new TreeMap<>();
+        sent.forEach(each -> byTask.put(new Task(each.subtopologyId(), each.partition()), each.offset()));
+        byTask.keySet().removeIf(exists.negate());
+        return byTask;
+    }
+
+    public MemberReport knowingTasks(boolean knows) {
+        return new MemberReport(offsets, endOffsets, knows);
+    }
+}

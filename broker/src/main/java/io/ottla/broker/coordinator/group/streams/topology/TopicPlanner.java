@@ -1,0 +1,182 @@
+package io.ottla.broker.coordinator.group.streams.topology;
+
+import io.ottla.broker.coordinator.group.part.TopicsView;
+import io.ottla.broker.coordinator.group.streams.task.Task;
+import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.decide.CreateTopics.NewTopic;
+import io.ottla.wire.record.group.StreamsGroupTopologyValue.CopartitionGroup;
+import io.ottla.wire.record.group.StreamsGroupTopologyValue.Subtopology;
+import io.ottla.wire.record.group.StreamsGroupTopologyValue.TopicInfo;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * Derives the tasks and the internal topics of a topology.
+ *
+ * <ol>
+ *   <li>A repartition topic has the partitions that the application asks for, else as many as its writer's largest input.
+ *   <li>Topics that are joined need the same number. Repartition topics without a fixed number adapt.
+ *   <li>A subtopology has a task for each partition of its largest input, and its changelogs a partition for each task.
+ * </ol>
+ */
+public final class TopicPlanner {
+    /** Bounds the memory of a group, since many subtopologies may name the same large topic. */
+    private static final int TASKS_MAX = 100_000;
+
+    private final Topology topology;
+    private final TopicsView topics;
+    private final List<Subtopology> subtopologies;
+    /** The number of partitions that each topic should have. */
+    private final Map<String, Integer> wanted = new HashMap<>();
+
+    private TopicPlanner(Topology topology, TopicsView topics) {
+        this.topology = topology;
+        this.topics = topics;
+        // The first writer of a repartition topic decides its size. Kafka visits the writers in the order of a hash
+        // table. With another order, each would refuse some topics that the other has created.
+        Map<String, Subtopology> byId = new HashMap<>();
+        topology.stored().subtopologies().forEach(each -> byId.put(each.subtopologyId(), each));
+        this.subtopologies = List.copyOf(byId.values());
+    }
+
+    public static TopicPlan plan(Topology topology, TopicsView topics) {
+        TopicPlanner planner = new TopicPlanner(topology, topics);
+        return planner.findSources()
+                .or(planner::sizeRepartitionTopics)
+                .or(planner::alignJoins)
+                .or(planner::findInternalTopics)
+                .orElseGet(planner::listTasks);
+    }
+
+    // Each step returns the plan if it meets an obstacle.
+
+    private Optional<TopicPlan> findSources() {
+        SortedSet<String> missing = new TreeSet<>();
+        for (Subtopology subtopology : subtopologies) {
+            for (String name : subtopology.sourceTopics()) {
+                topics.byName(name)
+                        .ifPresentOrElse(topic -> wanted.put(name, topic.partitionCount()), () -> missing.add(name));
+            }
+        }
+        return missing.isEmpty() ? Optional.empty() : Optional.of(new TopicPlan.SourcesMissing(List.copyOf(missing)));
+    }
+
+    private Optional<TopicPlan> sizeRepartitionTopics() {
+        topology.internalTopics().stream()
+                .filter(topic -> topic.partitions() > 0)
+                .forEach(topic -> wanted.put(topic.name(), topic.partitions()));
+        List<Subtopology> open = subtopologies;
+        while (!open.isEmpty()) {
+            List<Subtopology> later = new ArrayList<>();
+            for (Subtopology writer : open) {
+                Topology.inputsOf(writer)
+                        .filter(wanted::containsKey)
+                        .mapToInt(wanted::get)
+                        .max()
+                        .ifPresentOrElse(
+                                largest -> writer.repartitionSinkTopics()
+                                        .forEach(sink -> wanted.putIfAbsent(sink, largest)),
+                                () -> later.add(writer));
+            }
+            if (later.size() == open.size()) {
+                return Optional.of(
+                        new TopicPlan.Unsound(
+                                "Each subtopology must get records from a source topic, directly or through repartition topics."));
+            }
+            open = later;
+        }
+        return subtopologies.stream()
+                .flatMap(each -> Topology.inputsOf(each))
+                .filter(topic -> !wanted.containsKey(topic))
+                .findFirst()
+                .map(topic -> new TopicPlan.Unsound(
+                        "The repartition topic " + topic + " needs a subtopology that writes it."));
+    }
+
+    private Optional<TopicPlan> alignJoins() {
+        for (Subtopology subtopology : subtopologies) {
+            for (CopartitionGroup join : subtopology.copartitionGroups()) {
+                Optional<TopicPlan> obstacle = align(subtopology, join);
+                if (obstacle.isPresent()) {
+                    return obstacle;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<TopicPlan> align(Subtopology subtopology, CopartitionGroup join) {
+        Map<String, Integer> fixed = new TreeMap<>();
+        Map<String, Integer> adapting = new TreeMap<>();
+        for (int index : join.sourceTopics()) {
+            fixed.computeIfAbsent(subtopology.sourceTopics().get(index), this::partitionsOf);
+        }
+        for (int index : join.repartitionSourceTopics()) {
+            TopicInfo topic = subtopology.repartitionSourceTopics().get(index);
+            (topic.partitions() > 0 ? fixed : adapting).computeIfAbsent(topic.name(), this::partitionsOf);
+        }
+        if (fixed.values().stream().distinct().count() > 1) {
+            return Optional.of(new TopicPlan.WrongPartitions(
+                    "Following topics do not have the same number of partitions: [" + fixed + "]"));
+        }
+        (fixed.isEmpty() ? adapting : fixed)
+                .values().stream()
+                        .max(Integer::compare)
+                        .ifPresent(count -> adapting.keySet().forEach(topic -> wanted.put(topic, count)));
+        return Optional.empty();
+    }
+
+    private Optional<TopicPlan> findInternalTopics() {
+        for (Subtopology subtopology : subtopologies) {
+            int tasks = taskCountOf(subtopology);
+            subtopology.stateChangelogTopics().forEach(topic -> wanted.put(topic.name(), tasks));
+        }
+        List<NewTopic> missing = new ArrayList<>();
+        for (TopicInfo topic : topology.internalTopics()) {
+            int expected = wanted.get(topic.name());
+            if (topics.byName(topic.name()).isEmpty()) {
+                missing.add(newTopic(topic, expected));
+            } else if (partitionsOf(topic.name()) != expected) {
+                return Optional.of(new TopicPlan.WrongPartitions(
+                        "Existing topic " + topic.name() + " has different number of partitions: expected " + expected
+                                + ", found " + partitionsOf(topic.name())));
+            }
+        }
+        return missing.isEmpty() ? Optional.empty() : Optional.of(new TopicPlan.InternalsMissing(missing));
+    }
+
+    private static NewTopic newTopic(TopicInfo topic, int partitions) {
+        Map<String, String> configs = new LinkedHashMap<>();
+        topic.topicConfigs().forEach(config -> configs.put(config.key(), config.value()));
+        short replicas = topic.replicationFactor() == 0 ? CreateTopics.DEFAULT : topic.replicationFactor();
+        return new NewTopic(topic.name(), partitions, replicas, List.of(), configs);
+    }
+
+    private TopicPlan listTasks() {
+        if (subtopologies.stream().mapToLong(this::taskCountOf).sum() > TASKS_MAX) {
+            return new TopicPlan.WrongPartitions("A group may have " + TASKS_MAX
+                    + " tasks at most. Use fewer partitions, or split the application.");
+        }
+        return new TopicPlan.Ready(topology.subtopologies().stream()
+                .flatMap(each -> IntStream.range(0, taskCountOf(each))
+                        .mapToObj(partition -> new Task(each.subtopologyId(), partition)))
+                .toList());
+    }
+
+    private int taskCountOf(Subtopology subtopology) {
+        return Topology.inputsOf(subtopology).mapToInt(this::partitionsOf).max().orElseThrow();
+    }
+
+    /** The number of partitions that a topic has, or will have once it is created. */
+    private int partitionsOf(String topic) {
+        return topics.byName(topic).map(TopicsView.Topic::partitionCount).orElseGet(() -> wanted.get(topic));
+    }
+}
