@@ -1,0 +1,46 @@
+package io.ottla.broker.data.share.flight;
+
+import io.ottla.controller.configdef.ConfigValues;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.image.FeaturesImage;
+
+/**
+ * The settings of a share group that govern its records in flight.
+ *
+ * @param recordLocksMax the size of the window, which the rest of one batch may exceed
+ */
+public record ShareLimits(
+        int lockDurationMs,
+        int deliveryCountLimit,
+        int recordLocksMax,
+        boolean allowsRenewal,
+        boolean hasDeadLetters,
+        Backoff backoff) {
+
+    /** @param group the group's values in force */
+    public static ShareLimits of(ConfigValues group, FeaturesImage features) {
+        boolean namesTopic = !group.optionalText("errors.deadletterqueue.topic.name")
+                .orElse("")
+                .isEmpty();
+        return new ShareLimits(
+                group.intValue("share.record.lock.duration.ms"),
+                group.intValue("share.delivery.count.limit"),
+                group.intValue("share.partition.max.record.locks"),
+                group.booleanValue("share.renew.acknowledge.enable"),
+                namesTopic && features.hasDeadLetters(),
+                new Backoff(
+                        group.intValue(OttlaConfigKeys.RETRY_BACKOFF_MS),
+                        group.intValue(OttlaConfigKeys.RETRY_BACKOFF_MAX_MS)));
+    }
+
+    /** The pause after a failed attempt. It doubles with each attempt, and is never shorter than the first. */
+    public record Backoff(int firstMs, int maxMs) {
+        long delayMs(int deliveryCount) {
+            if (deliveryCount == 0) {
+                return 0;
+            }
+            long doubledMs = (long) firstMs << Math.min(deliveryCount - 1, Integer.SIZE);
+            return Math.min(doubledMs, Math.max(firstMs, maxMs));
+        }
+    }
+}
