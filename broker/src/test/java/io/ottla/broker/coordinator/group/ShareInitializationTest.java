@@ -55,6 +55,21 @@ class ShareInitializationTest {
     }
 
     @Test
+    void aStateThatAPowerFailureTookIsCreatedAgain() {
+        group.settle("a");
+        group.states.replaceAll((key, state) -> new ShareState(state.stateEpoch(), 7, List.of()));
+        group.states.keySet().removeIf(key -> key.partition() == 1);
+        run.restart();
+
+        group.heartbeat("a");
+        group.finishJobs();
+        group.heartbeat("a");
+
+        assertThat(group.startOffsets()).containsExactly(7L, -1L);
+        assertThat(run.effects).isEmpty();
+    }
+
+    @Test
     void theResultOfAJobThatWasGivenUpIsIgnored() {
         group.join("a", "jobs");
         Effect late = run.effects.removeFirst();

@@ -76,7 +76,6 @@ class ShareMembershipTest {
 
         assertThat(partitions(group.heartbeat("a"))).containsExactly(0, 1);
         assertThat(group.heartbeat("b").errorCode()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID.code());
-        assertThat(run.effects).isEmpty();
     }
 
     @Test

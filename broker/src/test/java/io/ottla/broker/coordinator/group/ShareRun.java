@@ -127,6 +127,8 @@ final class ShareRun implements ShareStates {
 
     @Override
     public void summary(SharePartitionKey key, Consumer<StateAnswer<StateSummary>> then) {
-        throw new AssertionError("only handlers read summaries");
+        ShareState state = states.get(key);
+        then.accept(StateAnswer.of(
+                state == null ? StateSummary.NONE : new StateSummary(state.stateEpoch(), 0, state.startOffset(), 0)));
     }
 }

@@ -23,6 +23,8 @@ final class ShareGroup {
     /** Not stored. A job that is lost with its coordinator is begun again by a heartbeat, or by the client's retry. */
     private Optional<StateJob> job = Optional.empty();
 
+    private boolean needsCheck;
+
     ShareGroup(String groupId) {
         this.groupId = groupId;
     }
@@ -80,6 +82,15 @@ final class ShareGroup {
 
     Optional<StateJob> job() {
         return job;
+    }
+
+    /** True from the loading of the group until a {@link StateJob.Check} succeeds. */
+    boolean needsCheck() {
+        return needsCheck;
+    }
+
+    void setNeedsCheck(boolean isNeeded) {
+        needsCheck = isNeeded;
     }
 
     void setEpoch(int newEpoch, long newTopicsHash) {

@@ -122,6 +122,7 @@ public final class ShareGroupPart implements GroupPart {
     public CoordinatorDecision<GroupEvent, ApiMessage> loaded(long nowMs) {
         Draft draft = new Draft(nowMs);
         for (ShareGroup group : groups.all()) {
+            draft.happens(new ShareGroups.CheckChanged(group.groupId(), true));
             group.members().keySet().forEach(memberId -> heartbeats.expectHeartbeat(group, memberId, draft));
         }
         draft.set(new ShareTimer.DeletedTopics(), nowMs + IMAGE_LAG_MAX_MS);

@@ -33,6 +33,9 @@ final class ShareGroups {
     /** A group has begun or ended a job. */
     record JobChanged(String groupId, Optional<StateJob> job) implements GroupEvent.Volatile {}
 
+    /** A group needs a {@link StateJob.Check}, or has passed it. */
+    record CheckChanged(String groupId, boolean isNeeded) implements GroupEvent.Volatile {}
+
     Optional<ShareGroup> find(String groupId) {
         return Optional.ofNullable(groups.get(groupId));
     }
@@ -48,6 +51,8 @@ final class ShareGroups {
             stored.value().ifPresentOrElse(value -> put(stored.key(), value.message()), () -> remove(stored.key()));
         } else if (event instanceof JobChanged changed) {
             groups.get(changed.groupId()).setJob(changed.job());
+        } else if (event instanceof CheckChanged changed) {
+            groups.get(changed.groupId()).setNeedsCheck(changed.isNeeded());
         }
     }
 

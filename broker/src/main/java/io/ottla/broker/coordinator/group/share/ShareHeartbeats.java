@@ -76,7 +76,7 @@ record ShareHeartbeats(ShareGroups groups, Surroundings surroundings, StateJobs 
                     "The group has reached its maximum of " + sizeMax + " members (group.share.max.size)."));
         }
         // The group stays empty while a client changes its offsets or deletes it.
-        return group.job().filter(job -> !(job instanceof StateJob.Initialize)).map(job -> StateJobs.BUSY);
+        return group.job().filter(StateJob::isAwaited).map(job -> StateJobs.BUSY);
     }
 
     private ShareGroupHeartbeatResponse stay(

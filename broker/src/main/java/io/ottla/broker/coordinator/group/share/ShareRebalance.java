@@ -71,11 +71,15 @@ final class ShareRebalance {
             epoch++;
             draft.happens(ShareRecords.epoch(group.groupId(), epoch, topicsHash));
         }
-        // A group with members runs no other kind of job.
-        Optional<StateJob.Initialize> job = group.job().map(StateJob.Initialize.class::cast);
+        Optional<StateJob.Initialize> job =
+                group.job().filter(StateJob.Initialize.class::isInstance).map(StateJob.Initialize.class::cast);
         if (initializes) {
             job = Optional.of(new StateJob.Initialize(firstStates(epoch), draft.nowMs(), isRetry));
             jobs.begin(group, job.get(), draft);
+        } else if (group.needsCheck() && group.job().isEmpty()) {
+            PartitionSet stored =
+                    group.states().initialized().ofTopics(id -> topics.byId(id).isPresent());
+            jobs.begin(group, new StateJob.Check(new StateJob.Restoration(group.groupId(), epoch, stored)), draft);
         }
         long nextInMs = job.map(this::expectedInMs).orElse(Long.MAX_VALUE);
         if (group.targetEpoch() < epoch) {

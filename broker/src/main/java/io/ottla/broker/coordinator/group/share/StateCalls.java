@@ -4,6 +4,7 @@ import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.data.share.state.StateAnswer;
+import io.ottla.broker.data.share.state.StateSummary;
 import io.ottla.broker.text.LogText;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +31,32 @@ public final class StateCalls {
                 case StateJob.Restart restart ->
                     states.initialize(
                             key, restart.stateEpoch(), restart.startOffsets().get(key), answer::complete);
+                case StateJob.Restoration restoration ->
+                    restore(states, key, restoration.stateEpoch(), answer::complete);
                 case StateJob.Deletion deletion -> states.delete(key, answer::complete);
             }
         });
         CompletableFuture<Void> unused = CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> group.accept(result(job, answers)));
+    }
+
+    private static void restore(
+            ShareStates states, SharePartitionKey key, int stateEpoch, Consumer<StateAnswer<Void>> then) {
+        states.summary(key, summary -> {
+            if (summary.isFailure()) {
+                then.accept(StateAnswer.failed(summary.error()));
+            } else if (summary.value().equals(StateSummary.NONE)) {
+                LOG.warn(
+                        "The share group {} has lost its state in partition {} of the topic {}, and starts again where"
+                                + " share.auto.offset.reset says",
+                        LogText.printable(key.groupId()),
+                        key.partition(),
+                        key.topicId());
+                states.initialize(key, stateEpoch, ShareStates.UNKNOWN, then);
+            } else {
+                then.accept(StateAnswer.DONE);
+            }
+        });
     }
 
     private static StateJob.Result result(StateJob job, List<CompletableFuture<StateAnswer<Void>>> answers) {

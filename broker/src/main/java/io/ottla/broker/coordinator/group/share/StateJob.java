@@ -14,12 +14,23 @@ import java.util.Map;
 public sealed interface StateJob extends Effect {
     Change change();
 
+    /** Tells if a client waits for the job. Heartbeats begin the other jobs. */
+    default boolean isAwaited() {
+        return !(this instanceof Initialize || this instanceof Check);
+    }
+
     /**
-     * Creates the states of partitions to which members have newly subscribed. No client waits for it.
+     * Creates the states of partitions to which members have newly subscribed.
      *
      * @param isRetry whether an earlier attempt has failed, or was lost with its coordinator
      */
     record Initialize(Restart change, long beganMs, boolean isRetry) implements StateJob {}
+
+    /**
+     * Makes sure that a loaded group has its states. They are in another log than the group, so a power failure may take
+     * a new state, and leave the record that calls it initialized.
+     */
+    record Check(Restoration change) implements StateJob {}
 
     /** @param response the answer to the waiting client if the job succeeds */
     record AlterOffsets(Restart change, AlterShareGroupOffsetsResponse response) implements StateJob {}
@@ -45,6 +56,9 @@ public sealed interface StateJob extends Effect {
             return partitions.build();
         }
     }
+
+    /** Creates the states that are missing, and leaves the others as they are. */
+    record Restoration(String groupId, int stateEpoch, PartitionSet partitions) implements Change {}
 
     record Deletion(String groupId, PartitionSet partitions) implements Change {}
 

@@ -23,12 +23,13 @@ record StateJobs(ShareGroups groups, Surroundings surroundings) {
     static final Refusal BUSY = new Refusal(
             ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "The offsets of the group are being changed. Try again.");
 
-    /** The pause after a failed initialization. */
+    /** The pause before heartbeats repeat a job that has failed. */
     static final int RETRY_MS = 1_000;
 
     void begin(ShareGroup group, StateJob job, Draft draft) {
         StatePartitions noted = switch (job.change()) {
             case StateJob.Restart restart -> group.states().withInitializing(restart.partitions());
+            case StateJob.Restoration restoration -> group.states();
             case StateJob.Deletion deletion ->
                 group.states().withDeleting(deletion.partitions().topics());
         };
@@ -59,7 +60,7 @@ record StateJobs(ShareGroups groups, Surroundings surroundings) {
         }
         if (result.error() == ErrorCode.NONE) {
             succeed(group, job, draft);
-        } else if (job instanceof StateJob.Initialize) {
+        } else if (!job.isAwaited()) {
             draft.set(new ShareTimer.JobEnd(group.groupId()), draft.nowMs() + RETRY_MS);
         } else {
             fail(group, result.error(), draft);
@@ -71,6 +72,7 @@ record StateJobs(ShareGroups groups, Surroundings surroundings) {
         PartitionSet partitions = job.change().partitions();
         switch (job) {
             case StateJob.Initialize initialize -> store(group, group.states().withInitialized(partitions), draft);
+            case StateJob.Check check -> draft.happens(new ShareGroups.CheckChanged(group.groupId(), false));
             case StateJob.AlterOffsets alter -> {
                 store(group, group.states().withInitialized(partitions), draft);
                 draft.wake(waiterKey(group), alter.response());
@@ -92,6 +94,9 @@ record StateJobs(ShareGroups groups, Surroundings surroundings) {
         switch (group.job().orElseThrow()) {
             case StateJob.Initialize initialize -> {
                 // The next heartbeat tries again.
+            }
+            case StateJob.Check check -> {
+                // Likewise.
             }
             case StateJob.AlterOffsets alter ->
                 draft.wake(waiterKey(group), new AlterShareGroupOffsetsResponse().errorCode(error.code()));
