@@ -26,6 +26,9 @@ final class MissingFeatures {
         drop(keys, "transaction.two.phase.commit.enable", "clients are not offered two-phase commit");
         drop(keys, "group.streams.assignors", "streams groups use the assignor sticky");
         drop(keys, "group.streams.topology.description.plugin.class", "descriptions of topologies are not stored");
+        drop(keys, "group.share.assignors", "share groups use the assignor simple");
+        drop(keys, "group.share.persister.class.name", "share groups keep their state in __share_group_state");
+        drop(keys, "group.share.dlq.manager.class.name", "the broker writes dead letters itself");
         if (!keys.get(SELECTOR).equals(RACK_AWARE_SELECTOR)) {
             drop(keys, SELECTOR, "consumers read from leaders, since the only selector is " + RACK_AWARE_SELECTOR);
         }

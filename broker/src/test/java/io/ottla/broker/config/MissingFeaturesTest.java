@@ -19,6 +19,9 @@ class MissingFeaturesTest {
         "kafka.metrics.reporters, a.B",
         "replica.selector.class, a.B",
         "group.consumer.assignors, a.B",
+        "group.share.assignors, a.B",
+        "group.share.persister.class.name, a.B",
+        "group.share.dlq.manager.class.name, a.B",
         "security.providers, a.B"
     })
     void theStartGoesOnWithAWarning(String key, String value) {
