@@ -146,6 +146,8 @@ final class HelpTexts {
             entry("group_coordinator_offset_commits_total", "Commits of offsets, counted for each partition"),
             entry("group_coordinator_offset_deletions_total", "Committed offsets that were deleted or have expired"),
             entry("group_coordinator_consumer_group_rebalances_total", "Rebalances of groups of the consumer protocol"),
+            entry("group_coordinator_share_group_rebalances_total", "Rebalances of share groups"),
+            entry("group_coordinator_streams_group_rebalances_total", "Rebalances of streams groups"),
             entry(
                     "share_coordinator_partitions",
                     "Partitions of __share_group_state that this broker coordinates, by state"),

@@ -9,7 +9,9 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.streams.StreamsCommand;
 import io.ottla.broker.coordinator.runtime.CoordinatorMetrics;
+import io.ottla.broker.coordinator.runtime.CoordinatorReply;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.metrics.MetricsRegistry;
@@ -19,6 +21,8 @@ import io.ottla.wire.message.DeleteGroupsRequest;
 import io.ottla.wire.message.OffsetCommitRequest;
 import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
+import io.ottla.wire.message.ShareGroupHeartbeatRequest;
+import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
 import java.util.List;
 import java.util.Random;
 
@@ -32,12 +36,13 @@ final class GroupTraffic {
 
     final MetricsRegistry metrics = new MetricsRegistry();
     private final SimulatedBroker broker = SimulatedBroker.start(1);
+    private final Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators;
     private final GroupRequests groups;
 
     GroupTraffic() {
         Settings settings =
                 Settings.builder().set("offsets.topic.num.partitions", "1").build();
-        Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators = new Coordinators<>(
+        coordinators = new Coordinators<>(
                 new GroupCoordinatorKind(
                         settings.groups(), any -> settings.configs(), new Random(1), (effect, origin) -> {}),
                 broker.service,
@@ -72,6 +77,27 @@ final class GroupTraffic {
                                 .name("t")
                                 .partitions(List.of(new OffsetCommitRequestPartition().committedOffset(1))))));
         broker.call(new DeleteGroupsHandler(groups), 2, new DeleteGroupsRequest().groupsNames(List.of("alone")));
+        joinShareAndStreamsGroups();
         broker.advance(CENSUS_MS);
+    }
+
+    private void joinShareAndStreamsGroups() {
+        var caller = new GroupCommand.Caller("client", "/127.0.0.1", (short) 1, GroupCommand.Caller.ALL_TOPICS);
+        var share = new ShareGroupHeartbeatRequest()
+                .groupId("queue")
+                .memberId("member")
+                .subscribedTopicNames(List.of("t"));
+        var streams = new StreamsGroupHeartbeatRequest()
+                .groupId("application")
+                .memberId("member")
+                .processId("process")
+                .rebalanceTimeoutMs(60_000)
+                .topology(new StreamsGroupHeartbeatRequest.Topology())
+                .activeTasks(List.of())
+                .standbyTasks(List.of())
+                .warmupTasks(List.of());
+        coordinators.sendTo(0, new GroupCommand.Request<>(caller, share), CoordinatorReply.ignored());
+        coordinators.sendTo(
+                0, new StreamsCommand.Heartbeat(caller, streams, topic -> true), CoordinatorReply.ignored());
     }
 }
