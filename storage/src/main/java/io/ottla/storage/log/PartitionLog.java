@@ -116,6 +116,10 @@ public final class PartitionLog {
         return new OffsetSearch(log, guard);
     }
 
+    public BatchWalk walk() {
+        return new BatchWalk(log, guard);
+    }
+
     /** Truncates the log without losing the records. */
     public LogCuts cuts() {
         return new LogCuts(this, log, guard, truncation);

@@ -3,6 +3,7 @@ package io.ottla.storage.segment;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,22 @@ final class BatchFinder {
         }
         RecordBatch batch = scan.batch();
         return Optional.of(new BatchPlace(scan.position(), scan.endPosition(), batch.baseOffset(), batch.lastOffset()));
+    }
+
+    /** See {@link LogSegment#walk}. */
+    boolean walk(long offset, int sizeBytes, Predicate<BatchOutline> goesOn) throws IOException {
+        if (find(offset, Long.MIN_VALUE, sizeBytes).isEmpty()) {
+            return false;
+        }
+        // The search has left the pool's scan at the batch that it found.
+        BatchScan scan = log.pool().scan();
+        long dueOffset = offset;
+        boolean hasBatch = true;
+        while (hasBatch && goesOn.test(BatchOutline.of(scan.batch(), scan.position(), dueOffset))) {
+            dueOffset = scan.nextOffset();
+            hasBatch = scan.advance() && scan.damage() == null;
+        }
+        return true;
     }
 
     /** A copy of the header of the batch that includes {@code offset}; empty in a gap, and in damage. */

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * One segment of a log: a {@code .log} file with the batches from {@link #baseOffset} on, and the index files that find
@@ -228,6 +229,16 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
      */
     public Optional<BatchPlace> find(long offset, long timestamp) throws IOException {
         return batches().find(offset, timestamp, sizeBytes);
+    }
+
+    /**
+     * Shows {@code goesOn} the batches from the one that {@link #find(long)} returns, until it says no. The walk also
+     * ends before damage. {@code goesOn} must not read from any log.
+     *
+     * @return false when the segment has no such batch
+     */
+    public boolean walk(long offset, Predicate<BatchOutline> goesOn) throws IOException {
+        return batches().walk(offset, sizeBytes, goesOn);
     }
 
     /** The header of the batch that includes {@code offset}; empty in a gap, and in damage. */
