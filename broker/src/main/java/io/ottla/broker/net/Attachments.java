@@ -2,6 +2,7 @@ package io.ottla.broker.net;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -10,6 +11,7 @@ import java.util.function.Supplier;
  */
 public final class Attachments {
     private final Map<Class<?>, Object> byType = new HashMap<>(2);
+    private final CompletableFuture<Void> end = new CompletableFuture<>();
 
     /** Returns the value of this type. The first call takes it from {@code initial}. */
     public <T> T get(Class<T> type, Supplier<T> initial) {
@@ -19,5 +21,20 @@ public final class Attachments {
             byType.put(type, value);
         }
         return value;
+    }
+
+    /** Runs {@code action} when the connection has ended, or at once if it has. For any thread. */
+    public void whenClosed(Runnable action) {
+        CompletableFuture<Void> unused = end.thenRun(action);
+    }
+
+    /** True from just before the actions of {@link #whenClosed} run. For any thread. */
+    public boolean isClosed() {
+        return end.isDone();
+    }
+
+    /** Called by the server when the connection has ended. */
+    public void closed() {
+        end.complete(null);
     }
 }

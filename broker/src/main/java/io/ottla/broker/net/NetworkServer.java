@@ -341,6 +341,7 @@ public final class NetworkServer implements AutoCloseable {
                     listener.logins().isPresent() ? listener.logins().get().get() : null;
             Connection connection = new Connection(info, channel, context, loop, login);
             loop.add(connection);
+            channel.closeFuture().addListener(closed -> info.attachments().closed());
             context.metrics().connectionsAccepted().increment();
             if (listener.tls().isPresent()) {
                 TlsSetup.encrypt(channel.pipeline(), listener.tls().get(), connection);
