@@ -29,6 +29,7 @@ final class BrokerRole {
     private final GroupWiring groups;
     private final ReplicationWiring replication;
     private final TrafficWiring traffic;
+    private final ShareWiring shares;
     private final RepairWiring repair;
     private final StallWiring stalls;
     private final TelemetryWiring telemetry;
@@ -50,6 +51,8 @@ final class BrokerRole {
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
+        var deadLetters = new DeadLetterWiring(node, network, service, replication.others());
+        shares = new ShareWiring(node, service, shareStates, deadLetters, traffic.quotas());
         repair = new RepairWiring(node, network, service, replication, membership::epoch);
         stalls = new StallWiring(node, network, membership, partitions);
         var logReports = new LogReportWiring(node, service);
@@ -64,6 +67,7 @@ final class BrokerRole {
                 membership,
                 stalls,
                 traffic,
+                shares,
                 replication,
                 repair,
                 scrub,
@@ -121,6 +125,10 @@ final class BrokerRole {
                 () -> stalls.trouble().isPresent(),
                 () -> repairs().map(Repairs::snapshot).orElse(List.of()),
                 () -> replication.copied().map(CopiedPartitions::kept).orElse(List.of()));
+    }
+
+    ShareWiring shares() {
+        return shares;
     }
 
     StallWiring stalls() {

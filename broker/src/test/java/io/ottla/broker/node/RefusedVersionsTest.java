@@ -7,6 +7,7 @@ import io.ottla.broker.api.DecidingController;
 import io.ottla.broker.api.discovery.NodeAddresses;
 import io.ottla.broker.api.group.GroupHandlers;
 import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.api.share.ShareHandlers;
 import io.ottla.broker.api.sharegroup.ShareGroupHandlers;
 import io.ottla.broker.api.sharestate.ShareStateHandlers;
 import io.ottla.broker.api.streams.StreamsHandlers;
@@ -71,6 +72,7 @@ class RefusedVersionsTest {
         GroupRequests groups = new GroupRequests(null);
         handlers.add(DataHandlers.of(broker.service, null, quotas, settings, new Random(1)));
         handlers.add(ShareGroupHandlers.of(groups, () -> null, null, controller::image));
+        handlers.add(ShareHandlers.of(() -> null, quotas, 1));
         handlers.add(GroupHandlers.of(groups, settings.configs(), controller::image));
         handlers.add(StreamsHandlers.of(groups, settings.configs(), controller::image));
         handlers.add(TransactionHandlers.of(transactions, groups, controller::image));

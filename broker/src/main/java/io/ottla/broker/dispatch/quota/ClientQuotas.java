@@ -89,6 +89,14 @@ public final class ClientQuotas implements ImageListener, RequestQuota {
                     (ledger, nowMs) -> ledger.chargeIfWithin(QuotaLedger.Kind.FETCHED, limit, (double) bytes, nowMs),
                     throttleTimeMs);
         }
+
+        /** Charges records that are sent even if the client is throttled. */
+        public void chargeSent(long bytes, IntConsumer throttleTimeMs) {
+            quotas.send(
+                    limit,
+                    (ledger, nowMs) -> ledger.charge(QuotaLedger.Kind.FETCHED, limit, (double) bytes, nowMs),
+                    throttleTimeMs);
+        }
     }
 
     @Override

@@ -32,6 +32,7 @@ final class HelpTexts {
             entry("network_received_bytes_total", "Bytes of received requests, over all listeners"),
             entry("network_sent_bytes_total", "Bytes of sent answers, over all listeners"),
             entry("shard_queued_messages", "Messages that wait for a shard, the owner of some of the partitions"),
+            entry("share_sessions", "Sessions that members of share groups have with this broker"),
             entry("partitions", "Partitions with a replica on this broker"),
             entry("partitions_led", "Partitions that this broker leads"),
             entry(

@@ -1,0 +1,133 @@
+package io.ottla.broker.api.share;
+
+import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.broker.data.share.ShareTable;
+import io.ottla.broker.data.share.ShareTarget;
+import io.ottla.broker.data.share.flight.Acknowledgement;
+import io.ottla.broker.data.share.session.ShareSession;
+import io.ottla.broker.shard.Gather;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.decide.ApiError;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.ShareAcknowledgeRequest;
+import io.ottla.wire.message.ShareFetchRequest;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The acknowledgements of one request, and their outcomes. */
+final class Acknowledgements {
+    private static final byte RENEW = 4;
+
+    private final ShareCall call;
+    private final boolean mayRenew;
+    private final Map<ReplicaId, List<Acknowledgement>> ranges = new LinkedHashMap<>();
+    private final Map<ReplicaId, ApiError> outcomes = new LinkedHashMap<>();
+
+    private Acknowledgements(ShareCall call, boolean mayRenew) {
+        this.call = call;
+        this.mayRenew = mayRenew;
+    }
+
+    static Acknowledgements of(ShareCall call, ShareFetchRequest request) {
+        Acknowledgements all = new Acknowledgements(call, request.isRenewAck());
+        for (ShareFetchRequest.FetchTopic topic : request.topics()) {
+            for (ShareFetchRequest.FetchPartition partition : topic.partitions()) {
+                List<Acknowledgement> ranges = all.rangesOf(topic.topicId(), partition.partitionIndex());
+                for (var batch : partition.acknowledgementBatches()) {
+                    ranges.add(new Acknowledgement(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
+                }
+            }
+        }
+        return all;
+    }
+
+    static Acknowledgements of(ShareCall call, ShareAcknowledgeRequest request) {
+        Acknowledgements all = new Acknowledgements(call, request.isRenewAck());
+        for (ShareAcknowledgeRequest.AcknowledgeTopic topic : request.topics()) {
+            for (ShareAcknowledgeRequest.AcknowledgePartition partition : topic.partitions()) {
+                List<Acknowledgement> ranges = all.rangesOf(topic.topicId(), partition.partitionIndex());
+                for (var batch : partition.acknowledgementBatches()) {
+                    ranges.add(new Acknowledgement(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
+                }
+            }
+        }
+        return all;
+    }
+
+    private List<Acknowledgement> rangesOf(Uuid topicId, int partition) {
+        return ranges.computeIfAbsent(new ReplicaId(topicId, partition), any -> new ArrayList<>());
+    }
+
+    boolean hasRecords() {
+        return ranges.values().stream().anyMatch(ofPartition -> !ofPartition.isEmpty());
+    }
+
+    /**
+     * Passes the acknowledgements to their partitions, and then ends the session if the request is its last. Called on
+     * the session's shard, where {@code then} gets the outcomes.
+     */
+    void apply(
+            ShareSession session,
+            ShardTurn turn,
+            Consumer<Map<ReplicaId, ApiError>> then,
+            Consumer<Throwable> onFailure) {
+        List<ShareTarget> targets = hasRecords() ? validTargets() : List.of();
+        if (targets.isEmpty()) {
+            then.accept(outcomes);
+        } else {
+            Consumer<List<ApiError>> whenAll = results -> {
+                for (int place = 0; place < targets.size(); place++) {
+                    outcomes.put(targets.get(place).id(), results.get(place));
+                }
+                then.accept(outcomes);
+            };
+            Gather.startAt(
+                    new Gather.Home(call.home(), turn),
+                    targets,
+                    target -> call.shares().partitions().ownerOf(target.name()),
+                    (ownersTurn, part) -> applyOnShard(session, targets, part),
+                    new Gather.Ending<>(
+                            whenAll, place -> new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, null), onFailure));
+        }
+        if (call.isFinal()) {
+            call.sessions().end(session);
+        }
+    }
+
+    private void applyOnShard(ShareSession session, List<ShareTarget> targets, Gather.Part<ApiError> part) {
+        ShareTable table = call.shares().tableOn(part.shard());
+        for (int index = 0; index < part.size(); index++) {
+            int place = part.place(index);
+            ShareTarget target = targets.get(place);
+            table.acknowledge(session, target, ranges.get(target.id()), outcome -> part.answer(place, outcome));
+        }
+    }
+
+    /** Returns the partitions that have something to apply. The others get their outcomes now. */
+    private List<ShareTarget> validTargets() {
+        List<ShareTarget> valid = new ArrayList<>();
+        for (ShareTarget target : call.targets(ranges.keySet(), this::settle)) {
+            List<Acknowledgement> ofTarget = ranges.get(target.id());
+            if (ofTarget.isEmpty()) {
+                settle(target.id(), ErrorCode.NONE);
+            } else if (Acknowledgement.areWellFormed(ofTarget) && (mayRenew || !renews(ofTarget))) {
+                valid.add(target);
+            } else {
+                settle(target.id(), ErrorCode.INVALID_REQUEST);
+            }
+        }
+        return valid;
+    }
+
+    private static boolean renews(List<Acknowledgement> ranges) {
+        return ranges.stream().anyMatch(range -> range.types().contains(RENEW));
+    }
+
+    private void settle(ReplicaId id, ErrorCode outcome) {
+        outcomes.put(id, new ApiError(outcome, null));
+    }
+}

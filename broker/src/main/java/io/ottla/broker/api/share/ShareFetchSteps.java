@@ -1,0 +1,179 @@
+package io.ottla.broker.api.share;
+
+import io.ottla.broker.data.partition.ProgressWaits;
+import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.broker.data.share.Delivery;
+import io.ottla.broker.data.share.ShareFetch;
+import io.ottla.broker.data.share.ShareTarget;
+import io.ottla.broker.data.share.ShareTerms;
+import io.ottla.broker.data.share.flight.Demand;
+import io.ottla.broker.data.share.session.ShareSession;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.dispatch.quota.ClientQuotas;
+import io.ottla.broker.metrics.TopicTraffic;
+import io.ottla.broker.shard.ShardMessage;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.ShareFetchRequest;
+import io.ottla.wire.message.ShareFetchResponse;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntConsumer;
+
+/**
+ * Takes one ShareFetch through its steps. It begins on the shard of its session, and then belongs to the shard that
+ * runs the current step.
+ *
+ * <p>Acquired records are always sent, since they have used up a delivery. So a quota is asked before the fetch, and
+ * charged after it.
+ */
+final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
+    private static final byte RECORD_LIMIT_MODE = 1;
+
+    private final ShareCall call;
+    private final ShareFetchRequest request;
+    private final Optional<ClientQuotas.Account> account;
+    private final int maxBytes;
+    private final Responder<ShareFetchResponse> responder;
+    private final Acknowledgements acknowledgements;
+    private final ShareFetchAnswer answer;
+
+    /** The partitions that the request adds to its session. The answer names them even if they have no records. */
+    private final Set<ReplicaId> added = new HashSet<>();
+
+    private int lockDurationMs;
+
+    ShareFetchSteps(
+            ShareCall call,
+            ShareFetchRequest request,
+            Optional<ClientQuotas.Account> account,
+            int brokerMaxBytes,
+            Responder<ShareFetchResponse> responder) {
+        this.call = call;
+        this.request = request;
+        this.account = account;
+        this.maxBytes = Math.min(
+                Math.min(request.maxBytes(), brokerMaxBytes),
+                account.map(payer -> Math.max(1, payer.burstBytes())).orElse(Integer.MAX_VALUE));
+        this.responder = responder;
+        this.acknowledgements = Acknowledgements.of(call, request);
+        this.answer = new ShareFetchAnswer(call);
+    }
+
+    @Override
+    public void deliver(ShardTurn turn) {
+        lockDurationMs = call.lockDurationMs();
+        if (call.epoch() != ShareSession.FIRST_EPOCH) {
+            call.resume(session -> run(session, turn), this::refuse);
+        } else if (acknowledgements.hasRecords()) {
+            refuse(ErrorCode.INVALID_REQUEST);
+        } else {
+            call.sessions()
+                    .open(call.groupId(), call.memberId(), call.context().connection())
+                    .ifPresentOrElse(session -> run(session, turn), () -> refuseAfterWait(turn));
+        }
+    }
+
+    private void refuse(ErrorCode error) {
+        responder.send(ShareFetchAnswer.refusal(error));
+    }
+
+    /** The wait keeps a client without a session from asking again at once. */
+    private void refuseAfterWait(ShardTurn turn) {
+        ProgressWaits.Waiter waiter = new ProgressWaits.Waiter() {
+            @Override
+            public boolean changed(ShardTurn later) {
+                return false;
+            }
+
+            @Override
+            public void expired(long nowMs) {
+                refuse(ErrorCode.SHARE_SESSION_LIMIT_REACHED);
+            }
+        };
+        call.shares()
+                .partitions()
+                .tableOf(call.home())
+                .waits()
+                .park(waiter, List.of(), turn.nowMs() + request.maxWaitMs(), turn);
+    }
+
+    private void run(ShareSession session, ShardTurn turn) {
+        update(session);
+        acknowledgements.apply(
+                session,
+                turn,
+                outcomes -> {
+                    outcomes.forEach(answer::acknowledged);
+                    if (call.isFinal() || request.maxRecords() <= 0 || maxBytes <= 0) {
+                        send(0);
+                    } else {
+                        fetchUnlessThrottled(session, call.targets(session.inTurn(), answer::refused));
+                    }
+                },
+                this::failed);
+    }
+
+    private void update(ShareSession session) {
+        for (ShareFetchRequest.FetchTopic topic : request.topics()) {
+            for (ShareFetchRequest.FetchPartition partition : topic.partitions()) {
+                ReplicaId id = new ReplicaId(topic.topicId(), partition.partitionIndex());
+                if (session.add(id)) {
+                    added.add(id);
+                }
+            }
+        }
+        for (ShareFetchRequest.ForgottenTopic topic : request.forgottenTopicsData()) {
+            topic.partitions().forEach(partition -> session.forget(new ReplicaId(topic.topicId(), partition)));
+        }
+    }
+
+    private void fetchUnlessThrottled(ShareSession session, List<ShareTarget> targets) {
+        ShareTerms terms = new ShareTerms(
+                new Demand(request.maxRecords(), request.batchSize(), request.shareAcquireMode() == RECORD_LIMIT_MODE),
+                Math.min(request.minBytes(), maxBytes),
+                maxBytes,
+                request.maxWaitMs(),
+                call.context().access());
+        charge(0, throttleTimeMs -> {
+            if (throttleTimeMs > 0) {
+                send(throttleTimeMs);
+            } else {
+                new ShareFetch(call.shares(), session, terms, this).start(targets);
+            }
+        });
+    }
+
+    @Override
+    public void fetched(List<Delivery> deliveries) {
+        TopicTraffic traffic = call.shares().partitions().traffic();
+        long bytes = 0;
+        for (Delivery delivery : deliveries) {
+            if (delivery.isNews() || added.contains(delivery.target().id())) {
+                answer.delivered(delivery);
+            }
+            if (traffic != null && delivery.sizeInBytes() > 0) {
+                traffic.read(delivery.target().name().topic(), delivery.sizeInBytes());
+            }
+            bytes += delivery.sizeInBytes();
+        }
+        charge(bytes, this::send);
+    }
+
+    private void charge(long bytes, IntConsumer throttleTimeMs) {
+        account.ifPresentOrElse(payer -> payer.chargeSent(bytes, throttleTimeMs), () -> throttleTimeMs.accept(0));
+    }
+
+    private void send(int throttleTimeMs) {
+        responder.sendThrottled(
+                answer.response().acquisitionLockTimeoutMs(lockDurationMs).throttleTimeMs(throttleTimeMs),
+                throttleTimeMs);
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+        responder.fail(cause);
+    }
+}

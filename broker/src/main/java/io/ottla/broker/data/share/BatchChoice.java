@@ -1,0 +1,79 @@
+package io.ottla.broker.data.share;
+
+import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.share.flight.Selection;
+import io.ottla.storage.log.BatchWalk;
+import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.segment.AbortedTransaction;
+import io.ottla.storage.segment.BatchOutline;
+import java.util.List;
+import java.util.Optional;
+
+/** Offers a log's batches to a {@link Selection}, as far as the group may read and the response has room. Used once. */
+final class BatchChoice {
+    private final Selection selection;
+    private int bytesLeft;
+    private boolean takesAnySize;
+    private long boundOffset;
+
+    /** The walk ends here, since {@link #aborted} lacks later transactions. */
+    private long horizonOffset = Long.MAX_VALUE;
+
+    private List<AbortedTransaction> aborted = List.of();
+    private BatchOutline firstFound;
+    private BatchOutline firstChosen;
+    private BatchOutline lastChosen;
+
+    /** @param takesAnySize true if the first batch may be larger than {@code maxBytes} */
+    BatchChoice(Selection selection, int maxBytes, boolean takesAnySize) {
+        this.selection = selection;
+        this.bytesLeft = maxBytes;
+        this.takesAnySize = takesAnySize;
+    }
+
+    /** Returns the range of the log that has the chosen records; empty if there are none. */
+    Optional<LogSlice> walk(Partition partition, long startOffset, QueueSettings settings) {
+        boundOffset = partition.bound(settings.isolation());
+        if (settings.isolation() == Isolation.LAST_STABLE) {
+            horizonOffset =
+                    Math.min(boundOffset, startOffset + settings.limits().recordLocksMax());
+            aborted = partition.log().abortedTransactions(startOffset, horizonOffset);
+        }
+        BatchWalk walk = partition.log().walk();
+        walk.from(startOffset, this::offer);
+        if (firstChosen != null) {
+            return Optional.of(walk.slice(firstChosen, lastChosen));
+        }
+        // Offsets without records must be passed even if no batch was offered. They would end each wait at once.
+        long gapEndOffset = firstFound == null ? boundOffset : Math.min(boundOffset, firstFound.baseOffset());
+        selection.offer(startOffset, gapEndOffset - 1, true);
+        return Optional.empty();
+    }
+
+    private boolean offer(BatchOutline batch) {
+        if (firstFound == null) {
+            firstFound = batch;
+        }
+        boolean fits = takesAnySize || batch.sizeInBytes() <= bytesLeft;
+        if (!fits || batch.lastOffset() >= boundOffset || batch.baseOffset() >= horizonOffset) {
+            return false;
+        }
+        takesAnySize = false;
+        bytesLeft -= batch.sizeInBytes();
+        if (selection.offer(batch.baseOffset(), batch.lastOffset(), isAborted(batch))) {
+            firstChosen = firstChosen == null ? batch : firstChosen;
+            lastChosen = batch;
+        }
+        return selection.wantsMore();
+    }
+
+    private boolean isAborted(BatchOutline batch) {
+        for (AbortedTransaction transaction : aborted) {
+            if (batch.isPartOf(transaction)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

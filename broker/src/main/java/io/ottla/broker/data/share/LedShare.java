@@ -1,0 +1,387 @@
+package io.ottla.broker.data.share;
+
+import io.ottla.broker.data.deadletter.DeadLetters;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.share.flight.Acknowledgement;
+import io.ottla.broker.data.share.flight.Demand;
+import io.ottla.broker.data.share.flight.Effects;
+import io.ottla.broker.data.share.flight.RecordState;
+import io.ottla.broker.data.share.flight.Selection;
+import io.ottla.broker.data.share.flight.SharePartition;
+import io.ottla.broker.data.share.state.SharePartitionKey;
+import io.ottla.broker.data.share.state.ShareState;
+import io.ottla.broker.data.share.state.StateAnswer;
+import io.ottla.broker.data.share.state.StateWrite;
+import io.ottla.broker.shard.ShardMessage;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.broker.shard.Timers;
+import io.ottla.broker.text.LogText;
+import io.ottla.controller.decide.ApiError;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.ShareFetchResponse.AcquiredRecords;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drives one {@link SharePartition}: carries out its effects, sets its timer, and wakes the fetches that wait for it.
+ * Owned by the partition's shard.
+ *
+ * <pre>
+ *   LOADING ──state read──► SERVING ──the group's last session ends──► RETIRING ──all is stored──► CLOSED
+ *   any ──new leader epoch, fenced write, pause after a failed read──► CLOSED
+ * </pre>
+ *
+ * <p>A group without members can be given new offsets, or be deleted. Leaders are not told of that. So a share partition
+ * retires with the group's last session, and the next fetch reads the state anew.
+ */
+final class LedShare {
+    private static final Logger LOG = LoggerFactory.getLogger(LedShare.class);
+    private static final int RELOAD_PAUSE_MS = 250;
+
+    /** A fetch waits this long for the dead letters and writes of a retiring share partition. */
+    private static final int RETIRING_MS_MAX = 2_000;
+
+    private enum Stage {
+        LOADING,
+        SERVING,
+        RETIRING,
+        CLOSED
+    }
+
+    /**
+     * What a share partition leaves to the next one on this broker.
+     *
+     * @param changedAtMs no back-off of this leader epoch has begun later. Without this time, each load would start
+     *     them anew, and workers that stay only briefly would never get their records
+     */
+    record Past(QueueFigures figures, int leaderEpoch, long changedAtMs) {}
+
+    private final ShareTable table;
+    private final SharePartitionKey key;
+    private final Partition partition;
+    private final ShareTarget target;
+    private final int leaderEpoch;
+    private final QueueFigures.Counts earlierCounts;
+    private final Set<ShareWait.Watch> watches = new LinkedHashSet<>();
+    private final ShareLoad load;
+    private Stage stage = Stage.LOADING;
+
+    /** Null until the state is read. */
+    private SharePartition<Consumer<ApiError>> records;
+
+    private Optional<ApiError> loadFailure = Optional.empty();
+    private Timers.Timer timer;
+    private long timerMs = SharePartition.NEVER;
+    private long closesAtMs = SharePartition.NEVER;
+    private long changedAtMs;
+    private long deadLetters;
+    private boolean isStored = true;
+    private boolean isSettleDue;
+
+    LedShare(ShareTable table, SharePartitionKey key, Partition partition, Optional<Past> past) {
+        this.table = table;
+        this.key = key;
+        this.partition = partition;
+        this.target = new ShareTarget(key.topicId(), partition.name());
+        this.leaderEpoch = partition.leadership().epoch();
+        this.earlierCounts = past.map(left -> left.figures().counts()).orElse(QueueFigures.Counts.NONE);
+        this.changedAtMs = past.filter(left -> left.leaderEpoch() == leaderEpoch)
+                .map(Past::changedAtMs)
+                .orElse(nowMs());
+        this.load = new ShareLoad(table, this);
+    }
+
+    SharePartitionKey key() {
+        return key;
+    }
+
+    Partition partition() {
+        return partition;
+    }
+
+    ShareTarget target() {
+        return target;
+    }
+
+    int leaderEpoch() {
+        return leaderEpoch;
+    }
+
+    QueueSettings settings() {
+        return table.settingsOf(key.groupId());
+    }
+
+    /** The watches to wake after each change, in the order in which they came. */
+    Set<ShareWait.Watch> watches() {
+        return watches;
+    }
+
+    boolean isLedAs(Partition present) {
+        return present == partition
+                && present.leadership().leads()
+                && present.leadership().epoch() == leaderEpoch;
+    }
+
+    private long nowMs() {
+        return table.turn().steadyMs();
+    }
+
+    // Loading.
+
+    void startLoad() {
+        load.start();
+    }
+
+    /** Goes on from a state, without a write. */
+    void resume(ShareState state) {
+        serve(SharePartition.resume(state, leaderEpoch, settings().limits(), changedAtMs));
+    }
+
+    /** Stores a start offset that this leader has chosen, and delivers from there. */
+    void begin(ShareState state) {
+        serve(SharePartition.begin(
+                state.stateEpoch(), leaderEpoch, state.startOffset(), settings().limits()));
+    }
+
+    private void serve(SharePartition<Consumer<ApiError>> loaded) {
+        records = loaded;
+        records.advanceTo(nowMs());
+        stage = Stage.SERVING;
+        changed();
+    }
+
+    void loadFailed(ApiError error) {
+        // Java clients throw an exception when a fetch has this error, although it passes.
+        loadFailure = Optional.of(error).filter(failure -> failure.code() != ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        closeWithin(RELOAD_PAUSE_MS);
+    }
+
+    Optional<ApiError> loadFailure() {
+        return loadFailure;
+    }
+
+    boolean isServing() {
+        return stage == Stage.SERVING;
+    }
+
+    // Fetching and acknowledging.
+
+    /** The records, with the present settings of the group and the present start of the log. */
+    private SharePartition<Consumer<ApiError>> current() {
+        load.storeStartIfRecordsCame();
+        records.limits(settings().limits());
+        long startOffset = records.startOffset();
+        records.logStartsAt(partition.log().logStartOffset());
+        if (records.startOffset() != startOffset) {
+            changed();
+        }
+        return records;
+    }
+
+    long nextFetchOffset() {
+        return isServing() ? current().nextFetchOffset() : SharePartition.NO_OFFSET;
+    }
+
+    /** True if a fetch would get the log's next records. */
+    boolean canDeliver() {
+        return nextFetchOffset() != SharePartition.NO_OFFSET;
+    }
+
+    /** The offset below which the group may read. */
+    long boundOffset() {
+        return partition.bound(settings().isolation());
+    }
+
+    Selection select(Demand demand) {
+        return records.select(demand);
+    }
+
+    List<AcquiredRecords> acquire(String memberId, Selection selection) {
+        changed();
+        return records.acquire(memberId, selection, nowMs());
+    }
+
+    void acknowledge(String memberId, List<Acknowledgement> ranges, Consumer<ApiError> then) {
+        current().acknowledge(memberId, ranges, then, nowMs());
+        changed();
+    }
+
+    void release(String memberId) {
+        if (isServing()) {
+            current().releaseAll(memberId, outcome -> {}, nowMs());
+            changed();
+        }
+    }
+
+    // Effects.
+
+    /** Settles behind the messages that are waiting, so that their changes share one write. */
+    private void changed() {
+        if (!isSettleDue) {
+            isSettleDue = true;
+            later(this::settle);
+        }
+    }
+
+    private void settle() {
+        isSettleDue = false;
+        Effects<Consumer<ApiError>> effects = records.takeEffects();
+        effects.write().ifPresent(this::write);
+        if (!effects.deadLetters().isEmpty()) {
+            send(effects.deadLetters());
+        }
+        answer(effects.answers());
+        if (stage == Stage.RETIRING && isStored && records.count(RecordState.ARCHIVING) == 0) {
+            close();
+        } else {
+            wakeAt(Math.min(records.nextDeadlineMs(), closesAtMs));
+            wakeWatches();
+        }
+    }
+
+    private void write(StateWrite write) {
+        isStored = false;
+        changedAtMs = nowMs();
+        table.states().write(key, write, answer -> later(() -> written(answer)));
+    }
+
+    private void written(StateAnswer<Void> answer) {
+        ApiError outcome = ShareErrors.of(answer);
+        if (ShareErrors.outdatesLeader(answer)) {
+            LOG.info(
+                    "Share group {} has to load its state of {} again: {}",
+                    LogText.quoted(key.groupId()),
+                    partition,
+                    answer.error());
+            close(outcome);
+        } else {
+            isStored = !answer.isFailure();
+            records.written(outcome.code(), outcome.message(), nowMs());
+            changed();
+        }
+    }
+
+    private void send(List<DeadLetters.Range> letters) {
+        table.letters()
+                .write(
+                        key.groupId(),
+                        partition,
+                        letters,
+                        table.turn(),
+                        (count, turn) -> later(() -> {
+                            deadLetters += count;
+                            records.deadLettersWritten(letters);
+                            changed();
+                        }));
+    }
+
+    private static void answer(List<Effects.Answer<Consumer<ApiError>>> answers) {
+        answers.forEach(answer -> answer.waiter().accept(new ApiError(answer.error(), answer.message())));
+    }
+
+    private void wakeWatches() {
+        List.copyOf(watches).forEach(ShareWait.Watch::look);
+    }
+
+    /** An earlier timer stays: most locks end long before their deadline, and an early look costs little. */
+    private void wakeAt(long deadlineMs) {
+        if (deadlineMs < timerMs) {
+            cancelTimer();
+            timerMs = deadlineMs;
+            timer = table.turn()
+                    .timers()
+                    .at(table.turn().nowMs() + deadlineMs - nowMs(), firedMs -> later(this::timeHasCome));
+        }
+    }
+
+    private void cancelTimer() {
+        timerMs = SharePartition.NEVER;
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+
+    private void timeHasCome() {
+        cancelTimer();
+        if (stage == Stage.LOADING || nowMs() >= closesAtMs) {
+            close();
+        } else {
+            current().advanceTo(nowMs());
+            changed();
+        }
+    }
+
+    /** Runs a step on the shard, unless the share partition has closed by then. For any thread. */
+    void later(Runnable step) {
+        table.shard().sendEvenIfFull(new ShardMessage() {
+            @Override
+            public void deliver(ShardTurn turn) {
+                if (stage != Stage.CLOSED) {
+                    step.run();
+                }
+            }
+
+            @Override
+            public void failed(Throwable cause) {
+                close(ShareErrors.of(ErrorCode.UNKNOWN_SERVER_ERROR));
+            }
+        });
+    }
+
+    // Closing.
+
+    void retire() {
+        if (stage == Stage.LOADING) {
+            close();
+        } else {
+            load.storeStart();
+            stage = Stage.RETIRING;
+            changed();
+        }
+    }
+
+    /** Notes that a fetch wants the share partition. */
+    void noteWanted() {
+        if (stage == Stage.RETIRING) {
+            closeWithin(RETIRING_MS_MAX);
+        }
+    }
+
+    private void closeWithin(int delayMs) {
+        closesAtMs = Math.min(closesAtMs, nowMs() + delayMs);
+        wakeAt(closesAtMs);
+    }
+
+    void close() {
+        close(ShareErrors.of(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+    }
+
+    /** @param error for the acknowledgements that are not stored yet */
+    private void close(ApiError error) {
+        if (stage == Stage.CLOSED) {
+            return;
+        }
+        stage = Stage.CLOSED;
+        cancelTimer();
+        load.cancel();
+        boolean hasPast = records != null || !earlierCounts.equals(QueueFigures.Counts.NONE);
+        table.remove(this, hasPast ? Optional.of(new Past(figures(), leaderEpoch, changedAtMs)) : Optional.empty());
+        if (records != null) {
+            answer(records.close(error.code(), error.message()));
+        }
+        table.shard().sendEvenIfFull(turn -> wakeWatches());
+    }
+
+    QueueFigures figures() {
+        return new QueueFigures(
+                key.groupId(),
+                target,
+                isServing() ? Optional.of(QueueFigures.Open.of(current(), boundOffset())) : Optional.empty(),
+                records == null ? earlierCounts : earlierCounts.plus(QueueFigures.Counts.of(records, deadLetters)));
+    }
+}

@@ -1,0 +1,133 @@
+package io.ottla.broker.data.share;
+
+import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.ProgressWaits;
+import io.ottla.broker.data.share.state.ShareState;
+import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.TimestampSearch;
+import java.time.Duration;
+import java.util.List;
+
+/** Reads the stored state of a share partition. If it has no start offset yet, finds one by {@code share.auto.offset.reset}. */
+final class ShareLoad implements ProgressWaits.Waiter {
+    private static final String BY_DURATION = "by_duration:";
+
+    /**
+     * Kafka shows no offset for a new group on an empty partition. So its start is stored with the first record, when
+     * the group leaves, or after this time.
+     */
+    private static final int UNSTORED_MS_MAX = 30_000;
+
+    private final ShareTable table;
+    private final LedShare share;
+
+    /** The start in an empty partition, until it is stored. Otherwise null. */
+    private ShareState unstored;
+
+    ShareLoad(ShareTable table, LedShare share) {
+        this.table = table;
+        this.share = share;
+    }
+
+    void start() {
+        table.states()
+                .read(
+                        share.key(),
+                        share.leaderEpoch(),
+                        answer -> share.later(() -> {
+                            if (answer.isFailure()) {
+                                share.loadFailed(ShareErrors.of(answer));
+                            } else if (answer.value().startOffset() == ShareStates.UNKNOWN) {
+                                chooseStart(answer.value());
+                            } else {
+                                share.resume(answer.value());
+                            }
+                        }));
+    }
+
+    private void chooseStart(ShareState stored) {
+        String reset = share.settings().offsetReset();
+        if (reset.startsWith(BY_DURATION)) {
+            Duration age = Duration.parse(reset.substring(BY_DURATION.length()));
+            Duration sinceEpoch = Duration.ofMillis(table.turn().nowMs()).minus(age);
+            search(stored, sinceEpoch.isNegative() ? 0 : sinceEpoch.toMillis(), 0);
+        } else {
+            startAt(stored, reset.equals("earliest") ? share.partition().log().logStartOffset() : latest());
+        }
+    }
+
+    private long latest() {
+        return share.partition().bound(Isolation.HIGH_WATERMARK);
+    }
+
+    private void search(ShareState stored, long timestampMs, long fromOffset) {
+        Partition partition = share.partition();
+        share.later(table.partitions()
+                .failures()
+                .guardedRead(
+                        partition,
+                        table.turn(),
+                        () -> stepAfter(
+                                partition.log().search().firstAtOrAfter(timestampMs, fromOffset), stored, timestampMs),
+                        error -> () -> share.loadFailed(ShareErrors.of(error))));
+    }
+
+    private Runnable stepAfter(TimestampSearch result, ShareState stored, long timestampMs) {
+        long latest = latest();
+        return switch (result) {
+            case TimestampSearch.Found found ->
+                () -> startAt(stored, Math.min(found.record().offset(), latest));
+            case TimestampSearch.NothingFound nothing -> () -> startAt(stored, latest);
+            case TimestampSearch.Unfinished unfinished -> () -> search(stored, timestampMs, unfinished.nextOffset());
+        };
+    }
+
+    private void startAt(ShareState stored, long startOffset) {
+        ShareState chosen = new ShareState(stored.stateEpoch(), startOffset, List.of());
+        if (hasRecords()) {
+            share.begin(chosen);
+        } else {
+            unstored = chosen;
+            share.resume(chosen);
+            table.partitions()
+                    .waits()
+                    .park(this, List.of(share.target().name()), table.turn().nowMs() + UNSTORED_MS_MAX, table.turn());
+        }
+    }
+
+    private boolean hasRecords() {
+        return share.partition().log().logEndOffset() > 0;
+    }
+
+    void storeStartIfRecordsCame() {
+        if (hasRecords()) {
+            storeStart();
+        }
+    }
+
+    /** Stores the start offset, if that is still to be done. */
+    void storeStart() {
+        if (unstored != null) {
+            share.begin(unstored);
+            cancel();
+        }
+    }
+
+    void cancel() {
+        unstored = null;
+        table.partitions().waits().release(this);
+    }
+
+    @Override
+    public boolean changed(ShardTurn turn) {
+        storeStartIfRecordsCame();
+        return unstored == null;
+    }
+
+    @Override
+    public void expired(long nowMs) {
+        storeStart();
+    }
+}

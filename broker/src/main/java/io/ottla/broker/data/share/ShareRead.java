@@ -1,0 +1,121 @@
+package io.ottla.broker.data.share;
+
+import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionReader;
+import io.ottla.broker.data.share.flight.Selection;
+import io.ottla.broker.data.share.session.ShareSession;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.LogSlice;
+import io.ottla.wire.api.ErrorCode;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Acquires the records of one partition for a fetch, and finds their batches in the log. Runs on the partition's shard. */
+final class ShareRead implements PartitionReader {
+    /** Clients allow 50 MB, but take a few hundred records. Old records are loaded from the disk by this limit. */
+    private static final int BYTES_MAX = 4 << 20;
+
+    private final ShareTable table;
+    private final LedShare share;
+    private final ShareSession session;
+    private final ShareBudget budget;
+    private final Consumer<Delivery> result;
+    private final Runnable afterDisk;
+    private long askedOffset;
+    private boolean waitsForDisk;
+    private boolean isDone;
+
+    /** @param afterDisk runs after {@code result}, if {@link #start} has returned false */
+    ShareRead(
+            ShareTable table,
+            LedShare share,
+            ShareSession session,
+            ShareBudget budget,
+            Consumer<Delivery> result,
+            Runnable afterDisk) {
+        this.table = table;
+        this.share = share;
+        this.session = session;
+        this.budget = budget;
+        this.result = result;
+        this.afterDisk = afterDisk;
+    }
+
+    /** Returns true if the read is done, and false if it waits for the disk. */
+    boolean start() {
+        askedOffset = share.nextFetchOffset();
+        if (askedOffset < share.boundOffset() && session.isOpen()) {
+            table.partitions()
+                    .read(
+                            share.target().name(),
+                            askedOffset,
+                            Math.min(budget.bytesLeft(), BYTES_MAX),
+                            table.turn(),
+                            this);
+        } else {
+            finish(Delivery.nothing(share.target()));
+        }
+        return isDone;
+    }
+
+    @Override
+    public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
+        if (waitsForDisk && (share.nextFetchOffset() != askedOffset || !session.isOpen())) {
+            start();
+        } else {
+            finish(acquire(partition, startOffset, maxBytes));
+        }
+    }
+
+    private Delivery acquire(Partition partition, long startOffset, int maxBytes) {
+        QueueSettings settings = share.settings();
+        Selection selection = share.select(budget.recordsLeft());
+        BatchChoice choice = new BatchChoice(selection, maxBytes, budget.isUntouched());
+        Optional<LogSlice> slice = choice.walk(partition, startOffset, settings);
+        // Another replica may know how a transaction has ended, where this one has lost its marker.
+        boolean needsOutcomes = settings.isolation() == Isolation.LAST_STABLE
+                && partition.leadership().replicated()
+                && !partition.settings().acceptsLoss();
+        if (slice.isPresent() && needsOutcomes && partition.log().mayLackMarker(startOffset, slice.get())) {
+            slice.get().release();
+            return Delivery.failed(share.target(), ErrorCode.KAFKA_STORAGE_ERROR);
+        }
+        var acquired = share.acquire(session.memberId(), selection);
+        return slice.isEmpty()
+                ? Delivery.nothing(share.target())
+                : new Delivery(share.target(), ShareErrors.NONE, slice.get(), acquired);
+    }
+
+    private void finish(Delivery delivery) {
+        if (isDone) {
+            return;
+        }
+        isDone = true;
+        result.accept(delivery);
+        if (waitsForDisk) {
+            afterDisk.run();
+        }
+    }
+
+    @Override
+    public boolean waitsForLog() {
+        return false;
+    }
+
+    @Override
+    public void failed(ErrorCode error) {
+        finish(Delivery.failed(share.target(), error));
+    }
+
+    @Override
+    public boolean waitsFor(int maxBytes) {
+        waitsForDisk = true;
+        return true;
+    }
+
+    @Override
+    public void passOver(Partition partition) {
+        finish(Delivery.nothing(share.target()));
+    }
+}

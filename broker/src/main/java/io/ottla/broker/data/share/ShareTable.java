@@ -1,0 +1,180 @@
+package io.ottla.broker.data.share;
+
+import io.ottla.broker.data.deadletter.DeadLetters;
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.data.share.flight.Acknowledgement;
+import io.ottla.broker.data.share.session.ShareSession;
+import io.ottla.broker.data.share.state.SharePartitionKey;
+import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.decide.ApiError;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ErrorCode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** The share partitions of one shard, which owns the table. Each is loaded by the first fetch that wants it. */
+public final class ShareTable implements PartitionWatcher {
+    /** The highest number of closed share partitions whose past is remembered. */
+    private static final int IDLE_MAX = 1_000;
+
+    private final PartitionTable partitions;
+    private final ClusterViews views;
+    private final ShareStates states;
+    private final Supplier<DeadLetters> letters;
+    private final QueueSettings.Cache settings = new QueueSettings.Cache();
+    private final Map<String, Map<TopicPartition, LedShare>> byGroup = new LinkedHashMap<>();
+    private final SequencedMap<SharePartitionKey, LedShare.Past> idle = new LinkedHashMap<>();
+    private ShardTurn turn;
+
+    ShareTable(PartitionTable partitions, ClusterViews views, ShareStates states, Supplier<DeadLetters> letters) {
+        this.partitions = partitions;
+        this.views = views;
+        this.states = states;
+        this.letters = letters;
+    }
+
+    /** The first call on the shard. */
+    void begin(ShardTurn shardTurn) {
+        turn = shardTurn;
+        partitions.watch(this, turn);
+    }
+
+    Shard shard() {
+        return partitions.shard();
+    }
+
+    ShardTurn turn() {
+        return turn;
+    }
+
+    PartitionTable partitions() {
+        return partitions;
+    }
+
+    ShareStates states() {
+        return states;
+    }
+
+    DeadLetters letters() {
+        return letters.get();
+    }
+
+    QueueSettings settingsOf(String groupId) {
+        return settings.of(groupId, views.current());
+    }
+
+    public int lockDurationMs(String groupId) {
+        return settingsOf(groupId).limits().lockDurationMs();
+    }
+
+    /** The reason why this broker cannot share a partition, or {@link ErrorCode#NONE}. */
+    ErrorCode refusal(ShareTarget target) {
+        Partition partition = partitions.online(target.name());
+        if (partition != null
+                && partition.isOf(target.topicId())
+                && partition.leadership().leads()) {
+            return ErrorCode.NONE;
+        }
+        return views.current().nameOf(target.topicId()) == null
+                ? ErrorCode.UNKNOWN_TOPIC_ID
+                : ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    }
+
+    /** The share partition of a target without a {@link #refusal}. It may be loading. */
+    LedShare load(String groupId, ShareTarget target) {
+        Map<TopicPartition, LedShare> ofGroup = byGroup.computeIfAbsent(groupId, any -> new LinkedHashMap<>());
+        LedShare share = ofGroup.get(target.name());
+        if (share == null) {
+            SharePartitionKey key = new SharePartitionKey(
+                    groupId, target.topicId(), target.name().partition());
+            share = new LedShare(this, key, partitions.online(target.name()), Optional.ofNullable(idle.remove(key)));
+            ofGroup.put(target.name(), share);
+            share.startLoad();
+        }
+        share.noteWanted();
+        return share;
+    }
+
+    /** Applies a member's acknowledgements, all or none. Calls {@code then} on this shard, when they are stored or refused. */
+    public void acknowledge(
+            ShareSession member, ShareTarget target, List<Acknowledgement> ranges, Consumer<ApiError> then) {
+        ErrorCode refusal = refusal(target);
+        LedShare share = sharesOf(member.groupId()).get(target.name());
+        if (refusal != ErrorCode.NONE) {
+            then.accept(ShareErrors.of(refusal));
+        } else if (share == null || !share.isServing()) {
+            then.accept(ShareErrors.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
+        } else {
+            share.acknowledge(member.memberId(), ranges, then);
+        }
+    }
+
+    /** Releases the records of a session that has ended. */
+    void release(ShareSession ended, boolean wasLast) {
+        for (LedShare share : List.copyOf(sharesOf(ended.groupId()).values())) {
+            share.release(ended.memberId());
+            if (wasLast) {
+                share.retire();
+            }
+        }
+    }
+
+    private Map<TopicPartition, LedShare> sharesOf(String groupId) {
+        return byGroup.getOrDefault(groupId, Map.of());
+    }
+
+    /** Called by a share partition that closes. */
+    void remove(LedShare share, Optional<LedShare.Past> past) {
+        String groupId = share.key().groupId();
+        sharesOf(groupId).remove(share.target().name());
+        byGroup.remove(groupId, Map.of());
+        past.ifPresent(left -> idle.put(share.key(), left));
+        if (idle.size() > IDLE_MAX) {
+            idle.pollFirstEntry();
+        }
+    }
+
+    List<QueueFigures> figures() {
+        idle.values().removeIf(past -> refusal(past.figures().partition()) == ErrorCode.UNKNOWN_TOPIC_ID);
+        List<QueueFigures> all = new ArrayList<>();
+        idle.values().forEach(past -> all.add(past.figures()));
+        byGroup.values().forEach(shares -> shares.values().forEach(share -> all.add(share.figures())));
+        return all;
+    }
+
+    @Override
+    public boolean watches(String topic) {
+        return !byGroup.isEmpty();
+    }
+
+    @Override
+    public void led(Partition partition, ShardTurn now) {
+        close(partition.name(), share -> !share.isLedAs(partition));
+    }
+
+    @Override
+    public void gone(TopicPartition name) {
+        close(name, share -> true);
+    }
+
+    private void close(TopicPartition name, Predicate<LedShare> isOutdated) {
+        for (Map<TopicPartition, LedShare> ofGroup : List.copyOf(byGroup.values())) {
+            LedShare share = ofGroup.get(name);
+            if (share != null && isOutdated.test(share)) {
+                share.close();
+            }
+        }
+    }
+}

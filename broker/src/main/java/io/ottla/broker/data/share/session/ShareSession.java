@@ -1,0 +1,79 @@
+package io.ottla.broker.data.share.session;
+
+import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.broker.net.ConnectionInfo;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/** The session of one member. Owned by the shard of its {@link ShareSessions}; any thread may read its ids and {@link #isOpen}. */
+public final class ShareSession {
+    /** The epoch of the request that opens a session. */
+    public static final int FIRST_EPOCH = 0;
+
+    /** The epoch of the request that ends a session. */
+    public static final int FINAL_EPOCH = -1;
+
+    private final String groupId;
+    private final String memberId;
+    private final ConnectionInfo connection;
+    private final LinkedHashSet<ReplicaId> partitions = new LinkedHashSet<>();
+    private int nextEpoch = 1;
+    private volatile boolean isOpen = true;
+
+    ShareSession(String groupId, String memberId, ConnectionInfo connection) {
+        this.groupId = groupId;
+        this.memberId = memberId;
+        this.connection = connection;
+    }
+
+    public String groupId() {
+        return groupId;
+    }
+
+    public String memberId() {
+        return memberId;
+    }
+
+    ConnectionInfo connection() {
+        return connection;
+    }
+
+    /**
+     * Tells if the member may acquire records. A session closes before the shards are told to release its records. So
+     * a shard that finds it open will also release what it acquires now.
+     */
+    public boolean isOpen() {
+        return isOpen;
+    }
+
+    void close() {
+        isOpen = false;
+    }
+
+    /** Counts a request. Returns false if it does not have the next epoch. */
+    public boolean advance(int epoch) {
+        if (epoch != nextEpoch) {
+            return false;
+        }
+        nextEpoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
+        return true;
+    }
+
+    /** Returns false if the session has the partition already. */
+    public boolean add(ReplicaId partition) {
+        return partitions.add(partition);
+    }
+
+    public void forget(ReplicaId partition) {
+        partitions.remove(partition);
+    }
+
+    /** Returns the partitions. Each call puts another one first, so that a busy partition starves no other. */
+    public List<ReplicaId> inTurn() {
+        List<ReplicaId> order = List.copyOf(partitions);
+        if (order.size() > 1) {
+            partitions.addLast(order.getFirst());
+        }
+        return order;
+    }
+}
