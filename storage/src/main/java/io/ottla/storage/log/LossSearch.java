@@ -128,8 +128,12 @@ final class LossSearch {
         if (listed.containsKey(next.baseOffset())) {
             return segment.sizeBytes() < listed.getOrDefault(segment.baseOffset(), 0);
         }
-        return !request.config().cleanup().compacts()
-                && request.checkpoint().cleanedOffset().isEmpty();
+        OptionalLong cleanedOffset = request.checkpoint().cleanedOffset();
+        if (!request.config().cleanup().compacts() && cleanedOffset.isEmpty()) {
+            return true;
+        }
+        // The gap may also be a copy of one that the leader's compaction has made. That leader then has the rest.
+        return !keptAllWrites() && cleanedOffset.orElse(0) <= endOffset;
     }
 
     Map<Long, Integer> abortedChecksums() {
