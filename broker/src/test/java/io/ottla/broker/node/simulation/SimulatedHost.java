@@ -4,9 +4,9 @@ import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** The computer of one node: its disk, its ports, and at times a process. */
 final class SimulatedHost {
@@ -19,7 +19,10 @@ final class SimulatedHost {
     final SimulatedPort brokerPort;
     final SimulatedPort quorumPort;
     private final SimulatedCluster cluster;
-    private final Set<Path> failedDirs = new TreeSet<>();
+
+    /** In the order of their failures. */
+    private final Set<Path> failedDirs = new LinkedHashSet<>();
+
     private SimulatedDisk disk;
     private Optional<SimulatedProcess> process = Optional.empty();
 
