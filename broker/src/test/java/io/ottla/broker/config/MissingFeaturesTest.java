@@ -22,6 +22,8 @@ class MissingFeaturesTest {
         "group.share.assignors, a.B",
         "group.share.persister.class.name, a.B",
         "group.share.dlq.manager.class.name, a.B",
+        "group.streams.assignors, a.B",
+        "group.streams.topology.description.plugin.class, a.B",
         "security.providers, a.B"
     })
     void theStartGoesOnWithAWarning(String key, String value) {

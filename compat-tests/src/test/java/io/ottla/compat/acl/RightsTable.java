@@ -12,7 +12,12 @@ final class RightsTable {
     private RightsTable() {}
 
     static List<Row> rows() {
-        return Stream.of(RecordRights.rows(), GroupRights.rows(), AdminRights.rows(), NodeRights.rows())
+        return Stream.of(
+                        RecordRights.rows(),
+                        GroupRights.rows(),
+                        StreamsRights.rows(),
+                        AdminRights.rows(),
+                        NodeRights.rows())
                 .flatMap(List::stream)
                 .toList();
     }

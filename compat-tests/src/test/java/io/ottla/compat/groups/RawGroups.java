@@ -26,7 +26,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 
 /** Sends group requests on a raw connection, without the retries of a client. */
-final class RawGroups implements AutoCloseable {
+public final class RawGroups implements AutoCloseable {
     /** A member of a group. In classic groups, {@code epoch} is the generation. */
     record RawMember(String group, String id, int epoch) {}
 
@@ -38,14 +38,14 @@ final class RawGroups implements AutoCloseable {
 
     private final RawConnection connection;
 
-    RawGroups(Target target) throws IOException {
+    public RawGroups(Target target) throws IOException {
         connection = new RawConnection(target);
     }
 
     /**
      * Waits for the coordinator. The first FindCoordinator request makes the broker create {@code __consumer_offsets}.
      */
-    void awaitCoordinator() {
+    public void awaitCoordinator() {
         FindCoordinatorRequestData find = new FindCoordinatorRequestData().setCoordinatorKeys(List.of("any"));
         HeartbeatRequestData heartbeat = new HeartbeatRequestData().setGroupId("any");
         Await.until(
@@ -55,7 +55,7 @@ final class RawGroups implements AutoCloseable {
                         && Answer.of(ask(ApiKeys.HEARTBEAT, 0, heartbeat)) == Errors.UNKNOWN_MEMBER_ID);
     }
 
-    ApiMessage ask(ApiKeys api, int version, ApiMessage request) {
+    public ApiMessage ask(ApiKeys api, int version, ApiMessage request) {
         try {
             connection.sendFrame(Requests.frame(api, version, request));
             ByteBuffer response = connection

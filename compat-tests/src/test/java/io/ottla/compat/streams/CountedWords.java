@@ -25,7 +25,7 @@ public final class CountedWords {
     /** The partitions of the topics {@code lines} and {@code counts}. */
     public static final int PARTITIONS = 2;
 
-    private static final List<String> WORDS =
+    static final List<String> WORDS =
             List.of("otter", "river", "stone", "reed", "fish", "moon", "bank", "rain", "heron", "willow");
 
     private final String bootstrap;

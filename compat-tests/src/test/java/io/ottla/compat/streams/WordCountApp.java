@@ -5,9 +5,10 @@ import io.ottla.compat.process.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Runs {@link WordCountMain} in a process that can be killed, and started again with its state on the disk. */
+/** Runs a Streams application in a process that can be killed, and started again with its state on the disk. */
 final class WordCountApp implements AutoCloseable {
     private final Target target;
     private final Path folder;
@@ -18,8 +19,19 @@ final class WordCountApp implements AutoCloseable {
         this.folder = folder;
     }
 
+    /** Starts {@link WordCountMain}, in a classic group. */
     void start() throws IOException {
-        List<String> command = List.of(
+        start(
+                WordCountMain.class,
+                "num.stream.threads=2",
+                "replication.factor=1",
+                "consumer.session.timeout.ms=2000",
+                "consumer.heartbeat.interval.ms=300");
+    }
+
+    /** @param settings as {@code key=value}; they override the usual ones */
+    void start(Class<?> main, String... settings) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
                 Installation.java().toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
@@ -27,20 +39,17 @@ final class WordCountApp implements AutoCloseable {
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path"),
-                WordCountMain.class.getName(),
+                main.getName(),
                 "application.id=word-count",
                 "bootstrap.servers=" + target.bootstrap(),
                 "state.dir=" + folder.resolve("state"),
                 "processing.guarantee=exactly_once_v2",
-                "num.stream.threads=2",
                 "statestore.cache.max.bytes=0",
                 "commit.interval.ms=100",
-                "replication.factor=1",
                 "auto.offset.reset=earliest",
-                "consumer.session.timeout.ms=2000",
-                "consumer.heartbeat.interval.ms=300",
                 "consumer.metadata.max.age.ms=2000",
-                "reconnect.backoff.max.ms=200");
+                "reconnect.backoff.max.ms=200"));
+        command.addAll(List.of(settings));
         process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(

@@ -25,6 +25,7 @@
  * ProducerPerformance                           ProducerPerformanceTest
  * ReassignPartitionsCommand                     disk.ReassignedReplicaTest
  * ReplicaVerificationTool                       ReplicaVerificationTest
+ * StreamsGroupCommand                           StreamsGroupCommandTest
  * StreamsResetter                               StreamsResetterTest
  * TopicCommand                                  TopicCommandTest
  * TransactionalMessageCopier                    transactions.MessageCopierTest
@@ -34,7 +35,6 @@
  * without a test, since Ottla lacks the feature:
  * ConsoleShareConsumer, ShareConsumerPerformance, ShareGroupCommand,
  *   VerifiableShareConsumer                                               share groups
- * StreamsGroupCommand                                                     streams groups
  *
  * without a test, since they need no broker: ConnectPluginPath, JmxTool, OAuthCompatibilityTool,
  *   StorageTool, TestRaftServer, KafkaConfig, KafkaDockerWrapper, Kafka

@@ -40,6 +40,8 @@ final class GroupListing {
     private static Set<String> lowerCase(List<String> filter) {
         return filter.stream()
                 .map(entry -> entry.toLowerCase(Locale.ROOT).trim())
+                // Kafka knows the state NotReady of streams groups under this name in filters.
+                .map(entry -> entry.equals("not_ready") ? "notready" : entry)
                 .collect(Collectors.toUnmodifiableSet());
     }
 }

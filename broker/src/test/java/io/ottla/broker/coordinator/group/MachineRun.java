@@ -13,6 +13,7 @@ import io.ottla.broker.coordinator.runtime.TimerCommand;
 import io.ottla.broker.coordinator.runtime.Wake;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ImageBuilder;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.OffsetAndEpoch;
@@ -20,6 +21,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.TxnOffsetCommitRequest;
+import io.ottla.wire.record.metadata.ConfigRecord;
 import io.ottla.wire.record.metadata.PartitionRecord;
 import io.ottla.wire.record.metadata.RemoveTopicRecord;
 import io.ottla.wire.record.metadata.TopicRecord;
@@ -159,6 +161,13 @@ final class MachineRun {
         return answers.isEmpty() ? "waits" : answers.getFirst();
     }
 
+    /** Sends a command that is answered at once, and returns its response or the name of an error. */
+    Object ask(GroupCommand command) {
+        List<Object> answers = new ArrayList<>();
+        carryOut(machine.decide(command, nowMs), answers::add);
+        return answers.getFirst();
+    }
+
     /** Reports the result of an effect. */
     void report(GroupCommand result) {
         carryOut(machine.decide(result, nowMs), answer -> {});
@@ -239,6 +248,15 @@ final class MachineRun {
                     .isr(List.of(1))
                     .leader(1));
         }
+        tell();
+    }
+
+    void configureGroup(String groupId, String key, String value) {
+        images.apply(new ConfigRecord()
+                .resourceType(ConfigResource.Type.GROUP.id())
+                .resourceName(groupId)
+                .name(key)
+                .value(value));
         tell();
     }
 

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  */
 public final class TopicPlanner {
     /** Bounds the memory of a group, since many subtopologies may name the same large topic. */
-    private static final int TASKS_MAX = 100_000;
+    private static final int TASKS_MAX = 50_000;
 
     private final Topology topology;
     private final TopicsView topics;
