@@ -23,7 +23,7 @@ import java.util.function.BiPredicate;
 public record Reconciliation(int targetEpoch, Tasks target, BiPredicate<Task, TaskRole> isFree) {
     /** @param reported the tasks that the member says it has; empty if its heartbeat does not say */
     public HeldTasks next(HeldTasks held, Optional<Tasks> reported) {
-        if (held.hasReached(targetEpoch) || mayStillHave(held.revoking(), reported)) {
+        if (held.hasReached(targetEpoch) || mayStillHave(held.revoking(), held.assigned(), reported)) {
             return held;
         }
         SortedMap<Task, TaskRole> kept = new TreeMap<>();
@@ -43,7 +43,7 @@ public record Reconciliation(int targetEpoch, Tasks target, BiPredicate<Task, Ta
             }
         });
         Tasks revoking = new Tasks(lost);
-        if (mayStillHave(revoking, reported)) {
+        if (mayStillHave(revoking, new Tasks(kept), reported)) {
             int epoch = held.mustRevoke() ? Math.min(held.epoch() + 1, targetEpoch) : held.epoch();
             return step(held, epoch, new Tasks(kept), revoking);
         }
@@ -55,8 +55,10 @@ public record Reconciliation(int targetEpoch, Tasks target, BiPredicate<Task, Ta
         return step(held, targetEpoch, new Tasks(kept), Tasks.NONE);
     }
 
-    private static boolean mayStillHave(Tasks tasks, Optional<Tasks> reported) {
-        return !tasks.isEmpty() && reported.map(tasks::hasAnyOf).orElse(true);
+    /** A revoked task counts in any role but the one that the member keeps, since it may have missed a change of role. */
+    private static boolean mayStillHave(Tasks revoked, Tasks kept, Optional<Tasks> reported) {
+        return reported.orElse(revoked).roles().entrySet().stream()
+                .anyMatch(each -> revoked.has(each.getKey()) && !kept.has(each.getKey(), each.getValue()));
     }
 
     private HeldTasks step(HeldTasks held, int epoch, Tasks assigned, Tasks revoking) {

@@ -68,11 +68,6 @@ public record Tasks(SortedMap<Task, TaskRole> roles) {
         return roles.get(task) == role;
     }
 
-    /** Tells if one of the others is here in the same role. */
-    boolean hasAnyOf(Tasks others) {
-        return others.roles.entrySet().stream().anyMatch(each -> has(each.getKey(), each.getValue()));
-    }
-
     /** Tells if each of the others is here, in the same role or as an active task. */
     public boolean covers(Tasks others) {
         return others.roles.entrySet().stream()
