@@ -25,6 +25,7 @@ class PureCoresTest {
                     "io.ottla.controller..",
                     "io.ottla.broker.coordinator..",
                     "io.ottla.broker.data.replica..",
+                    "io.ottla.broker.data.share.flight..",
                     "io.ottla.broker.dispatch.quota..",
                     "io.ottla.broker.data.wait..",
                     "io.ottla.broker.data.fetchsession..")

@@ -7,7 +7,9 @@ import io.ottla.storage.Invariant;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ShareFetchResponse.AcquiredRecords;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One partition as one share group consumes it, during one leader epoch. {@link RecordState} lists the transitions. It
@@ -30,7 +32,7 @@ public final class SharePartition<W> {
 
     private final Window window;
     private final StateWrites<W> writes;
-    private final long[] totals = new long[DeliveryResult.values().length];
+    private final Map<DeliveryResult, Long> totals = new EnumMap<>(DeliveryResult.class);
     private ShareLimits limits;
     private long logStartOffset;
 
@@ -298,7 +300,7 @@ public final class SharePartition<W> {
 
     /** The number of deliveries with this result since the share partition was loaded. */
     public long total(DeliveryResult result) {
-        return totals[result.ordinal()];
+        return totals.getOrDefault(result, 0L);
     }
 
     /** Counts a failed attempt, and returns the next state of its records. */
@@ -333,7 +335,7 @@ public final class SharePartition<W> {
     }
 
     private Span counted(DeliveryResult result, Span span) {
-        totals[result.ordinal()] += span.size();
+        totals.merge(result, span.size(), Long::sum);
         return span;
     }
 

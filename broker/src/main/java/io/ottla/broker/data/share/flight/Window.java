@@ -3,6 +3,7 @@ package io.ottla.broker.data.share.flight;
 import io.ottla.storage.Invariant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -22,7 +23,7 @@ final class Window {
     private final NavigableMap<Long, Span> spans = new TreeMap<>();
     private final NavigableMap<Long, Span> available = new TreeMap<>();
     private final NavigableSet<Span> held = new TreeSet<>(BY_END_OF_HOLD);
-    private final long[] counts = new long[RecordState.values().length];
+    private final Map<RecordState, Long> counts = new EnumMap<>(RecordState.class);
 
     private long startOffset;
 
@@ -50,7 +51,7 @@ final class Window {
     }
 
     long count(RecordState state) {
-        return counts[state.ordinal()];
+        return counts.getOrDefault(state, 0L);
     }
 
     long finishedCount() {
@@ -139,7 +140,7 @@ final class Window {
 
     private void add(Span span) {
         spans.put(span.lastOffset(), span);
-        counts[span.state().ordinal()] += span.size();
+        counts.merge(span.state(), span.size(), Long::sum);
         if (span.state() == RecordState.AVAILABLE) {
             available.put(span.lastOffset(), span);
         } else if (span.hold() != null) {
@@ -149,7 +150,7 @@ final class Window {
 
     private void remove(Span span) {
         spans.remove(span.lastOffset());
-        counts[span.state().ordinal()] -= span.size();
+        counts.merge(span.state(), -span.size(), Long::sum);
         if (span.state() == RecordState.AVAILABLE) {
             available.remove(span.lastOffset());
         } else if (span.hold() != null) {
