@@ -35,7 +35,8 @@ final class ClusterChecks {
     }
 
     void changed(PartitionId id, PartitionRegistration now) {
-        if (id.topic().equals(KeyedWriter.TOPIC)) {
+        // Brokers remove records from these topics, so their clients check them.
+        if (id.topic().equals(KeyedWriter.TOPIC) || id.topic().equals(SimulatedQueue.STATES)) {
             return;
         }
         if (!committed.containsKey(id)) {

@@ -23,7 +23,15 @@ final class ClusterFaults {
     private final DiskFaults disks;
     private final List<Runnable> faults = new ArrayList<>();
 
-    ClusterFaults(SimulatedCluster cluster) {
+    /** The worst that the faults may do. */
+    enum Severity {
+        /** All committed records survive. */
+        DISRUPTIVE,
+        /** Committed records and whole topics may be destroyed. */
+        DESTRUCTIVE
+    }
+
+    ClusterFaults(SimulatedCluster cluster, Severity severity) {
         this.cluster = cluster;
         this.network = cluster.network();
         this.random = cluster.random();
@@ -34,8 +42,11 @@ final class ClusterFaults {
         faults.addAll(Collections.nCopies(8, () -> cluster.hosts().forEach(SimulatedHost::start)));
         faults.add(() -> cluster.anyOf(cluster.hosts()).disk().limitSpace(Long.MAX_VALUE));
         addFaultsOfProcesses();
-        addFaultsOfDisks();
-        addFaultsOfTheCluster();
+        if (severity == Severity.DESTRUCTIVE || cluster.plan().has(ClusterPlan.Trait.FLUSHES)) {
+            addPowerFailures();
+        }
+        addFaultsOfDisks(severity);
+        addFaultsOfTheCluster(severity);
     }
 
     private void addFaultsOfProcesses() {
@@ -45,6 +56,9 @@ final class ClusterFaults {
         onNode(1, "a pause", node -> node.pause(random.nextInt(PAUSE_MAX_MS)));
         onNode(1, "slow metadata", node -> node.threads().slowMetadata(random.nextInt(PAUSE_MAX_MS)));
         onNode(1, "a set clock", node -> node.setClockBack(random.nextInt(-CLOCK_MAX_MS, CLOCK_MAX_MS)));
+    }
+
+    private void addPowerFailures() {
         onNode(1, "a power failure", node -> end(node.host, SimulatedHost::losePower));
         add(
                 1,
@@ -53,7 +67,7 @@ final class ClusterFaults {
                         .forEach(host -> end(host, SimulatedHost::losePower)));
     }
 
-    private void addFaultsOfDisks() {
+    private void addFaultsOfDisks(Severity severity) {
         onNode(1, "a slow disk", node -> node.threads().slowDisk(random.nextInt(PAUSE_MAX_MS)));
         onNode(1, "a hanging shard", node -> node.threads().hangShard(random.nextInt(PAUSE_MAX_MS)));
         onNode(
@@ -66,26 +80,32 @@ final class ClusterFaults {
             moveReplicas(node);
             failDir(node);
         });
-        add(2, () -> disks.backUp(cluster.anyOf(cluster.hosts())));
-        add(
-                6,
-                () -> end(cluster.anyOf(cluster.hosts()), host -> {
-                    host.kill();
-                    disks.strike(host);
-                }));
+        if (severity == Severity.DESTRUCTIVE) {
+            add(2, () -> disks.backUp(cluster.anyOf(cluster.hosts())));
+            add(
+                    6,
+                    () -> end(cluster.anyOf(cluster.hosts()), host -> {
+                        host.kill();
+                        disks.strike(host);
+                    }));
+        }
     }
 
-    private void addFaultsOfTheCluster() {
+    private void addFaultsOfTheCluster(Severity severity) {
         add(1, () -> network.cut(cluster.anyOf(addressesOfNodes()), cluster.anyOf(addressesOfNodes())));
         onNode(1, "isolation", node -> isolate(random.nextBoolean() ? List.of(node.id) : List.of(node.id, -node.id)));
         // The controller goes on deciding until it notices.
         add(2, () -> cluster.operator().activeController().ifPresent(node -> isolate(List.of(-node.id))));
-        add(1, this::createAgain);
+        if (severity == Severity.DESTRUCTIVE) {
+            add(1, this::createAgain);
+        }
         onPartition(2, elections::elect);
         onPartition(2, elections::electForAMoment);
         onPartition(1, elections::reassign);
         onPartition(1, this::failAtOnce);
-        add(1, () -> elections.electByHand(cluster.hosts()));
+        if (severity == Severity.DESTRUCTIVE) {
+            add(1, () -> elections.electByHand(cluster.hosts()));
+        }
     }
 
     /** Each run has only some kinds of faults. With all at once, the cluster would hardly ever work. */

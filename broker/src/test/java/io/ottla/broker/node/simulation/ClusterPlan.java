@@ -123,6 +123,8 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits) {
                 "replica.fetch.max.bytes=1000",
                 "offsets.topic.num.partitions=1",
                 "transaction.state.log.num.partitions=1",
+                "share.coordinator.state.topic.num.partitions=2",
+                "group.share.min.record.lock.duration.ms=1000",
                 pace.settings);
         return READ.computeIfAbsent(text, ClusterPlan::read);
     }

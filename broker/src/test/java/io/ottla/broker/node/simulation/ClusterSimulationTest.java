@@ -39,7 +39,7 @@ class ClusterSimulationTest {
     }
 
     private static void storm(SimulatedCluster cluster) {
-        ClusterFaults faults = new ClusterFaults(cluster);
+        ClusterFaults faults = new ClusterFaults(cluster, ClusterFaults.Severity.DESTRUCTIVE);
         for (int step = 0; step < STORM_STEPS; step++) {
             faults.strike();
             cluster.step();

@@ -78,7 +78,10 @@ record Operator(SimulatedCluster cluster) {
     }
 
     void configure(String topic, String key, String value) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        configure(new ConfigResource(ConfigResource.Type.TOPIC, topic), key, value);
+    }
+
+    void configure(ConfigResource resource, String key, String value) {
         submit(new IncrementalAlterConfigs(
                 Map.of(resource, Map.of(key, new IncrementalAlterConfigs.Set(value))), false));
     }

@@ -17,6 +17,10 @@ enum Pace {
             log.flush.offset.checkpoint.interval.ms=1300
             request.timeout.ms=400
             offsets.commit.timeout.ms=400
+            share.coordinator.write.timeout.ms=400
+            share.coordinator.snapshot.update.records.per.snapshot=10
+            share.coordinator.cold.partition.snapshot.interval.ms=700
+            share.coordinator.state.topic.prune.interval.ms=500
             transaction.abort.timed.out.transaction.cleanup.interval.ms=100
             metadata.log.max.record.bytes.between.snapshots=6000
             ottla.scrub.interval.ms=1500

@@ -130,7 +130,7 @@ final class ReceivedRequests {
             boolean isLate =
                     response instanceof FetchResponse && process.random().nextInt(4) == 0;
             loop.after(isLate ? process.random().nextInt(SENDING_MAX_MS) : 0, () -> {
-                boolean isWhole = !(response instanceof FetchResponse fetched) || SentRecords.read(fetched);
+                boolean isWhole = SentRecords.read(response);
                 end(isWhole ? () -> request.answered().accept(response) : request.broken());
             });
         }

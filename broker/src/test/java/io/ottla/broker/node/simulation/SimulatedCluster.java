@@ -48,7 +48,8 @@ final class SimulatedCluster implements AutoCloseable {
         }
     }
 
-    private List<PartitionId> create(String topic, int partitions) {
+    /** Creates a topic unless it exists, and returns its partitions. */
+    List<PartitionId> create(String topic, int partitions) {
         runUntil(topic + " exists", FOUNDING_MAX_MS, () -> {
             operator.createTopic(topic, partitions);
             network.advance(20);

@@ -54,17 +54,26 @@ final class SimulatedListener implements Server {
         process.wake();
     }
 
+    /** Tells the node that a client has closed its connection. */
+    void disconnect(Object connection) {
+        loop.execute(() -> infoOf(connection).attachments().closed());
+        process.wake();
+    }
+
+    private ConnectionInfo infoOf(Object connection) {
+        return connections.computeIfAbsent(
+                connection,
+                any -> new ConnectionInfo(connections.size(), bound.getFirst().name(), ANYWHERE, ANYWHERE));
+    }
+
     @SuppressWarnings("unchecked")
     private void handle(SentRequest request, Responder<ApiMessage> responder) {
         if (refusal.isPresent()) {
             responder.closeConnection(refusal.get());
             return;
         }
-        ConnectionInfo connection = connections.computeIfAbsent(
-                request.connection(),
-                any -> new ConnectionInfo(connections.size(), bound.getFirst().name(), ANYWHERE, ANYWHERE));
         RequestContext context = new RequestContext(
-                connection,
+                infoOf(request.connection()),
                 Principal.ANONYMOUS,
                 (short) request.version(),
                 1,

@@ -1,0 +1,96 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.controller.image.ConfigResource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A share group with dead letters. It consumes the cluster's transactions if there are any, or else its plain topic. */
+final class SimulatedQueue {
+    static final String GROUP = "workers";
+    static final String STATES = "__share_group_state";
+
+    private static final String DEAD_LETTERS = "dlq.workers";
+    private static final int WORKERS_PER_PARTITION = 3;
+    private static final int PATIENCE_MS = 60_000;
+
+    private final SimulatedCluster cluster;
+    private final List<PartitionId> sources;
+    private final PartitionId letters;
+    private final QueueHistory history;
+    private final QueueMember member;
+    private final List<QueueWorker> workers = new ArrayList<>();
+
+    SimulatedQueue(SimulatedCluster cluster) {
+        int attempts = cluster.random().nextInt(2, 6);
+        this.cluster = cluster;
+        this.sources =
+                cluster.create(cluster.plan().has(ClusterPlan.Trait.COORDINATORS) ? "ledger" : ClusterClients.PLAIN, 2);
+        this.letters = cluster.create(DEAD_LETTERS, 1).getFirst();
+        this.history = new QueueHistory(cluster, attempts);
+        this.member =
+                new QueueMember(cluster, cluster.create("__consumer_offsets", 1).getFirst(), sources);
+        cluster.create(STATES, 2);
+        configure(
+                new ConfigResource(ConfigResource.Type.TOPIC, DEAD_LETTERS),
+                Map.of("errors.deadletterqueue.group.enable", "true"));
+        configure(
+                new ConfigResource(ConfigResource.Type.GROUP, GROUP),
+                Map.of(
+                        "share.auto.offset.reset",
+                        "earliest",
+                        "share.isolation.level",
+                        "read_committed",
+                        "share.record.lock.duration.ms",
+                        "1000",
+                        "share.partition.max.record.locks",
+                        "100",
+                        "share.delivery.count.limit",
+                        String.valueOf(attempts),
+                        "ottla.share.retry.backoff.ms",
+                        cluster.anyOf(List.of("0", "10")),
+                        "errors.deadletterqueue.topic.name",
+                        DEAD_LETTERS,
+                        "errors.deadletterqueue.copy.record.enable",
+                        cluster.anyOf(List.of("true", "false"))));
+        for (int index = 0; index < WORKERS_PER_PARTITION; index++) {
+            sources.forEach(source -> workers.add(new QueueWorker(cluster, source, sources, history)));
+        }
+    }
+
+    private void configure(ConfigResource resource, Map<String, String> values) {
+        new TreeMap<>(values).forEach((key, value) -> cluster.operator().configure(resource, key, value));
+        cluster.runUntil(
+                "all nodes know the settings of " + resource,
+                PATIENCE_MS,
+                () -> cluster.running().stream()
+                        .allMatch(node ->
+                                node.image().configs().of(resource).entrySet().containsAll(values.entrySet())));
+    }
+
+    void step() {
+        if (member.isAssigned()) {
+            workers.forEach(SimulatedClient::step);
+        } else {
+            member.step();
+        }
+    }
+
+    /** Works until the group's stored offsets have reached the ends of the logs. Called when the producers have stopped. */
+    void drainAndCheck() {
+        long endMs = cluster.network().nowMs() + PATIENCE_MS;
+        workers.forEach(QueueWorker::stopCrashing);
+        while (!member.hasSeenTheEnd()) {
+            if (cluster.network().nowMs() > endMs) {
+                throw new AssertionError("the queue is stuck at " + member.startOffsets()
+                        + cluster.checks().describe());
+            }
+            cluster.hosts().forEach(SimulatedHost::start);
+            step();
+            member.step();
+            cluster.step();
+        }
+        sources.forEach(source -> history.check(source, letters));
+    }
+}
