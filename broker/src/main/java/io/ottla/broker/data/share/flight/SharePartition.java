@@ -117,17 +117,6 @@ public final class SharePartition<W> {
         return acquired;
     }
 
-    /** Undoes an acquisition whose answer was never sent. It does not count as an attempt. */
-    public void giveBack(String memberId, List<AcquiredRecords> unsent) {
-        for (AcquiredRecords range : unsent) {
-            for (Span span : window.between(range.firstOffset(), range.lastOffset())) {
-                if (span.isLockedBy(memberId) && span.deliveryCount() == range.deliveryCount()) {
-                    window.put(span.as(RecordState.AVAILABLE).withDeliveryCount(span.deliveryCount() - 1));
-                }
-            }
-        }
-    }
-
     /**
      * Applies all of a member's acknowledgements, or refuses all. Offsets below the start offset or the log's start are
      * ignored. Refusals and mere renewals are answered at once, anything else after the next write.
@@ -276,11 +265,6 @@ public final class SharePartition<W> {
     /** Ends the share partition. Returns the answers that are due, and the error for all that wait for a write. */
     public List<Effects.Answer<W>> close(ErrorCode error, String message) {
         return writes.close(error, message);
-    }
-
-    /** Tells if the stored state says all there is, so that the share partition can be dropped and loaded again. */
-    public boolean isAtRest() {
-        return writes.isIdle() && window.nextDeadlineMs() == NEVER && window.count(RecordState.ARCHIVING) == 0;
     }
 
     /** The offset of the first unfinished record. */

@@ -83,10 +83,6 @@ final class StateWrites<W> {
         return isStalled;
     }
 
-    boolean isIdle() {
-        return sent == null && next == null;
-    }
-
     long nextDeadlineMs() {
         return retryAtMs;
     }

@@ -38,13 +38,6 @@ class AcquisitionTest extends OnSharePartition {
     }
 
     @Test
-    void anUnsentAnswerCostsNoAttempt() {
-        log.append(5);
-        partition.giveBack("a", partition.acquire("a", select(new Demand(5, 5, false)), nowMs));
-        assertThat(fetch("b")).isEqualTo("0-4#1");
-    }
-
-    @Test
     void anOutdatedSelectionCannotTakeRecordsFromAnotherMember() {
         log.append(5);
         Selection outdated = select(new Demand(5, 5, false));

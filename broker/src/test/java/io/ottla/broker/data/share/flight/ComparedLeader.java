@@ -44,7 +44,7 @@ final class ComparedLeader {
         expectedLetters.addAll(drain(naive.newLetters));
     }
 
-    List<AcquiredRecords> fetch(String member, Demand demand, List<OutlinedLog.Batch> batches) {
+    void fetch(String member, Demand demand, List<OutlinedLog.Batch> batches) {
         NavigableMap<Long, Integer> expected = naive.acquire(member, demand, batches);
         Selection selection = real.select(demand);
         for (OutlinedLog.Batch batch : batches) {
@@ -58,12 +58,6 @@ final class ComparedLeader {
         List<AcquiredRecords> acquired = real.acquire(member, selection, naive.nowMs);
         agree("acquired records", byOffset(acquired), expected);
         agree("the number of chosen records", selection.recordCount(), expected.size());
-        return acquired;
-    }
-
-    void giveBack(String member, List<AcquiredRecords> acquired) {
-        real.giveBack(member, acquired);
-        byOffset(acquired).forEach((offset, count) -> naive.giveBack(member, offset, count));
     }
 
     private static Map<Long, Integer> byOffset(List<AcquiredRecords> acquired) {

@@ -177,14 +177,6 @@ final class NaivePartition {
         }
     }
 
-    void giveBack(String member, long offset, int deliveryCount) {
-        Item item = items.get(offset);
-        if (item != null && member.equals(item.owner) && item.deliveries == deliveryCount) {
-            unlock(item, RecordState.AVAILABLE);
-            item.deliveries--;
-        }
-    }
-
     /** Returns true if the acknowledgements are valid. */
     boolean acknowledge(String member, NavigableMap<Long, Byte> types) {
         Map<Long, Byte> counting = types.tailMap(Math.max(startOffset, logStartOffset));

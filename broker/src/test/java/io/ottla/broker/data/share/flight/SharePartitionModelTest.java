@@ -3,12 +3,9 @@ package io.ottla.broker.data.share.flight;
 import io.ottla.broker.data.share.state.StateWrite;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
-import io.ottla.wire.message.ShareFetchResponse.AcquiredRecords;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
@@ -29,7 +26,6 @@ class SharePartitionModelTest {
         private final OutlinedLog log = new OutlinedLog();
         private final NaiveStore store = new NaiveStore();
         private final List<Runnable> commands = new ArrayList<>();
-        private final Map<String, List<AcquiredRecords>> lastFetched = new HashMap<>();
 
         /** Failed writes that may still reach the coordinator, until a new leader fences them. */
         private final List<StateWrite> strayWrites = new ArrayList<>();
@@ -46,7 +42,6 @@ class SharePartitionModelTest {
             add(3, 10, () -> leader.pass(50L * random.nextInt(10)));
             add(2, 10, () -> leader.writeSomeLetters(random));
             add(0, 10, () -> leader.endSession(anyMember()));
-            add(0, 2, this::giveBack);
             add(0, 2, this::failWrite);
             add(0, 2, () -> strayWrites.forEach(store::apply));
             add(0, 2, this::changeLeader);
@@ -78,7 +73,7 @@ class SharePartitionModelTest {
             Demand demand = new Demand(random.nextInt(25), random.nextInt(25), random.nextBoolean());
             List<OutlinedLog.Batch> batches = log.from(leader.naive.nextFetchOffset());
             int readable = Math.min(batches.size(), 1 + random.nextInt(12));
-            lastFetched.put(member, leader.fetch(member, demand, batches.subList(0, readable)));
+            leader.fetch(member, demand, batches.subList(0, readable));
         }
 
         private void acknowledge() {
@@ -95,11 +90,6 @@ class SharePartitionModelTest {
                 types.put(anyOffset(), usual);
             }
             leader.acknowledge(member, types);
-        }
-
-        private void giveBack() {
-            String member = anyMember();
-            leader.giveBack(member, lastFetched.getOrDefault(member, List.of()));
         }
 
         private void failWrite() {

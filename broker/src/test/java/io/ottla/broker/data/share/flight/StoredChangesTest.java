@@ -49,17 +49,4 @@ class StoredChangesTest extends OnSharePartition {
         assertThat(fetch("b")).isEqualTo("1-1#2");
         assertThat(letters).hasSize(1);
     }
-
-    @Test
-    void locksLettersAndWritesKeepAPartitionFromRest() {
-        log.append(1);
-        fetch("a");
-        assertThat(partition.isAtRest()).isFalse();
-        acknowledge("a", range(0, 0, REJECT));
-        assertThat(partition.isAtRest()).isFalse();
-        partition.deadLettersWritten(letters);
-        assertThat(partition.isAtRest()).isFalse();
-        settle();
-        assertThat(partition.isAtRest()).isTrue();
-    }
 }
