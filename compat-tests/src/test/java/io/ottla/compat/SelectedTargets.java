@@ -45,7 +45,11 @@ final class SelectedTargets implements ArgumentsProvider {
         try {
             Path folder =
                     Files.createTempDirectory("ottla-compat-" + kind.name().toLowerCase(Locale.ROOT));
-            Target target = kind.create(TargetSettings.in(folder).withQuickGroups());
+            Target target = kind.create(TargetSettings.in(folder)
+                    .withQuickGroups()
+                    .with("share.coordinator.state.topic.replication.factor", "1")
+                    .with("share.coordinator.state.topic.min.isr", "1")
+                    .with("share.coordinator.state.topic.num.partitions", "1"));
             target.start();
             return new SharedTarget(target);
         } catch (IOException e) {

@@ -13,6 +13,8 @@
  * ConfigCommand                                 ConfigCommandTest, QuotaCommandTest,
  *                                                 SecurityToolsTest, groups.GroupConfigCommandTest
  * ConsoleConsumer, ConsoleProducer              ConsoleClientsTest, groups.ConsoleGroupTest
+ * ConsoleShareConsumer, ShareGroupCommand,      ShareToolsTest, cluster.ShareToolsKillTest
+ *   ShareConsumerPerformance, VerifiableShareConsumer
  * ConsumerGroupCommand, GroupsCommand           groups.ConsumerGroupCommandTest, groups.ResetOffsetsTest
  * ConsumerPerformance, EndToEndLatency          PerformanceToolsTest
  * DelegationTokenCommand                        DelegationTokenCommandTest, SecurityToolsTest
@@ -31,10 +33,6 @@
  * TransactionalMessageCopier                    transactions.MessageCopierTest
  * TransactionsCommand                           transactions.TransactionToolsTest
  * VerifiableConsumer, VerifiableProducer        groups.VerifiableClientsTest
- *
- * without a test, since Ottla lacks the feature:
- * ConsoleShareConsumer, ShareConsumerPerformance, ShareGroupCommand,
- *   VerifiableShareConsumer                                               share groups
  *
  * without a test, since they need no broker: ConnectPluginPath, JmxTool, OAuthCompatibilityTool,
  *   StorageTool, TestRaftServer, KafkaConfig, KafkaDockerWrapper, Kafka
