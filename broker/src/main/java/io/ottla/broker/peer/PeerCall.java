@@ -23,6 +23,11 @@ public record PeerCall<R>(
         ResponseReader<R> reader,
         int timeoutMs) {
 
+    /** The same call, limited to these versions. */
+    public PeerCall<R> in(VersionRange allowed) {
+        return new PeerCall<>(api, versions.intersect(allowed), body, reader, timeoutMs);
+    }
+
     /** The size of the request in the highest version. Throws if the request cannot be written. */
     int requestBytes() {
         int version = versions.highest();

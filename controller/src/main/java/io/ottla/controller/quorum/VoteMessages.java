@@ -11,29 +11,36 @@ import io.ottla.wire.message.VoteRequest;
 import io.ottla.wire.message.VoteResponse;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Converts Vote, versions 0 to 2, to and from {@link RaftMessage}. By this request, a candidate asks a voter for its
  * vote. A pre-vote only asks whether the voter would agree. The candidate calls {@link #request} and {@link #read}, the
  * voter {@link #check} and {@link #response}.
+ *
+ * <p>Kafka 3.9 has no pre-vote. In its place, such a voter is asked for a vote in epoch 0. It refuses that as invalid and
+ * changes nothing, but tells its epoch and its leader. It counts as agreeing unless it has a leader or a later epoch.
  */
 public final class VoteMessages {
-    /** The versions that this node sends. Earlier ones have no pre-vote. */
-    public static final VersionRange SENT = new VersionRange(2, 2);
+    /** The versions that this node sends. Version 0 does not name the voter. */
+    public static final VersionRange SENT = new VersionRange(1, 2);
+
+    public static final VersionRange WITH_PRE_VOTE = new VersionRange(2, 2);
 
     private static final int FIRST_VERSION_WITH_ADDRESS = 1;
 
     private VoteMessages() {}
 
-    public static VoteRequest request(KnownQuorum quorum, int voterId, RaftMessage.Vote vote) {
+    public static VoteRequest request(KnownQuorum quorum, int voterId, RaftMessage.Vote vote, int version) {
+        boolean isProbe = isProbe(vote, version);
         VoteRequest.PartitionData partition = new VoteRequest.PartitionData()
-                .replicaEpoch(vote.epoch())
+                .replicaEpoch(isProbe ? 0 : vote.epoch())
                 .replicaId(vote.candidate().id())
                 .replicaDirectoryId(vote.candidate().directoryId())
                 .voterDirectoryId(quorum.voterKey(voterId).directoryId())
                 .lastOffsetEpoch(vote.logEnd().epoch())
                 .lastOffset(vote.logEnd().offset())
-                .preVote(vote.isPreVote());
+                .preVote(vote.isPreVote() && !isProbe);
         return new VoteRequest()
                 .clusterId(quorum.clusterId())
                 .voterId(voterId)
@@ -76,7 +83,7 @@ public final class VoteMessages {
         return response(quorum, version, error, leader, isGranted);
     }
 
-    public static Reply read(RaftMessage.Vote vote, VoteResponse response) {
+    public static Reply read(RaftMessage.Vote vote, VoteResponse response, int version) {
         if (response.errorCode() != ErrorCode.NONE.code()) {
             return Reply.failed(response.errorCode());
         }
@@ -86,8 +93,23 @@ public final class VoteMessages {
         }
         VoteResponse.PartitionData partition = found.get();
         LeaderAndEpoch leader = LeaderAndEpoch.of(partition.leaderId(), partition.leaderEpoch());
+        if (isProbe(vote, version) && partition.errorCode() == ErrorCode.INVALID_REQUEST.code()) {
+            return new Reply.Answered(answerToProbe(vote, leader));
+        }
         return Reply.refused(partition.errorCode(), leader, vote.epoch(), known -> answer(known, false))
                 .orElseGet(() -> new Reply.Answered(answer(leader, partition.voteGranted())));
+    }
+
+    private static boolean isProbe(RaftMessage.Vote vote, int version) {
+        return vote.isPreVote() && !WITH_PRE_VOTE.contains(version);
+    }
+
+    private static RaftMessage.VoteAnswer answerToProbe(RaftMessage.Vote vote, LeaderAndEpoch known) {
+        if (known.epoch() < vote.epoch()) {
+            // A pre-vote would have moved the voter to this epoch, in which it has no leader.
+            return new RaftMessage.VoteAnswer(vote.epoch(), OptionalInt.empty(), true);
+        }
+        return answer(known, known.epoch() == vote.epoch() && known.leaderId().isEmpty());
     }
 
     /** The response that refuses the whole request. */

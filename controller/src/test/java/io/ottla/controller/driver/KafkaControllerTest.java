@@ -146,7 +146,7 @@ class KafkaControllerTest {
 
     private static void checkVote(Consumer<VoteRequest> fault) throws IOException {
         RaftMessage.Vote vote = new RaftMessage.Vote(quorum.leader().epoch(), SENDER, new OffsetAndEpoch(0, 0), true);
-        VoteRequest request = VoteMessages.request(quorum, 1, vote);
+        VoteRequest request = VoteMessages.request(quorum, 1, vote, 2);
         fault.accept(request);
         VoteResponse expected = VoteResponse.read(send(ApiKey.VOTE, 2, request), 2);
         assertThat(errors(refusal(VoteMessages.check(quorum, request, 2)))).isEqualTo(errors(expected));

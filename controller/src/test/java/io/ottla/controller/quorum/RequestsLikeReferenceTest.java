@@ -48,7 +48,7 @@ class RequestsLikeReferenceTest {
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
     void votesAreRequestedAsByKafka(boolean hasFolders, boolean isPreVote) {
         RaftMessage.Vote vote = new RaftMessage.Vote(8, Reference.key(1), LOG_END, isPreVote);
-        VoteRequest request = VoteMessages.request(quorum(hasFolders), 2, vote);
+        VoteRequest request = VoteMessages.request(quorum(hasFolders), 2, vote, 2);
         assertThat(Reference.hex(request, 2)).isEqualTo(Reference.hex(vote(hasFolders, isPreVote), 2));
     }
 

@@ -61,7 +61,7 @@ class ResponsesLikeReferenceTest {
                                 isGranted,
                                 Reference.endpoints(3)),
                         version));
-        assertThat(VoteMessages.read(vote, response)).isEqualTo(new Reply.Answered(answer));
+        assertThat(VoteMessages.read(vote, response, 2)).isEqualTo(new Reply.Answered(answer));
     }
 
     @ParameterizedTest

@@ -66,7 +66,7 @@ class UnusableResponsesTest {
     void anErrorOfTheWholeRequestIsAFailure(ErrorCode error, String why) {
         Reply failed = new Reply.Failed(why);
         RaftMessage.Vote vote = new RaftMessage.Vote(8, Reference.key(1), FETCH.logEnd(), true);
-        assertThat(VoteMessages.read(vote, VoteMessages.failure(error))).isEqualTo(failed);
+        assertThat(VoteMessages.read(vote, VoteMessages.failure(error), 2)).isEqualTo(failed);
         assertThat(FetchMessages.read(FETCH, FetchMessages.failure(error))).isEqualTo(failed);
     }
 
@@ -75,7 +75,7 @@ class UnusableResponsesTest {
         RaftMessage.Vote vote = new RaftMessage.Vote(7, Reference.key(1), FETCH.logEnd(), false);
         VoteResponse response = VoteMessages.response(QUORUM, 2, vote, new RaftMessage.VoteAnswer(8, LEADER, false));
         response.topics().get(0).partitions().get(0).errorCode(ErrorCode.INVALID_VOTER_KEY.code());
-        assertThat(VoteMessages.read(vote, response))
+        assertThat(VoteMessages.read(vote, response, 2))
                 .isEqualTo(new Reply.Answered(new RaftMessage.VoteAnswer(8, LEADER, false)));
     }
 

@@ -30,12 +30,12 @@ final class QuorumCalls {
                 new PeerCall<>(
                         ApiKey.VOTE,
                         VoteMessages.SENT,
-                        version -> VoteMessages.request(quorum, node, vote),
+                        version -> VoteMessages.request(quorum, node, vote, version),
                         (in, version) -> {
                             VoteResponse response = VoteResponse.read(in, version);
                             response.nodeEndpoints()
                                     .forEach(leader -> found.note(leader.nodeId(), leader.host(), leader.port()));
-                            return VoteMessages.read(vote, response);
+                            return VoteMessages.read(vote, response, version);
                         },
                         timeoutMs);
             case RaftMessage.BeginEpoch begin ->

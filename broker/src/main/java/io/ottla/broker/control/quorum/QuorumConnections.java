@@ -11,6 +11,7 @@ import io.ottla.controller.VoterChange;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.quorum.Reply;
+import io.ottla.controller.quorum.VoteMessages;
 import io.ottla.controller.raft.Envelope;
 import io.ottla.controller.raft.RaftMessage;
 import io.ottla.controller.raft.ReplicaKey;
@@ -198,7 +199,8 @@ public final class QuorumConnections implements QuorumNetwork {
             } else {
                 failed(message, node, outcome);
                 if (request instanceof RaftMessage.Vote vote && vote.isPreVote() && isInLog(message.peer())) {
-                    moved.search(node, call, steadyMs.getAsLong());
+                    // Only a real pre-vote is refused by all but the voter that it names.
+                    moved.search(node, call.in(VoteMessages.WITH_PRE_VOTE), steadyMs.getAsLong());
                 }
             }
         });
