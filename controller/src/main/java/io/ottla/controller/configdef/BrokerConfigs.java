@@ -122,7 +122,8 @@ public final class BrokerConfigs {
     }
 
     /**
-     * The typed values of all keys of a topic.
+     * The typed values of all keys of a topic. They may be out of range: Kafka 3.9 has stored smaller segment sizes than
+     * are allowed today.
      *
      * @param overrides the topic's own configurations
      */
@@ -157,7 +158,7 @@ public final class BrokerConfigs {
         for (ConfigKey key : definitions.keys()) {
             String text = overrides.get(key.name());
             if (text != null) {
-                values.put(key.name(), key.parse(text));
+                values.put(key.name(), key.type().parse(key.name(), text));
             } else {
                 values.putIfAbsent(key.name(), key.defaultValue());
             }

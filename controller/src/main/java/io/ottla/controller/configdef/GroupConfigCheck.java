@@ -48,6 +48,7 @@ public final class GroupConfigCheck {
             }
         }
         checkTags(after.getOrDefault(TAGS, ""));
+        ConfigDefinitions.group().parse(after);
         ConfigValues values = broker.groupValues(after);
         for (Bound bound : BOUNDS) {
             if (after.containsKey(bound.name)) {

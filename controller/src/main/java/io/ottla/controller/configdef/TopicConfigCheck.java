@@ -1,5 +1,6 @@
 package io.ottla.controller.configdef;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Checks a topic's configuration: unknown keys, invalid values, and values that contradict each other. */
@@ -10,7 +11,7 @@ public final class TopicConfigCheck {
     private TopicConfigCheck() {}
 
     /**
-     * Checks a whole configuration.
+     * Checks a whole configuration. Entries that an older Kafka has accepted may stay as they are.
      *
      * @param before the topic's configuration before the change
      * @param after the topic's configuration after the change
@@ -18,11 +19,14 @@ public final class TopicConfigCheck {
      * @throws InvalidConfigException when the configuration is invalid, with Kafka's message
      */
     public static void check(Map<String, String> before, Map<String, String> after, BrokerConfigs broker) {
-        for (String name : after.keySet()) {
+        Map<String, String> changed = new LinkedHashMap<>(after);
+        changed.entrySet().removeIf(before.entrySet()::contains);
+        for (String name : changed.keySet()) {
             if (ConfigDefinitions.topic().find(name).isEmpty()) {
                 throw new InvalidConfigException("Unknown topic config name: " + name);
             }
         }
+        ConfigDefinitions.topic().parse(changed);
         ConfigValues values = broker.topicValues(after);
         checkCompactionLag(values);
         checkRemoteStorage(before, values);
