@@ -46,7 +46,7 @@ public final class BrokerConnection implements AutoCloseable {
 
     /** Puts TLS around a connected socket, if the listener has it. */
     @FunctionalInterface
-    private interface Encryption {
+    public interface Encryption {
         Socket around(Socket socket) throws IOException;
     }
 
@@ -59,6 +59,13 @@ public final class BrokerConnection implements AutoCloseable {
     /** Connects to a broker without TLS and logins. */
     public static BrokerConnection plain(InetSocketAddress address, int answerTimeoutMs) throws IOException {
         return open(address, socket -> socket, Optional.empty(), new LongAdder(), answerTimeoutMs);
+    }
+
+    /** Connects to a broker of any cluster. */
+    public static BrokerConnection to(
+            InetSocketAddress address, Encryption encryption, Optional<ClientLogin> login, int answerTimeoutMs)
+            throws IOException {
+        return open(address, encryption, login, new LongAdder(), answerTimeoutMs);
     }
 
     /** Connects to the console's own broker. */
@@ -115,12 +122,9 @@ public final class BrokerConnection implements AutoCloseable {
         return address.equals(home.address()) ? tls::toSelf : socket -> tls.toNode(socket, address.getHostString());
     }
 
+    /** Asks in version 0, which brokers of all releases know. */
     private void learnVersions() throws IOException {
-        ApiVersionsRequest request = new ApiVersionsRequest()
-                .clientSoftwareName(RequestErrors.CONSOLE_CLIENT_ID)
-                .clientSoftwareVersion("1");
-        int version = ApiKey.API_VERSIONS.versions().highest();
-        ApiVersionsResponse answer = ask(ApiKey.API_VERSIONS, version, request, ApiVersionsResponse::read);
+        ApiVersionsResponse answer = ask(ApiKey.API_VERSIONS, 0, new ApiVersionsRequest(), ApiVersionsResponse::read);
         for (ApiVersionsResponse.ApiVersion api : answer.apiKeys()) {
             ApiKey key = ApiKey.find(api.apiKey());
             if (key != null) {
@@ -129,9 +133,14 @@ public final class BrokerConnection implements AutoCloseable {
         }
     }
 
+    /** The versions of an API that the broker knows. */
+    public VersionRange offered(ApiKey api) {
+        return offered.getOrDefault(api, VersionRange.EMPTY);
+    }
+
     /** Sends a request in the newest version that both sides know, and waits for the answer. */
     public <R> R ask(ApiKey api, Message request, PeerCall.ResponseReader<R> body) throws IOException {
-        VersionRange common = api.versions().intersect(offered.getOrDefault(api, VersionRange.EMPTY));
+        VersionRange common = api.versions().intersect(offered(api));
         if (common.isEmpty()) {
             throw new IOException("a broker does not offer " + api.apiName());
         }
@@ -174,7 +183,7 @@ public final class BrokerConnection implements AutoCloseable {
         }
     }
 
-    /** Logs a connection in as the user of the console. Loaded only if the brokers have logins. */
+    /** Logs a connection in. Loaded only if the brokers have logins. */
     private static final class Login {
         private static final SecureRandom RANDOM = new SecureRandom();
 
