@@ -86,7 +86,7 @@ final class CommandLineModel {
         return start;
     }
 
-    private static OptionSpec.Builder option(String name, String label, String description) {
+    static OptionSpec.Builder option(String name, String label, String description) {
         return OptionSpec.builder(name).paramLabel(label).description(description);
     }
 
@@ -97,7 +97,7 @@ final class CommandLineModel {
                 .build();
     }
 
-    private static Endpoint endpoint(String text) {
+    static Endpoint endpoint(String text) {
         return Endpoint.parse(text)
                 .orElseThrow(() ->
                         new TypeConversionException("'" + text + "' is not HOST:PORT with a port from 0 to 65535"));

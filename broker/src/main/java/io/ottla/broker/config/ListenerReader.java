@@ -261,7 +261,7 @@ final class ListenerReader {
         return map;
     }
 
-    private static Optional<SecurityProtocol> protocolNamed(String name) {
+    static Optional<SecurityProtocol> protocolNamed(String name) {
         return Stream.of(SecurityProtocol.values())
                 .filter(protocol -> protocol.name().equalsIgnoreCase(name))
                 .findFirst();

@@ -34,6 +34,20 @@ final class SecurityReader {
         return tls.isPresent() ? tls.get() : Security.PLAIN;
     }
 
+    /** Checks the keys of a listener as far as that needs neither secrets nor files. */
+    static void checkWithoutSecrets(String listener, SecurityProtocol protocol, Map<String, String> given) {
+        if (protocol.encrypted()) {
+            TlsReader.read(listener, protocol, given);
+        }
+        if (protocol.authenticated()) {
+            try {
+                new SaslSettingsReader(listener, given, SecurityReader::issuerTls).mechanisms();
+            } catch (WrongKeyException e) {
+                throw SettingsException.about(e.key(), e.getMessage());
+            }
+        }
+    }
+
     private static void checkHasKeys(String listener, SecurityProtocol protocol, Map<String, String> given) {
         if (!TlsReader.read(listener, protocol, given).keys().isSet()) {
             throw new SettingsException("listener " + listener + " needs a certificate: set ssl.keystore.location to a"
@@ -84,7 +98,7 @@ final class SecurityReader {
     }
 
     /** Reads the options {@code ssl.*} of a login module like the keys of a listener, and tries their files. */
-    private static IssuerTls issuerTls(Map<String, String> options) throws IOException {
+    static IssuerTls issuerTls(Map<String, String> options) throws IOException {
         try {
             options.keySet().forEach(TlsReader::checkKey);
             TlsSettings settings = TlsReader.read("ISSUER", SecurityProtocol.SSL, options);

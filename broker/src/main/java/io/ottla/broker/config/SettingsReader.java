@@ -63,6 +63,20 @@ final class SettingsReader {
         return reader.settings(given.newClusterId(), newUsers, temporaryData);
     }
 
+    /** Runs those checks of {@link #read} that need neither secrets nor files. Returns the warnings. */
+    static List<String> checkWithoutSecrets(Map<String, String> given) {
+        NodeKeys keys = new NodeKeys(
+                checked(given), Map.of(), Map.of(), new ArrayList<>(UnknownKeys.warnings(given.keySet(), Map.of())));
+        MissingFeatures.drop(keys);
+        SettingsReader reader = new SettingsReader(keys);
+        Refusals.check(keys, reader.values, reader.listeners);
+        reader.listeners
+                .inUse()
+                .forEach((name, protocol) -> SecurityReader.checkWithoutSecrets(name, protocol, keys.values()));
+        KeysWithoutEffect.warning(keys.values().keySet(), reader.values).ifPresent(keys.warnings()::add);
+        return keys.warnings();
+    }
+
     private void checkEffects() {
         Refusals.check(keys, values, listeners);
         new ProtectingKeys(keys, listeners).check();

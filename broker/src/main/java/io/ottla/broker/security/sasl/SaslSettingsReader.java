@@ -110,7 +110,8 @@ public final class SaslSettingsReader {
         return new PasswordLogin(mechanism, own);
     }
 
-    private List<SaslMechanism> mechanisms() {
+    /** The mechanisms by which clients may log in. */
+    public List<SaslMechanism> mechanisms() {
         String key = given.containsKey(prefix + MECHANISMS) ? prefix + MECHANISMS : MECHANISMS;
         List<SaslMechanism> mechanisms = new ArrayList<>();
         List<?> names = (List<?>) value(MECHANISMS);

@@ -1,0 +1,111 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.cli.move.ClusterSurvey;
+import io.ottla.broker.cli.move.MoveReport;
+import io.ottla.broker.config.ClientSecurity;
+import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.GivenKeys;
+import io.ottla.broker.config.PropertiesFile;
+import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.config.TrialStart;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** The command {@code ottla move-check}: tells if Ottla can take the place of a running cluster of Kafka. */
+public final class MoveCheckProgram {
+    private static final String SERVERS = "--bootstrap-server";
+    private static final String CONFIG = "--config";
+    private static final String COMMAND_CONFIG = "--command-config";
+
+    private final PrintStream out;
+    private final PrintStream err;
+
+    MoveCheckProgram(PrintStream out, PrintStream err) {
+        this.out = out;
+        this.err = err;
+    }
+
+    public static void main(String[] args) {
+        StandardOutputLogging.use();
+        System.exit(new MoveCheckProgram(System.out, System.err).run(args));
+    }
+
+    private static CommandSpec spec() {
+        CommandSpec check = CommandSpec.create();
+        check.usageMessage()
+                .description("Asks a running cluster of Kafka, and tells if Ottla can take its place. Changes nothing.")
+                .footer("%nExit codes: 0 no obstacle, 1 obstacles, 2 the check could not be made.");
+        check.addOption(CommandLineModel.option(SERVERS, "HOST:PORT", "Brokers of the cluster, separated by commas.")
+                .required(true)
+                .type(List.class)
+                .auxiliaryTypes(Endpoint.class)
+                .splitRegex(",")
+                .converters(text -> CommandLineModel.endpoint(text.strip().replaceFirst("^\\w+://", "")))
+                .build());
+        check.addOption(CommandLineModel.option(CONFIG, "FILE", "The server.properties of the node on this machine.")
+                .type(Path.class)
+                .build());
+        check.addOption(CommandLineModel.option(
+                        COMMAND_CONFIG, "FILE", "A client's settings for TLS and the login, as for Kafka's tools.")
+                .type(Path.class)
+                .build());
+        check.addOption(CommandLineModel.helpOption());
+        return check;
+    }
+
+    /** Returns the exit code. */
+    int run(String... args) {
+        CommandSpec root = CommandSpec.create().name("ottla");
+        root.addSubcommand("move-check", spec());
+        try {
+            ParseResult parsed = new CommandLine(root).parseArgs(args).subcommand();
+            if (parsed.isUsageHelpRequested()) {
+                out.print(parsed.commandSpec().commandLine().getUsageMessage());
+                return ExitCode.OK;
+            }
+            return check(parsed);
+        } catch (ParameterException e) {
+            return fail(CommandLineModel.reason(e) + "; see 'ottla move-check --help'");
+        } catch (SettingsException | IOException e) {
+            return fail(e.getMessage());
+        }
+    }
+
+    private int check(ParseResult parsed) throws IOException {
+        Optional<TrialStart> file =
+                CommandLineModel.value(parsed, CONFIG, Path.class).map(MoveCheckProgram::tryFile);
+        ClientSecurity security = CommandLineModel.value(parsed, COMMAND_CONFIG, Path.class)
+                .map(ClientSecurity::read)
+                .orElse(ClientSecurity.NONE);
+        MoveReport report = new MoveReport(
+                new ClusterSurvey(security).of(parsed.matchedOption(SERVERS).getValue()));
+        file.ifPresent(report::addFile);
+        report.lines().forEach(line -> out.println(printable(line)));
+        return report.hasObstacles() ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    private static TrialStart tryFile(Path file) {
+        GivenKeys keys = PropertiesFile.read(file);
+        if (!keys.tellAnything()) {
+            throw new SettingsException(file + " sets no key that Ottla knows; name a node's server.properties");
+        }
+        return TrialStart.ofFile(keys);
+    }
+
+    private int fail(String message) {
+        err.println("ottla: " + printable(message));
+        return ExitCode.WRONG_USE;
+    }
+
+    /** Keeps the cluster's texts from controlling the terminal. */
+    private static String printable(String line) {
+        return line.replaceAll("\\p{Cc}", "?");
+    }
+}

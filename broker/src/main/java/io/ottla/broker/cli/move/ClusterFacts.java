@@ -1,0 +1,23 @@
+package io.ottla.broker.cli.move;
+
+import io.ottla.wire.api.VersionRange;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/**
+ * What a running cluster has told about itself.
+ *
+ * @param levels the finalised levels, by feature
+ */
+public record ClusterFacts(SortedMap<String, Short> levels, List<Broker> brokers, List<Topic> topics) {
+
+    /** @param fetchVersions the versions of Fetch, which its release also uses for the metadata log */
+    record Broker(int id, VersionRange fetchVersions, Configs configs) {}
+
+    /** @param inSyncReplicas the lowest number among its partitions */
+    record Topic(String name, int inSyncReplicas, int minInSyncReplicas, Map<String, String> overrides) {}
+
+    /** The values of a broker or topic, without secrets: those that are set for it, and those that it takes as defaults. */
+    record Configs(Map<String, String> set, Map<String, String> defaults) {}
+}

@@ -1,0 +1,183 @@
+package io.ottla.broker.cli.move;
+
+import io.ottla.broker.config.ClientSecurity;
+import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.net.tls.HttpsSockets;
+import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.peer.client.BrokerConnection;
+import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.SaslClient.LoginException;
+import io.ottla.controller.configdef.ConfigSource;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.MalformedMessage;
+import io.ottla.wire.message.ApiVersionsRequest;
+import io.ottla.wire.message.ApiVersionsResponse;
+import io.ottla.wire.message.DescribeConfigsRequest;
+import io.ottla.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
+import io.ottla.wire.message.DescribeConfigsResponse;
+import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.ottla.wire.message.MetadataRequest;
+import io.ottla.wire.message.MetadataResponse;
+import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/** Asks each broker of a running cluster. It sends only ApiVersions, Metadata and DescribeConfigs. */
+public final class ClusterSurvey {
+    private static final int ANSWER_TIMEOUT_MS = 30_000;
+    private static final int TOPICS_A_REQUEST = 500;
+
+    private final ClientSecurity security;
+
+    public ClusterSurvey(ClientSecurity security) {
+        this.security = security;
+    }
+
+    private interface Question<R> {
+        R ask(BrokerConnection broker) throws IOException;
+    }
+
+    private record Overview(
+            MetadataResponse metadata, SortedMap<String, Short> levels, List<ClusterFacts.Topic> topics) {}
+
+    /** @throws IOException when a part of the facts is missing; the message is for the user */
+    public ClusterFacts of(List<Endpoint> bootstrapServers) throws IOException {
+        Overview overview = askAny(bootstrapServers, broker -> {
+            MetadataResponse metadata =
+                    broker.ask(ApiKey.METADATA, new MetadataRequest().topics(null), MetadataResponse::read);
+            return new Overview(metadata, levels(broker), topics(broker, metadata.topics()));
+        });
+        SortedMap<Integer, ClusterFacts.Broker> brokers = new TreeMap<>();
+        for (var node : overview.metadata().brokers()) {
+            brokers.put(
+                    node.nodeId(),
+                    askAny(List.of(new Endpoint(node.host(), node.port())), broker -> describe(broker, node.nodeId())));
+        }
+        return new ClusterFacts(overview.levels(), List.copyOf(brokers.values()), overview.topics());
+    }
+
+    private <R> R askAny(List<Endpoint> addresses, Question<R> question) throws IOException {
+        List<String> problems = new ArrayList<>();
+        for (Endpoint address : addresses) {
+            try (BrokerConnection broker = connect(address)) {
+                return question.ask(broker);
+            } catch (UnknownHostException e) {
+                problems.add(address + ": the host is unknown");
+            } catch (IOException | LoginException | MalformedMessage e) {
+                problems.add(address + ": " + e.getMessage());
+            }
+        }
+        throw new IOException("cannot ask " + String.join("; ", problems)
+                + ". Check the address, and the TLS and the login in --command-config");
+    }
+
+    private BrokerConnection connect(Endpoint address) throws IOException, LoginException {
+        Optional<ClientLogin> login = security.login().map(own -> own.at(address.host()));
+        if (login.isPresent()) {
+            login.get().prepare();
+        }
+        return BrokerConnection.to(
+                new InetSocketAddress(address.host(), address.port()),
+                socket -> security.tls().isEmpty()
+                        ? socket
+                        : encrypt(socket, address, security.tls().get()),
+                login,
+                ANSWER_TIMEOUT_MS);
+    }
+
+    private static Socket encrypt(Socket plain, Endpoint address, TlsSettings tls) throws IOException {
+        SSLSocket socket = (SSLSocket) new HttpsSockets(tls).createSocket(plain, address.host(), address.port(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm(tls.endpointIdentification());
+        socket.setSSLParameters(parameters);
+        return socket;
+    }
+
+    private static SortedMap<String, Short> levels(BrokerConnection broker) throws IOException {
+        ApiVersionsRequest request =
+                new ApiVersionsRequest().clientSoftwareName("ottla").clientSoftwareVersion("1");
+        SortedMap<String, Short> levels = new TreeMap<>();
+        broker.ask(ApiKey.API_VERSIONS, request, ApiVersionsResponse::read)
+                .finalizedFeatures()
+                .forEach(feature -> levels.put(feature.name(), feature.maxVersionLevel()));
+        return levels;
+    }
+
+    private static ClusterFacts.Broker describe(BrokerConnection broker, int id) throws IOException {
+        String name = Integer.toString(id);
+        return new ClusterFacts.Broker(
+                id,
+                broker.offered(ApiKey.FETCH),
+                configs(broker, ConfigResource.Type.BROKER, List.of(name)).get(name));
+    }
+
+    private static List<ClusterFacts.Topic> topics(BrokerConnection broker, List<MetadataResponseTopic> listed)
+            throws IOException {
+        SortedMap<String, Integer> inSync = new TreeMap<>();
+        listed.forEach(topic -> topic.partitions()
+                .forEach(partition ->
+                        inSync.merge(topic.name(), partition.isrNodes().size(), Math::min)));
+        List<String> names = List.copyOf(inSync.keySet());
+        List<ClusterFacts.Topic> topics = new ArrayList<>();
+        for (int from = 0; from < names.size(); from += TOPICS_A_REQUEST) {
+            List<String> some = names.subList(from, Math.min(names.size(), from + TOPICS_A_REQUEST));
+            configs(broker, ConfigResource.Type.TOPIC, some).forEach((name, configs) -> {
+                String key = "min.insync.replicas";
+                int needed = Integer.parseInt(
+                        configs.set().getOrDefault(key, configs.defaults().get(key)));
+                topics.add(new ClusterFacts.Topic(name, inSync.get(name), needed, configs.set()));
+            });
+        }
+        return topics;
+    }
+
+    /** The configurations by name. Topics that were deleted meanwhile are left out. */
+    private static SortedMap<String, ClusterFacts.Configs> configs(
+            BrokerConnection broker, ConfigResource.Type type, List<String> names) throws IOException {
+        DescribeConfigsRequest request = new DescribeConfigsRequest()
+                .resources(names.stream()
+                        .map(name -> new DescribeConfigsResource()
+                                .resourceType(type.id())
+                                .resourceName(name)
+                                .configurationKeys(null))
+                        .toList());
+        SortedMap<String, ClusterFacts.Configs> byName = new TreeMap<>();
+        for (DescribeConfigsResult result : broker.ask(ApiKey.DESCRIBE_CONFIGS, request, DescribeConfigsResponse::read)
+                .results()) {
+            ErrorCode error = ErrorCode.forCode(result.errorCode());
+            if (error == ErrorCode.NONE) {
+                byName.put(result.resourceName(), configs(type, result));
+            } else if (error != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+                throw new IOException("it answers " + error + " for the settings of "
+                        + type.name().toLowerCase(Locale.ROOT) + " " + result.resourceName()
+                        + ", which need the right DescribeConfigs");
+            }
+        }
+        return byName;
+    }
+
+    private static ClusterFacts.Configs configs(ConfigResource.Type type, DescribeConfigsResult result) {
+        ClusterFacts.Configs configs = new ClusterFacts.Configs(new TreeMap<>(), new TreeMap<>());
+        for (var config : result.configs()) {
+            boolean isSet = type == ConfigResource.Type.TOPIC
+                    ? config.configSource() == ConfigSource.TOPIC.id()
+                    : config.configSource() != ConfigSource.DEFAULT.id();
+            if (config.value() != null) {
+                (isSet ? configs.set() : configs.defaults()).put(config.name(), config.value());
+            }
+        }
+        return configs;
+    }
+}

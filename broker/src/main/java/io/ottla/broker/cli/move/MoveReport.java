@@ -1,0 +1,155 @@
+package io.ottla.broker.cli.move;
+
+import io.ottla.broker.config.TrialStart;
+import io.ottla.broker.data.partition.TopicSettings;
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.ConfigDefinitions;
+import io.ottla.controller.decide.FeaturePolicy;
+import io.ottla.controller.image.FeatureRange;
+import io.ottla.controller.image.MetadataVersion;
+import io.ottla.controller.quorum.FetchMessages;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Tells if Ottla can take the place of a cluster's nodes. Brokers or topics with the same finding share an entry. */
+public final class MoveReport {
+    private static final int SUBJECTS_SHOWN = 10;
+    private static final String CLUSTER = "the cluster";
+
+    private final BrokerConfigs defaults = BrokerConfigs.of(Map.of());
+    private final Map<List<String>, List<String>> obstacles = new LinkedHashMap<>();
+    private final Map<List<String>, List<String>> notes = new LinkedHashMap<>();
+    private final ClusterFacts cluster;
+    private boolean hasFile;
+
+    public MoveReport(ClusterFacts cluster) {
+        this.cluster = cluster;
+        checkLevels();
+        cluster.brokers().forEach(this::check);
+        cluster.topics().forEach(this::check);
+    }
+
+    /** Adds the verdict on a node's file. */
+    public void addFile(TrialStart trial) {
+        hasFile = true;
+        add("the file", trial);
+    }
+
+    public boolean hasObstacles() {
+        return !obstacles.isEmpty();
+    }
+
+    private void checkLevels() {
+        if (!cluster.levels().containsKey(MetadataVersion.FEATURE)) {
+            obstacle(
+                    CLUSTER,
+                    "it has no metadata.version, so it runs with ZooKeeper or with an early KRaft",
+                    "Upgrade to Kafka 3.9, and complete the migration to KRaft.");
+        }
+        cluster.levels().forEach((feature, level) -> {
+            FeatureRange range = FeaturePolicy.CURRENT.supported(feature);
+            if (!range.contains(level)) {
+                obstacle(
+                        CLUSTER,
+                        feature + " is " + level + ", and Ottla supports " + range.min() + " to " + range.max(),
+                        level < range.min()
+                                ? "Run kafka-features upgrade --feature " + feature + "=" + range.min()
+                                : "Use a newer Ottla, or run kafka-features downgrade --feature " + feature + "="
+                                        + range.max());
+            }
+        });
+    }
+
+    private void check(ClusterFacts.Broker broker) {
+        String subject = "broker " + broker.id();
+        if (FetchMessages.SENT.intersect(broker.fetchVersions()).isEmpty()) {
+            obstacle(
+                    subject,
+                    "its release is too old to share a cluster with Ottla",
+                    "Upgrade to Kafka 3.9 or later, or stop all nodes for the move.");
+        }
+        add(subject, TrialStart.ofDescribed(broker.configs().set()));
+        broker.configs()
+                .defaults()
+                .forEach((name, value) -> ConfigDefinitions.broker()
+                        .find(name)
+                        // These keys decide which records are accepted and kept.
+                        .filter(key -> name.startsWith("log.") && !value.equals(key.defaultText()))
+                        .ifPresent(key -> note(
+                                subject,
+                                "the default of " + name + " becomes " + key.defaultText() + "; set it to " + value
+                                        + " to keep the present value")));
+    }
+
+    private void add(String subject, TrialStart trial) {
+        for (TrialStart.Refused refused : trial.refusals()) {
+            obstacle(
+                    subject,
+                    refused.message(),
+                    refused.key().isEmpty()
+                            ? "Correct these settings."
+                            : "Give " + refused.key() + " an allowed value, or remove it.");
+        }
+        trial.warnings().forEach(warning -> note(subject, warning));
+    }
+
+    private void check(ClusterFacts.Topic topic) {
+        String subject = "topic " + topic.name();
+        if (TopicSettings.of(defaults.topicValues(topic.overrides())).isTiered()) {
+            obstacle(
+                    subject,
+                    "remote.storage.enable is true, and Ottla has no tiered storage",
+                    "Copy the records that you need to another topic. Then delete the topic, or set"
+                            + " remote.storage.enable=false,remote.log.delete.on.disable=true, which deletes its remote records.");
+        }
+        topic.overrides().keySet().stream()
+                .filter(key -> ConfigDefinitions.topic().find(key).isEmpty())
+                .forEach(key -> note(subject, "unknown key " + key + " is ignored"));
+        if (topic.inSyncReplicas() <= topic.minInSyncReplicas()) {
+            note(subject, "a partition has no in-sync replica to spare, so its clients wait while a node restarts");
+        }
+    }
+
+    private void obstacle(String subject, String problem, String step) {
+        obstacles
+                .computeIfAbsent(List.of(problem, "To do: " + step), any -> new ArrayList<>())
+                .add(subject);
+    }
+
+    private void note(String subject, String text) {
+        notes.computeIfAbsent(List.of(text), any -> new ArrayList<>()).add(subject);
+    }
+
+    /** The report for the user. Its last line is the verdict. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        lines.add("Brokers: " + cluster.brokers().size() + ". Topics: "
+                + cluster.topics().size() + ". Levels: "
+                + cluster.levels().entrySet().stream().map(Object::toString).collect(Collectors.joining(", ")));
+        list("Note", notes, lines);
+        list("Obstacle", obstacles, lines);
+        lines.add("");
+        if (!hasFile) {
+            lines.add(
+                    "Not checked: secrets, certificates, and nodes that are only controllers. Run with --config on each node.");
+        }
+        lines.add(
+                hasObstacles()
+                        ? "Ottla cannot take this cluster's place yet. Obstacles: " + obstacles.size()
+                        : "No obstacle: Ottla can take this cluster's place.");
+        return lines;
+    }
+
+    private static void list(String kind, Map<List<String>, List<String>> findings, List<String> lines) {
+        findings.forEach((text, subjects) -> {
+            int shown = Math.min(subjects.size(), SUBJECTS_SHOWN);
+            lines.add("");
+            lines.add(kind + " for " + String.join(", ", subjects.subList(0, shown))
+                    + (shown < subjects.size() ? " and " + (subjects.size() - shown) + " more:" : ":"));
+            text.forEach(line -> lines.add("  " + line));
+        });
+    }
+}

@@ -1,0 +1,63 @@
+package io.ottla.broker.config;
+
+import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.SaslSettingsReader;
+import io.ottla.broker.security.sasl.WrongKeyException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** The TLS and the login of a command, from a file with the keys of Kafka's clients. */
+public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> login) {
+    public static final ClientSecurity NONE = new ClientSecurity(Optional.empty(), Optional.empty());
+
+    private static final String PROTOCOL = "security.protocol";
+    private static final String MECHANISM = "sasl.mechanism";
+    private static final String JAAS = "sasl.jaas.config";
+
+    /** The keys are read like those by which a node connects to a listener of this name. */
+    private static final String LISTENER = "CLIENT";
+
+    /** @throws SettingsException when the file cannot be read, or has a wrong value */
+    public static ClientSecurity read(Path file) {
+        GivenKeys given = PropertiesFile.read(file);
+        try {
+            return SettingsReader.withoutVariables(given.values(), System.getenv(), ClientSecurity::of);
+        } catch (SettingsException e) {
+            throw e.at(given.places().getOrDefault(e.key(), file.toString()));
+        }
+    }
+
+    private static ClientSecurity of(Map<String, String> given) {
+        Map<String, String> keys = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        keys.putAll(given);
+        String name = Spelling.plain(PROTOCOL, keys.getOrDefault(PROTOCOL, "PLAINTEXT"));
+        SecurityProtocol protocol = ListenerReader.protocolNamed(name)
+                .orElseThrow(
+                        () -> SettingsException.wrong(PROTOCOL, name, "PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL"));
+        return new ClientSecurity(
+                protocol.encrypted() ? Optional.of(TlsReader.read(LISTENER, protocol, keys)) : Optional.empty(),
+                protocol.authenticated() ? Optional.of(login(keys)) : Optional.empty());
+    }
+
+    private static ClientLogin login(Map<String, String> keys) {
+        String mechanism = Spelling.plain(MECHANISM, keys.getOrDefault(MECHANISM, "GSSAPI"));
+        String jaasOfNode = ListenerKey.prefix(LISTENER) + mechanism.toLowerCase(Locale.ROOT) + "." + JAAS;
+        Map<String, String> ofNode = new LinkedHashMap<>(keys);
+        ofNode.put(SecurityReader.AT_BROKERS, mechanism);
+        ofNode.put(jaasOfNode, keys.getOrDefault(JAAS, ""));
+        try {
+            return new SaslSettingsReader(LISTENER, ofNode, SecurityReader::issuerTls)
+                    .ownLogin(SecurityReader.AT_BROKERS);
+        } catch (WrongKeyException e) {
+            UnaryOperator<String> ofClient =
+                    text -> text.replace(jaasOfNode, JAAS).replace(SecurityReader.AT_BROKERS, MECHANISM);
+            throw SettingsException.about(ofClient.apply(e.key()), ofClient.apply(e.getMessage()));
+        }
+    }
+}

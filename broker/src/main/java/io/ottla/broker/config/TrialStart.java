@@ -1,0 +1,64 @@
+package io.ottla.broker.config;
+
+import io.ottla.broker.net.tls.TlsEndpoints;
+import io.ottla.broker.net.tls.TlsException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The verdict of a start on some settings. A start ends at its first refusal. A trial leaves the refused key out and
+ * tries again, so that it finds the others too.
+ */
+public record TrialStart(List<Refused> refusals, List<String> warnings) {
+
+    /** @param key the key at fault; empty if the message is about several keys */
+    public record Refused(String key, String message) {}
+
+    /** Tries the keys that a running broker has told. It keeps its secrets and files to itself. */
+    public static TrialStart ofDescribed(Map<String, String> keys) {
+        return of(GivenKeys.of(keys), SettingsReader::checkWithoutSecrets);
+    }
+
+    /** Tries the keys of a file, and the certificates that they name. */
+    public static TrialStart ofFile(GivenKeys file) {
+        return of(file, values -> {
+            // Without places, a refusal keeps its key.
+            Settings settings = Settings.builder(new GivenKeys(
+                            values,
+                            Map.of(),
+                            file.newClusterId(),
+                            file.byVariables(),
+                            file.sources(),
+                            file.ofBitnami()))
+                    .build();
+            try {
+                TlsEndpoints.open(settings.tls(settings.configs())).close();
+            } catch (TlsException e) {
+                throw new SettingsException(e.getMessage());
+            }
+            return settings.warnings();
+        });
+    }
+
+    private static TrialStart of(GivenKeys given, Function<Map<String, String>, List<String>> start) {
+        Map<String, String> left = new LinkedHashMap<>(given.values());
+        List<Refused> refusals = new ArrayList<>();
+        while (true) {
+            try {
+                return new TrialStart(refusals, start.apply(left));
+            } catch (SettingsException e) {
+                boolean isOfOneKey = left.remove(e.key()) != null;
+                // Any other refusal may be due to a key that was left out.
+                if (isOfOneKey || refusals.isEmpty()) {
+                    refusals.add(new Refused(e.key(), e.at(given.places()).getMessage()));
+                }
+                if (!isOfOneKey) {
+                    return new TrialStart(refusals, List.of());
+                }
+            }
+        }
+    }
+}
