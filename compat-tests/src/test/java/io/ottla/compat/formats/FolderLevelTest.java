@@ -63,8 +63,8 @@ class FolderLevelTest {
                     "--bootstrap-server",
                     target.bootstrap(),
                     "upgrade",
-                    "--feature",
-                    LEVEL + "=" + LEVEL_OF_4_4);
+                    "--release-version",
+                    "4.4");
             Await.until(SOON, () -> "the level " + LEVEL_OF_4_4, () -> level(target) == LEVEL_OF_4_4);
             target.stop();
         }

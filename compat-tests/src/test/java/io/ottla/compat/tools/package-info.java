@@ -21,7 +21,7 @@
  * DeleteRecordsCommand, GetOffsetShell          OffsetToolsTest
  * DumpLogSegments                               formats.DumpedFilesTest, formats.DumpedOffsetsTest,
  *                                                 formats.DumpedTransactionsTest
- * FeatureCommand                                FeatureChangeTest
+ * FeatureCommand                                FeatureChangeTest, ReleaseUpgradeTest
  * LeaderElectionCommand                         LeaderElectionTest
  * LogCompactionTester                           LogCompactionTesterTest
  * ProducerPerformance                           ProducerPerformanceTest
