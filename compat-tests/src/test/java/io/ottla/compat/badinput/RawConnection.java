@@ -20,7 +20,11 @@ public final class RawConnection implements AutoCloseable {
     private final PushbackInputStream received;
 
     public RawConnection(Target target) throws IOException {
-        socket = new Socket(target.settings().host(), target.settings().port());
+        this(target, target.settings().port());
+    }
+
+    public RawConnection(Target target, int port) throws IOException {
+        socket = new Socket(target.settings().host(), port);
         socket.setSoTimeout(ANSWER_WITHIN_MS);
         socket.setTcpNoDelay(true);
         received = new PushbackInputStream(socket.getInputStream());

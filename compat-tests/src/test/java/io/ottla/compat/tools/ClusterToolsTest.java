@@ -1,30 +1,26 @@
 package io.ottla.compat.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.matrix.ServedApi;
-import io.ottla.compat.process.Target;
-import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ReferenceTool;
 import io.ottla.compat.tool.ToolResult;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the tools that show a cluster's id, quorum, data folders and API versions. */
 class ClusterToolsTest extends ToolTest {
     private static final String CLUSTER = "org.apache.kafka.tools.ClusterTool";
     private static final String LOG_DIRS = "org.apache.kafka.tools.LogDirsCommand";
     private static final String API_VERSIONS = "org.apache.kafka.tools.BrokerApiVersionsCommand";
-
-    @TempDir
-    private Path folder;
 
     private String clusterId() {
         try (Admin admin = Clients.admin(target)) {
@@ -93,27 +89,29 @@ class ClusterToolsTest extends ToolTest {
                                 .formatted(topic, target.dataFolder()));
     }
 
-    /** The broker must offer the required APIs, and may offer more. Each API has the same versions as in Kafka. */
+    /** A single broker offers the same APIs and versions as Kafka. */
     @Test
     void theVersionsOfEveryApiAreShown() {
-        List<String> lines;
-        // Ottla offers the APIs that change the voters only if other controllers can reach it.
-        try (Target node = kind().create(TargetSettings.in(folder).withOpenController())) {
-            node.start();
-            lines = ReferenceTool.run(API_VERSIONS, List.of("--bootstrap-server", node.bootstrap()))
-                    .lines();
-            assertThat(lines).startsWith(node.bootstrap() + " (id: 1 rack: null isFenced: false) -> (");
-        }
+        List<String> lines = lines(API_VERSIONS);
+        assertThat(lines).startsWith(target.bootstrap() + " (id: 1 rack: null isFenced: false) -> (");
 
         List<String> apis = lines.stream()
                 .filter(line -> line.startsWith("\t") && !line.contains("UNSUPPORTED"))
                 .map(line -> line.strip().replaceAll(" \\[usable.*", ""))
                 .toList();
-        assertThat(apis).containsAll(ServedApis.REQUIRED);
-        assertThat(apis).isSubsetOf(ServedApis.REFERENCE);
+        assertThat(apis).containsExactlyElementsOf(ServedApis.printed());
         for (String api : apis) {
             String[] nameAndVersions = api.split(": ", -1);
             ServedApi.record(nameAndVersions[0].replace("(", " ("), nameAndVersions[1], kind());
+        }
+    }
+
+    @Test
+    void theOnlyVoterCannotBeRemoved() {
+        try (Admin admin = Clients.admin(target)) {
+            assertThatThrownBy(admin.removeRaftVoter(1, new Uuid(1, 1)).all()::get)
+                    .hasCauseInstanceOf(UnsupportedVersionException.class)
+                    .hasMessageContaining("voter");
         }
     }
 
