@@ -94,6 +94,8 @@ class SameAnswersTest {
         Path workFolder = Files.createDirectory(folder.resolve(name));
         TargetSettings settings = TargetSettings.in(workFolder)
                 .withQuickGroups()
+                // While a target has to wait, Ottla answers with a shorter heartbeat interval.
+                .with("group.consumer.assignment.interval.ms", "0")
                 .with("group.consumer.max.session.timeout.ms", SESSION_MS)
                 .with("group.consumer.session.timeout.ms", SESSION_MS);
         for (Map.Entry<String, String> property : properties.entrySet()) {
