@@ -51,7 +51,7 @@ final class BrokerRole {
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
-        var deadLetters = new DeadLetterWiring(node, network, service, replication.others());
+        var deadLetters = new DeadLetterWiring(node, service, replication);
         shares = new ShareWiring(node, service, shareStates, deadLetters, traffic.quotas());
         repair = new RepairWiring(node, network, service, replication, membership::epoch);
         stalls = new StallWiring(node, network, membership, partitions);

@@ -14,14 +14,16 @@ final class DeadLetterWiring {
     private final PartitionService service;
     private final Optional<LetterSender.Remote> remote;
 
-    DeadLetterWiring(Node node, NetworkWiring network, PartitionService service, Optional<OtherBrokers> others) {
+    DeadLetterWiring(Node node, PartitionService service, ReplicationWiring replication) {
+        Optional<OtherBrokers> others = replication.others();
         this.nodeId = node.id();
         this.service = service;
-        this.remote = others.isEmpty() ? Optional.empty() : Optional.of(remote(node, network, others.get()));
+        this.remote = others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(remote(node, replication.callsUntilFenced(), others.get()));
     }
 
-    private static LetterSender.Remote remote(Node node, NetworkWiring network, OtherBrokers others) {
-        PeerCalls peers = network.connections(network.toBrokers());
+    private static LetterSender.Remote remote(Node node, PeerCalls peers, OtherBrokers others) {
         node.parts().add("The connections for dead letters", peers::close);
         return new LetterSender.Remote(peers, others::addressOf, others.timeoutMs());
     }
