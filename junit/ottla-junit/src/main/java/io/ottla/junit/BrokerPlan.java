@@ -15,8 +15,13 @@ import java.util.stream.Stream;
 record BrokerPlan(int brokers, Map<String, String> properties, int port, List<TopicPlan> topics) {
 
     /** One partition is enough for the state of a few groups and transactions, and is created faster than fifty. */
-    private static final Map<String, String> FOR_TESTS =
-            Map.of("offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1");
+    private static final Map<String, String> FOR_TESTS = Map.of(
+            "offsets.topic.num.partitions",
+            "1",
+            "transaction.state.log.num.partitions",
+            "1",
+            "share.coordinator.state.topic.num.partitions",
+            "1");
 
     static final BrokerPlan PLAIN = new BrokerPlan(1, Map.of(), 0, List.of());
 

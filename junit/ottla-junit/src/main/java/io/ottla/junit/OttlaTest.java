@@ -16,8 +16,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <ul>
  *   <li>{@code @BootstrapServers String}: the broker's address.
- *   <li>{@code Producer<K, V>}, {@code Consumer<K, V>}, {@code Admin}, or an implementation such as {@code
- *       KafkaProducer}: a client of Kafka's Java library. It is connected to the broker. Tests need not close it.
+ *   <li>{@code Producer<K, V>}, {@code Consumer<K, V>}, {@code ShareConsumer<K, V>}, {@code Admin}, or an
+ *       implementation such as {@code KafkaProducer}: a client of Kafka's Java library. It is connected to the
+ *       broker. Tests need not close it.
  *       Producers and consumers have serializers for their declared types. Each consumer has its own group, and begins
  *       at the first record. {@link ClientProperties} changes these settings.
  *   <li>{@code Ottla}: the broker itself. In a cluster, this is the running broker with the lowest id.

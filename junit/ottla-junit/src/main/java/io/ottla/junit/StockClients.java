@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
@@ -19,7 +20,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 
 /**
- * Creates the clients and topics of a test. Only this class uses Kafka's client library. So a test that needs neither
+ * Creates the clients and topics of a test. Only this class and {@link ShareConsumers} use Kafka's client library. So a test that needs neither
  * clients nor topics also runs without the library.
  */
 final class StockClients {
@@ -48,6 +49,12 @@ final class StockClients {
             properties.putAll(given);
             return new KafkaConsumer<>(properties);
         }
+        if (ClientTypes.isShareConsumer(type.getName())) {
+            declareCodecs(properties, parameter, "deserializer", "Deserializer");
+            properties.put("group.id", "test-" + UUID.randomUUID());
+            properties.putAll(given);
+            return ShareConsumers.create(properties);
+        }
         properties.putAll(given);
         return Admin.create(properties);
     }
@@ -75,15 +82,22 @@ final class StockClients {
                         Optional.empty()))
                 .toList();
         try (Admin admin = Admin.create(properties)) {
-            admin.createTopics(newTopics).all().get(ADMIN_PATIENCE_S, TimeUnit.SECONDS);
+            await(admin.createTopics(newTopics).all(), "create the topics");
+        }
+    }
+
+    /** @param task the words after "cannot" in an error */
+    static <T> T await(Future<T> answer, String task) {
+        try {
+            return answer.get(ADMIN_PATIENCE_S, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new IllegalStateException(
-                    "cannot create the topics: " + e.getCause().getMessage(), e.getCause());
+                    "cannot " + task + ": " + e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
-            throw new IllegalStateException("the topics were not created within " + ADMIN_PATIENCE_S + " s", e);
+            throw new IllegalStateException("cannot " + task + " within " + ADMIN_PATIENCE_S + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while the topics were created", e);
+            throw new IllegalStateException("cannot " + task + ": interrupted", e);
         }
     }
 }
