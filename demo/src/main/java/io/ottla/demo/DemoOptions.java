@@ -1,9 +1,11 @@
 package io.ottla.demo;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The options of {@code ottla demo}.
@@ -12,6 +14,7 @@ import java.util.Optional;
  * @param ballsASecond the pace, or 0 for no pauses
  * @param sessionTimeoutMs the time after which a group notices that a member was killed
  * @param keep whether topics and groups stay after the demo
+ * @param queue whether the demo of share groups runs, instead of the cricket
  */
 record DemoOptions(
         Optional<String> bootstrap,
@@ -19,7 +22,8 @@ record DemoOptions(
         int ballsASecond,
         String prefix,
         int sessionTimeoutMs,
-        boolean keep) {
+        boolean keep,
+        boolean queue) {
 
     /** The matches to play. */
     record Afternoon(int matches, int overs, long seed) {}
@@ -30,6 +34,8 @@ record DemoOptions(
         Sends cricket matches ball by ball through a broker, kills a consumer meanwhile, and checks at the end that
         order within every match held and nothing was lost.
 
+          --queue                   another demo: competing workers pay, pack and send orders, with retries and a dead
+                                    letter. Of the other options, it takes --bootstrap, --prefix and --keep
           --bootstrap HOST:PORT     the broker; by default, the demo starts one
           --matches N               the number of simultaneous matches, 1 to 4 (4)
           --overs N                 overs of an innings (5)
@@ -57,13 +63,16 @@ record DemoOptions(
                 parser.ballsASecond,
                 parser.prefix,
                 parser.sessionTimeoutMs == 0 ? usual : parser.sessionTimeoutMs,
-                parser.keep);
+                parser.keep,
+                parser.queue);
     }
 
     private static final class Parser {
         private static final int OVERS_MAX = 50;
         private static final int PACE_MAX = 100_000;
         private static final int SESSION_MAX_MS = 60_000;
+
+        private static final Set<String> OF_QUEUE = Set.of("--queue", "--bootstrap", "--prefix", "--keep");
 
         private final Deque<String> left;
         private String bootstrap;
@@ -74,14 +83,17 @@ record DemoOptions(
         private String prefix = "";
         private int sessionTimeoutMs;
         private boolean keep;
+        private boolean queue;
 
         Parser(List<String> arguments) {
             left = new ArrayDeque<>(arguments);
         }
 
         void takeAll() {
+            List<String> given = new ArrayList<>();
             while (!left.isEmpty()) {
                 String option = left.remove();
+                given.add(option);
                 switch (option) {
                     case "--bootstrap" -> bootstrap = value(option);
                     case "--matches" -> matches = number(option, 1, 4);
@@ -91,8 +103,13 @@ record DemoOptions(
                     case "--prefix" -> prefix = value(option);
                     case "--session-timeout-ms" -> sessionTimeoutMs = number(option, 1_000, SESSION_MAX_MS);
                     case "--keep" -> keep = true;
+                    case "--queue" -> queue = true;
                     default -> throw new IllegalArgumentException("there is no option " + option);
                 }
+            }
+            given.removeAll(OF_QUEUE);
+            if (queue && !given.isEmpty()) {
+                throw new IllegalArgumentException(given.getFirst() + " is for the cricket, and not for --queue");
             }
         }
 

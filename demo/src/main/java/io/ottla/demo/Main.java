@@ -2,13 +2,7 @@ package io.ottla.demo;
 
 import io.ottla.demo.client.ClientSettings;
 import io.ottla.demo.client.OwnBroker;
-import io.ottla.demo.client.Topics;
 import io.ottla.demo.plot.Names;
-import io.ottla.demo.plot.Programme;
-import io.ottla.demo.screen.Board;
-import io.ottla.demo.screen.LiveScreen;
-import io.ottla.demo.screen.PlainScreen;
-import io.ottla.demo.screen.Screen;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +11,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * The main class of {@code ottla demo}, which sends cricket matches through a broker, ball by ball. The launcher sets
+ * The main class of {@code ottla demo}, which sends cricket matches or orders through a broker. The launcher sets
  * two system properties: its own path ({@code ottla.launcher}), and whether the output is a terminal ({@code
  * ottla.demo.live}).
  */
@@ -69,41 +63,28 @@ public final class Main {
         }
         try (OwnBroker broker = OwnBroker.start(Path.of(launcher))) {
             System.out.println("a broker for this demo runs at " + broker.bootstrap());
-            ClientSettings settings = settings(options, broker.bootstrap());
-            new Topics(settings).create();
-            return play(options, settings);
+            return show(options, broker.bootstrap()).play() ? OK : FAILED;
         }
     }
 
     /** Uses only new topics on the given broker, and deletes them afterwards. */
     private static int onGivenBroker(DemoOptions options, String bootstrap)
-            throws DemoException, ExecutionException, InterruptedException {
-        ClientSettings settings = settings(options, bootstrap);
-        Topics topics = new Topics(settings);
-        Set<String> existing = topics.existing();
+            throws IOException, DemoException, ExecutionException, InterruptedException {
+        Show show = show(options, bootstrap);
+        Set<String> existing = show.existing();
         if (!existing.isEmpty()) {
-            return report("topics " + existing + " exist already; choose other names by --prefix", WRONG_USE);
+            return report("topics or groups " + existing + " exist already; choose other names by --prefix", WRONG_USE);
         }
-        topics.create();
         // If this throws, the topics stay for inspection.
-        int exitCode = play(options, settings);
+        int exitCode = show.play() ? OK : FAILED;
         if (!options.keep()) {
-            topics.delete();
+            show.clear();
         }
         return exitCode;
     }
 
-    private static int play(DemoOptions options, ClientSettings settings) throws DemoException, InterruptedException {
-        DemoOptions.Afternoon afternoon = options.afternoon();
-        Programme programme = Programme.of(afternoon.matches(), afternoon.overs(), afternoon.seed());
-        Board board = new Board(programme.fixtures());
-        Screen screen = Boolean.getBoolean("ottla.demo.live")
-                ? new LiveScreen(System.out, board)
-                : new PlainScreen(System.out, board);
-        return new Demo(settings, programme, options.ballsASecond(), screen).play() ? OK : FAILED;
-    }
-
-    private static ClientSettings settings(DemoOptions options, String bootstrap) {
-        return new ClientSettings(bootstrap, new Names(options.prefix()), options.sessionTimeoutMs());
+    private static Show show(DemoOptions options, String bootstrap) {
+        var settings = new ClientSettings(bootstrap, new Names(options.prefix()), options.sessionTimeoutMs());
+        return options.queue() ? new QueueShow(settings, System.out) : new CricketShow(options, settings);
     }
 }

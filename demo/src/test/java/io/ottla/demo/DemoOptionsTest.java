@@ -29,6 +29,8 @@ class DemoOptionsTest {
 
     @Test
     void wrongOptionsAreExplained() {
+        assertThatThrownBy(() -> DemoOptions.parse(List.of("--overs", "2", "--queue")))
+                .hasMessage("--overs is for the cricket, and not for --queue");
         assertThatThrownBy(() -> DemoOptions.parse(List.of("--overs"))).hasMessage("--overs needs a value");
         assertThatThrownBy(() -> DemoOptions.parse(List.of("--overs", "x")))
                 .hasMessage("--overs needs a number, not x");

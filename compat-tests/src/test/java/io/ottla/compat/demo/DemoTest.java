@@ -76,7 +76,7 @@ class DemoTest extends OnBothTargets {
         assertThat(result.errors()).contains(prefix + "match-events").contains("--prefix");
     }
 
-    private static ToolResult demo(String... arguments) {
+    static ToolResult demo(String... arguments) {
         List<String> command = new ArrayList<>(
                 List.of("sh", Installation.ottlaHome().resolve("bin/ottla").toString(), "demo"));
         command.addAll(List.of(arguments));

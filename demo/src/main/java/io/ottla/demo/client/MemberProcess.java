@@ -6,9 +6,7 @@ import io.ottla.demo.plot.Member;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -32,27 +30,12 @@ public final class MemberProcess implements AutoCloseable {
     }
 
     public static MemberProcess start(String name, ClientSettings settings, Consumer<DemoEvent> events) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:-UsePerfData",
-                "-Xmx64m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                MemberMain.class.getName(),
-                name));
-        command.addAll(List.of(settings.arguments()));
-        try {
-            Process process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            MemberProcess started = new MemberProcess(new Member(Audience.SCOREBOARD, name), process, events);
-            Runtime.getRuntime().addShutdownHook(new Thread(started::close, "stop-" + name));
-            return started;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        List<String> arguments = new ArrayList<>(List.of(name));
+        arguments.addAll(List.of(settings.arguments()));
+        Process process = JavaProcess.start(MemberMain.class, arguments);
+        MemberProcess started = new MemberProcess(new Member(Audience.SCOREBOARD, name), process, events);
+        Runtime.getRuntime().addShutdownHook(new Thread(started::close, "stop-" + name));
+        return started;
     }
 
     public Member member() {
