@@ -22,7 +22,7 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 record QueueBroker(Target target, Admin admin) implements AutoCloseable {
     static final int SESSIONS_MAX = 8;
 
-    private static QueueBroker start(TargetKind kind) {
+    static QueueBroker start(TargetKind kind) {
         try {
             Target target = kind.create(TargetSettings.in(Files.createTempDirectory("ottla-queues"))
                     .with("share.coordinator.state.topic.replication.factor", "1")
