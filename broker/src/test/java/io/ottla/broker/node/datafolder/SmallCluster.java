@@ -62,6 +62,7 @@ final class SmallCluster {
     static Settings.Builder settings() {
         return Settings.builder()
                 .set("offsets.topic.num.partitions", "1")
+                .set("share.coordinator.state.topic.num.partitions", "1")
                 .set("transaction.state.log.num.partitions", "1")
                 .set("offsets.retention.minutes", Integer.toString(Integer.MAX_VALUE))
                 .set("transactional.id.expiration.ms", Integer.toString(Integer.MAX_VALUE))

@@ -79,6 +79,7 @@ class StoredClusterTest {
             assertThat(topicsOf(nodes, "shop", ScramMechanism.SCRAM_SHA_256)).containsExactly("payments");
             assertThat(topicsOf(nodes, "audit", ScramMechanism.SCRAM_SHA_512)).containsExactly("events");
             assertOpenTransactionIsAborted(nodes);
+            ShareGroupUpgrade.assertTurnsShareGroupsOn(nodes.address());
             // Clients would not notice a replica that lost its log, and copied it again.
             assertThat(storage.warnings()).isEmpty();
             assertThat(logs.warnings()).isEmpty();

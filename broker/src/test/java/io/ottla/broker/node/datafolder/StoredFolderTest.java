@@ -7,6 +7,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +37,17 @@ class StoredFolderTest {
                                 .lines()
                                 .toList());
             }
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void anUpgradeOfTheFeatureTurnsShareGroupsOn(@TempDir Path folder) throws Exception {
+        try (InputStream zip = StoredFolderTest.class.getResourceAsStream(STORED + ".zip")) {
+            Folders.unpack(zip, folder);
+        }
+        try (Ottla broker = Ottla.start(SmallCluster.settings(folder).build())) {
+            ShareGroupUpgrade.assertTurnsShareGroupsOn(broker.bootstrapServers());
         }
     }
 }
