@@ -25,6 +25,8 @@ public final class ElementCost {
             Map.entry(ApiKey.CREATE_TOPICS, Map.of("topics", 9_000)),
             Map.entry(ApiKey.ALTER_CONFIGS, Map.of("resources", 6_500)),
             Map.entry(ApiKey.INCREMENTAL_ALTER_CONFIGS, Map.of("resources", 6_500)),
+            Map.entry(ApiKey.SHARE_FETCH, Map.of("acknowledgeTypes", 100)),
+            Map.entry(ApiKey.SHARE_ACKNOWLEDGE, Map.of("acknowledgeTypes", 100)),
             Map.entry(ApiKey.SHARE_GROUP_DESCRIBE, Map.of("groupIds", 2_000)),
             Map.entry(ApiKey.INITIALIZE_SHARE_GROUP_STATE, Map.of("partitions", 2_500)),
             Map.entry(ApiKey.READ_SHARE_GROUP_STATE, Map.of("partitions", 2_500)),

@@ -13,6 +13,7 @@ import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ShareFetchRequest;
 import io.ottla.wire.message.ShareFetchResponse;
@@ -31,6 +32,9 @@ import java.util.function.IntConsumer;
  */
 final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
     private static final byte RECORD_LIMIT_MODE = 1;
+
+    /** A client may know of partitions before this broker does. With too many, its session ends, to bound the memory. */
+    private static final int UNKNOWN_PARTITIONS_MAX = 500;
 
     private final ShareCall call;
     private final ShareFetchRequest request;
@@ -114,6 +118,14 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
                     }
                 },
                 this::failed);
+        if (!added.isEmpty() && unknownPartitionsOf(session) > UNKNOWN_PARTITIONS_MAX) {
+            call.sessions().end(session);
+        }
+    }
+
+    private long unknownPartitionsOf(ShareSession session) {
+        TopicsImage topics = call.shares().view().image().topics();
+        return session.count(id -> topics.partition(id.topicId(), id.partition()) == null);
     }
 
     private void update(ShareSession session) {

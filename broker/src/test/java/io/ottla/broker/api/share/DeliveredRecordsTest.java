@@ -6,6 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.share.SimulatedQueue.Worker;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What a ShareFetch takes from the logs, and what keeps it from doing so. */
@@ -64,6 +65,15 @@ class DeliveredRecordsTest {
         assertThat(worker.fetch().acquired()).isEmpty();
         queue.broker.advance(12_000);
         assertThat(worker.fetch().acquired()).containsExactly("0:1-1 x1");
+    }
+
+    @Test
+    void aSessionWithVeryManyUnknownPartitionsIsNotKept() {
+        queue.worker(IntStream.range(2, 502).toArray()).fetch();
+        Worker greedy = queue.worker(IntStream.range(2, 503).toArray()).fetch();
+
+        assertThat(greedy.fetchError()).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(queue.shares.sessionCount()).isEqualTo(1);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.net.ConnectionInfo;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The session of one member. Owned by the shard of its {@link ShareSessions}; any thread may read its ids and {@link #isOpen}. */
 public final class ShareSession {
@@ -66,6 +67,10 @@ public final class ShareSession {
 
     public void forget(ReplicaId partition) {
         partitions.remove(partition);
+    }
+
+    public long count(Predicate<ReplicaId> which) {
+        return partitions.stream().filter(which).count();
     }
 
     /** Returns the partitions. Each call puts another one first, so that a busy partition starves no other. */
