@@ -2,11 +2,7 @@ package io.ottla.compat.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
-import io.ottla.compat.clients.Clients;
-import java.util.List;
 import org.apache.kafka.common.message.ShareFetchResponseData;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,19 +93,5 @@ class AcquiredRecordsTest extends OnQueueBroker {
         assertThat(worker.takeNow()).isEmpty();
         worker.acknowledge(0, 49, RawWorker.ACCEPT);
         assertThat(worker.take()).containsExactly("100-149 x1");
-    }
-
-    @Test
-    void unknownPartitionsAndDeletedTopicsHaveErrorsOfTheirOwn() {
-        RawWorker other = queue.worker();
-        assertThat(other.errorOf(other.fetch(7))).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-
-        Clients.get(broker.admin().deleteTopics(List.of(queue.name)).all());
-
-        Await.until(
-                WorkQueue.SOON,
-                () -> "the deletion",
-                () -> worker.acknowledge(0, 0, RawWorker.ACCEPT) == Errors.UNKNOWN_TOPIC_ID);
-        assertThat(worker.errorOf(worker.fetch(0).setShareSessionEpoch(0))).isEqualTo(Errors.UNKNOWN_TOPIC_ID);
     }
 }

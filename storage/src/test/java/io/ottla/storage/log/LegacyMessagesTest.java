@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32;
 import org.apache.kafka.common.record.internal.FileRecords;
@@ -101,6 +103,20 @@ class LegacyMessagesTest {
         } finally {
             slice.release();
         }
+    }
+
+    @Test
+    void aWalkCountsTheOffsetsBeforeAMessageAsItsOwn() throws IOException {
+        messages.clear();
+        putMessage(9, (byte) 1);
+        putMessage(MESSAGES - 1, (byte) 1);
+        messages.flip();
+        LogTestBed bed = opened(LogTestBed.simulated(1).disk, LogTestBed.LOG_DIR, false);
+        List<String> ranges = new ArrayList<>();
+
+        bed.log.walk().from(3, batch -> ranges.add(batch.baseOffset() + "-" + batch.lastOffset()));
+
+        assertThat(ranges).containsExactly("3-9", "10-39");
     }
 
     @Test
