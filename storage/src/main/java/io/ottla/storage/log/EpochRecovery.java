@@ -56,7 +56,8 @@ final class EpochRecovery {
     }
 
     void readFile() throws IOException {
-        Optional<ByteBuffer> content = AtomicFile.read(disk, file);
+        // Kafka leaves the file empty until the log has its first epoch.
+        Optional<ByteBuffer> content = AtomicFile.read(disk, file).filter(ByteBuffer::hasRemaining);
         fileLost = content.isEmpty();
         if (content.isPresent()) {
             try {
