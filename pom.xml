@@ -381,6 +381,10 @@
           <name>test</name>
         </property>
       </activation>
+      <modules>
+        <module>compat-tests/reference/kafka-3.9</module>
+        <module>compat-tests/reference/kafka-4.1</module>
+      </modules>
       <properties>
         <ottla.tier>long</ottla.tier>
         <tier.tags/>

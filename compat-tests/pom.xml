@@ -116,6 +116,38 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- The older releases of Kafka from which a cluster is moved. -->
+      <id>long</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.ottla</groupId>
+          <artifactId>ottla-reference-3.9</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.ottla</groupId>
+          <artifactId>ottla-reference-4.1</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 
   <build>

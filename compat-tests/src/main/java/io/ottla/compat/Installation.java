@@ -36,12 +36,12 @@ public final class Installation {
 
     /** The class path of Kafka's broker and tools. It holds nothing of Ottla's. */
     public static String referenceClassPath() {
-        return existing(root().resolve("compat-tests/reference/target/lib")) + "/*";
+        return referenceClassPath("");
     }
 
-    /** The class path of the Kafka release before the reference. */
-    public static String formerReferenceClassPath() {
-        return existing(root().resolve("compat-tests/reference/former/target/lib")) + "/*";
+    /** The class path of the Kafka release in this module below {@code compat-tests/reference}. */
+    public static String referenceClassPath(String module) {
+        return existing(root().resolve("compat-tests/reference").resolve(module).resolve("target/lib")) + "/*";
     }
 
     /** A log4j 2 configuration for Kafka: {@code broker} or {@code tools}. */
@@ -62,7 +62,8 @@ public final class Installation {
 
     private static Path existing(Path path) {
         if (!Files.exists(path)) {
-            throw new IllegalStateException(path + " is missing; build the whole tree first (mvn verify)");
+            throw new IllegalStateException(
+                    path + " is missing; build the whole tree first (mvn verify, with -Plong for long tests)");
         }
         return path;
     }

@@ -43,7 +43,7 @@ public final class Founders {
 
     /** Formats a founder's empty folder. A repeated call gives it the same ids. */
     public void format(TargetSettings node) {
-        founding.format(write(node), clusterId, options);
+        founding.format(node.referenceJvm(), write(node), clusterId, options);
     }
 
     /** The settings of a founder, with its listeners and the addresses of the others. */

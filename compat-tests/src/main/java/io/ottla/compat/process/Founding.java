@@ -13,7 +13,7 @@ import java.util.List;
 public enum Founding {
     BY_OTTLA {
         @Override
-        public List<String> command(List<String> arguments) {
+        List<String> command(ReferenceJvm kafka, List<String> arguments) {
             List<String> command = new ArrayList<>(List.of(
                     "env",
                     "OTTLA_JAVA_HOME=" + System.getProperty("java.home"),
@@ -26,24 +26,30 @@ public enum Founding {
 
     BY_KAFKA {
         @Override
-        public List<String> command(List<String> arguments) {
-            List<String> all = new ArrayList<>(arguments);
-            // Ottla has no share groups and no Streams groups, so it cannot join a cluster with these features.
-            all.addAll(List.of("--feature", "share.version=0", "--feature", "streams.version=0"));
-            return ReferenceJvm.QUICK.tool("kafka.tools.StorageTool", all);
+        List<String> command(ReferenceJvm kafka, List<String> arguments) {
+            return kafka.tool("kafka.tools.StorageTool", arguments);
         }
     };
 
     private static final Duration AT_MOST = Duration.ofMinutes(3);
 
-    public abstract List<String> command(List<String> arguments);
+    abstract List<String> command(ReferenceJvm kafka, List<String> arguments);
+
+    public List<String> command(List<String> arguments) {
+        return command(ReferenceJvm.QUICK, arguments);
+    }
 
     /** Formats the folders that are set in the file {@code properties}. Passes {@code options} to the tool as well. */
     public void format(Path properties, String clusterId, List<String> options) {
+        format(ReferenceJvm.QUICK, properties, clusterId, options);
+    }
+
+    /** @param kafka the release of Kafka's tool */
+    void format(ReferenceJvm kafka, Path properties, String clusterId, List<String> options) {
         List<String> arguments =
                 new ArrayList<>(List.of("format", "--cluster-id", clusterId, "--config", properties.toString()));
         arguments.addAll(options);
-        ToolResult result = ToolProcess.run(command(arguments), null, AT_MOST);
+        ToolResult result = ToolProcess.run(command(kafka, arguments), null, AT_MOST);
         if (result.exitCode() != 0) {
             throw new AssertionError("cannot format: " + result);
         }

@@ -14,28 +14,19 @@ public enum ReferenceJvm {
      * A small heap and a quick start, for tests. The first run of a main class ends by writing a class archive. With
      * this archive, later runs start in about a third of the time. The tools that are clients share one archive.
      */
-    QUICK {
-        @Override
-        List<String> options(String mainClass, String stockHeap) {
-            return quick((mainClass.startsWith("org.apache.kafka.tools.") ? "tools" : mainClass) + ".jsa");
-        }
-    },
+    QUICK(""),
 
     /** The same as {@link #QUICK}, but with the jars of the previous Kafka release. */
-    FORMER {
-        @Override
-        List<String> options(String mainClass, String stockHeap) {
-            return quick("former-" + mainClass + ".jsa");
-        }
+    FORMER("former"),
 
-        @Override
-        String classPath() {
-            return Installation.formerReferenceClassPath();
-        }
-    },
+    /** The same with Kafka 4.1, which only {@code -Plong} downloads. */
+    KAFKA_4_1("kafka-4.1"),
+
+    /** The same with Kafka 3.9, which only {@code -Plong} downloads. */
+    KAFKA_3_9("kafka-3.9"),
 
     /** The options of Kafka's own start scripts, for measurements. */
-    STOCK {
+    STOCK("") {
         @Override
         List<String> options(String mainClass, String stockHeap) {
             List<String> options = new ArrayList<>(List.of(stockHeap.split(" ", -1)));
@@ -56,6 +47,12 @@ public enum ReferenceJvm {
     private static final String BROKER_HEAP = "-Xmx1G -Xms1G";
     private static final String TOOL_HEAP = "-Xmx256M";
 
+    private final String module;
+
+    ReferenceJvm(String module) {
+        this.module = module;
+    }
+
     /** The command that runs Kafka's broker. */
     public List<String> broker(Path propertiesFile) {
         return command("kafka.Kafka", BROKER_HEAP, "broker", List.of(propertiesFile.toString()));
@@ -66,13 +63,8 @@ public enum ReferenceJvm {
         return command(mainClass, TOOL_HEAP, "tools", arguments);
     }
 
-    abstract List<String> options(String mainClass, String stockHeap);
-
-    String classPath() {
-        return Installation.referenceClassPath();
-    }
-
-    private static List<String> quick(String archive) {
+    List<String> options(String mainClass, String stockHeap) {
+        String archive = module + (mainClass.startsWith("org.apache.kafka.tools.") ? "tools" : mainClass) + ".jsa";
         return List.of(
                 "-Xmx512m",
                 "-XX:+UseSerialGC",
@@ -89,7 +81,7 @@ public enum ReferenceJvm {
         command.addAll(options(mainClass, stockHeap));
         command.add("-Dlog4j2.configurationFile=" + Installation.referenceLogging(logging));
         command.add("-cp");
-        command.add(classPath());
+        command.add(Installation.referenceClassPath(module));
         command.add(mainClass);
         command.addAll(arguments);
         return command;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ottla and Kafka copy partitions from each other. {@code -Dcluster.kills=100} sets the number of killed brokers. */
+@Tag("long")
 class MixedReplicationTest extends OnMixedClusters {
     private static final int KILLS = Integer.getInteger("cluster.kills", 2);
     private static final Duration DONE_WITHIN = Duration.ofMinutes(2);
@@ -89,7 +90,6 @@ class MixedReplicationTest extends OnMixedClusters {
     }
 
     @Test
-    @Tag("long")
     void acknowledgedRecordsAreKeptWhileBrokersAreKilled() throws Exception {
         List<Integer> all = List.of(1, 2, 3);
         String topic = createTopic(Map.of(0, all, 1, all, 2, all), Map.of("min.insync.replicas", "2"));
@@ -128,7 +128,6 @@ class MixedReplicationTest extends OnMixedClusters {
      * Meanwhile, all records of a second topic are deleted.
      */
     @Test
-    @Tag("long")
     void aFormerLeaderAdoptsTheLogOfTheNewLeader() throws Exception {
         TopicPartition cut = new TopicPartition(createTopic(ON_BOTH, Map.of()), 0);
         TopicPartition deleted = new TopicPartition(createTopic(ON_BOTH, Map.of()), 0);

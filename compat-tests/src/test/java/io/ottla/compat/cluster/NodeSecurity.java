@@ -87,6 +87,14 @@ record NodeSecurity(
         return new NodeSecurity(TLS_AND_LOGIN, ofNodes, ofClients, List.of("--add-scram", user));
     }
 
+    /** The same with an authorizer. The user of the nodes and of {@link #client} may do everything. */
+    NodeSecurity withAcls() {
+        Map<String, String> more = new HashMap<>(ofNodes);
+        more.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        more.put("super.users", "User:" + USER);
+        return new NodeSecurity(protocol, more, ofClients, formatOptions);
+    }
+
     private static Map<String, String> logins(String listener, String mechanism) {
         String prefix = "listener.name." + listener + ".";
         return Map.of(

@@ -97,6 +97,11 @@ final class Nodes implements AutoCloseable {
      */
     static Nodes startReplicated(Path folder) {
         TargetKind kind = OwnTarget.kinds().findFirst().orElseThrow();
+        return start(replicated(folder), kind::create, Founding.BY_OTTLA, Quorum.DYNAMIC, NodeSecurity.NONE);
+    }
+
+    /** The settings of three nodes that each have a replica of every partition. */
+    static List<TargetSettings> replicated(Path folder) {
         List<TargetSettings> replicated = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
             TargetSettings settings = settings(folder, id).withQuickGroups();
@@ -105,14 +110,15 @@ final class Nodes implements AutoCloseable {
             }
             replicated.add(settings);
         }
-        return start(replicated, kind::create, Founding.BY_OTTLA, Quorum.DYNAMIC, NodeSecurity.NONE);
+        return replicated;
     }
 
     private static TargetSettings settings(Path folder, int id) {
         return TargetSettings.in(folder.resolve("node-" + id)).with("node.id", Integer.toString(id));
     }
 
-    private static Nodes start(
+    /** @param plain the settings of each node, without addresses and security */
+    static Nodes start(
             List<TargetSettings> plain,
             Function<TargetSettings, Target> program,
             Founding founding,

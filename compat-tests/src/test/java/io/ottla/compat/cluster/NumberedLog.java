@@ -38,6 +38,18 @@ record NumberedLog(Map<String, Object> connection, String topic, int partitions)
         assertThat(written).hasSize(partitions);
     }
 
+    /** The same check for the committed records. It first waits for the end of all transactions. */
+    void checkCommitted(Map<Integer, List<Long>> acknowledged) {
+        Map<String, Object> settings = new HashMap<>(connection);
+        settings.put("isolation.level", "read_committed");
+        NumberedLog committed = new NumberedLog(settings, topic, partitions);
+        Await.until(
+                READ_WITHIN,
+                () -> "the end of the transactions in " + topic,
+                () -> committed.ends().equals(ends()));
+        committed.check(acknowledged);
+    }
+
     /** The offset after the last record of each partition. */
     Map<TopicPartition, Long> ends() {
         try (Consumer<Long, Long> consumer = reader()) {
@@ -71,6 +83,9 @@ record NumberedLog(Map<String, Object> connection, String topic, int partitions)
     }
 
     private Consumer<Long, Long> reader() {
-        return new KafkaConsumer<>(connection, new LongDeserializer(), new LongDeserializer());
+        Map<String, Object> settings = new HashMap<>(connection);
+        // Closing waits for the last fetch.
+        settings.put("fetch.max.wait.ms", 50);
+        return new KafkaConsumer<>(settings, new LongDeserializer(), new LongDeserializer());
     }
 }
