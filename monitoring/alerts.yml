@@ -285,8 +285,24 @@ groups:
         annotations:
           summary: "The group {{ $labels.group }} is {{ $value | humanizeDuration }} behind in {{ $labels.topic }}, and loses ground"
           description: >-
-            Check whether its consumers run: 'ottla groups --describe --group NAME' lists them. If they do, they are too
-            slow or too few. Delete the group if nobody needs it.
+            Check whether its consumers run: 'ottla groups --describe --group NAME' lists them, or for a share group
+            'ottla kafka-share-groups'. If they do, they are too slow or too few.
+            Delete the group if nobody needs it.
+
+      # A series that is new may begin above 0, which is no increase.
+      - alert: OttlaDeadLetters
+        expr: >-
+          sum by (job, group, topic) (
+            increase(ottla_share_dead_letters_total[15m]) > 0
+            or (ottla_share_dead_letters_total > 0 unless last_over_time(ottla_share_dead_letters_total[1h] offset 15m))
+              and on (job, instance) up offset 15m)
+        labels:
+          severity: warning
+        annotations:
+          summary: "The share group {{ $labels.group }} has given up records of {{ $labels.topic }}"
+          description: >-
+            The letters in the group's dead-letter topic name the records. Mend the cause, and send them back. See "Dead
+            letters" in docs/console.md.
 
       - alert: OttlaRequestsWait
         expr: max by (job, instance) (ottla_shard_queued_messages) > 1000

@@ -1,10 +1,11 @@
 // Starts a broker with a console, and gives the console something to show.
 
-import { spawn } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
 import kafkajs from 'kafkajs'
 
 const { Kafka, logLevel } = kafkajs
@@ -107,6 +108,7 @@ export async function startLoad (bootstrap, quietTopics = QUIET_TOPICS) {
     }
   })()
   return {
+    kafka,
     admin,
     producer,
     async stop () {
@@ -115,6 +117,16 @@ export async function startLoad (bootstrap, quietTopics = QUIET_TOPICS) {
       await Promise.all([consumer, producer, admin].map(client => client.disconnect()))
     }
   }
+}
+
+// Lets the share group "packing" reject the only record of the topic "parcels". Its dead letter has no copy.
+export async function rejectParcel (bootstrap, { admin, producer }) {
+  const tool = (name, ...options) => promisify(execFile)(OTTLA, [name, '--bootstrap-server', bootstrap, '--group', 'packing', ...options], { timeout: 120_000 })
+  const configEntries = [{ name: 'errors.deadletterqueue.group.enable', value: 'true' }]
+  await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'parcels' }, { topic: 'dlq.parcels', configEntries }] })
+  await producer.send({ topic: 'parcels', messages: [{ key: 'parcel-1', value: 'too heavy', headers: { trace: 'a1' } }] })
+  await tool('kafka-configs', '--alter', '--add-config', 'share.auto.offset.reset=earliest,errors.deadletterqueue.topic.name=dlq.parcels')
+  await tool('kafka-console-share-consumer', '--topic', 'parcels', '--reject', '--max-messages', '1')
 }
 
 function order (sent, i) {

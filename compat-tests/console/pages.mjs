@@ -8,7 +8,7 @@ import { createServer } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import kafkajs from 'kafkajs'
 import { chromium } from 'playwright-core'
-import { startBroker, startLoad } from './load.mjs'
+import { rejectParcel, startBroker, startLoad } from './load.mjs'
 
 const { ConfigResourceTypes } = kafkajs
 const PICTURES = process.argv.includes('--pictures') ? fileURLToPath(new URL('../target/console/', import.meta.url)) : null
@@ -68,8 +68,58 @@ async function refreshed (page) {
   await page.waitForFunction(ends, await page.evaluate(ends))
 }
 
+// Checks that the page needs no scrolling sideways, and takes its pictures.
+async function fits (page, name) {
+  for (const width of WIDTHS) {
+    await page.setViewportSize({ width, height: 900 })
+    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth)
+    for (const colorScheme of PICTURES ? ['light', 'dark'] : []) {
+      await page.emulateMedia({ colorScheme })
+      await mkdir(PICTURES, { recursive: true })
+      await page.screenshot({ path: `${PICTURES}${name}-${width}-${colorScheme}.png` })
+    }
+    strictEqual(overflow, 0, `${overflow} pixels too wide at ${width}`)
+  }
+}
+
 // These cases mostly wait for the console's next looks at the cluster, so they run beside the others.
 const waiting = []
+
+waiting.push(check('a dead letter is found from its group, and sent back', onPage('#/groups', async page => {
+  page.on('dialog', dialog => dialog.accept())
+  await rejectParcel(broker.bootstrap, load)
+  await page.getByRole('link', { name: 'packing' }).click()
+  await page.locator('.figures div', { hasText: /Dead letters\s*1/ }).waitFor()
+  await fits(page, 'queue')
+  await page.getByRole('link', { name: 'dlq.parcels' }).click()
+  await page.locator('.message summary').click()
+  await page.getByRole('button', { name: 'Send back' }).click()
+  await page.getByText('Sent back as').waitFor()
+  await fits(page, 'letter')
+  await page.getByRole('link', { name: 'parcels 0:1' }).click()
+  await page.locator('pre', { hasText: 'too heavy' }).waitFor()
+})))
+
+waiting.push(check('a group that keeps losing members leads to its record', onPage('#/groups', async page => {
+  const [groupId, topic] = ['crashing', 'quiet-4']
+  await load.producer.send({ topic, messages: ['fine', 'poison', 'later'].map(value => ({ value })) })
+  await load.admin.setOffsets({ groupId, topic, partitions: [{ partition: 0, offset: '1' }] })
+  await page.getByRole('link', { name: groupId }).click()
+  for (let lost = 0; lost < 3; lost++) {
+    const consumer = load.kafka.consumer({ groupId, maxWaitTimeInMs: 200 })
+    const joined = new Promise(resolve => consumer.on(consumer.events.GROUP_JOIN, resolve))
+    await consumer.subscribe({ topics: [topic] })
+    await consumer.run({ autoCommit: false, eachMessage: async () => {} })
+    await page.getByText((await joined).payload.memberId).waitFor()
+    await consumer.disconnect()
+  }
+  await page.getByRole('link', { name: 'Now', exact: true }).click()
+  await page.getByText('crashing has lost members').waitFor()
+  await fits(page, 'stuck')
+  await page.getByRole('link', { name: 'quiet-4 0:1' }).click()
+  await page.locator('pre', { hasText: 'poison' }).waitFor()
+  await fits(page, 'message')
+})))
 
 waiting.push(check('a topic that is created again shows its own messages and settings', async () => {
   const topic = 'quiet-3'
@@ -197,18 +247,7 @@ await check('a page of another site can neither read nor send', async () => {
 })
 
 for (const [name, hash] of Object.entries(PAGES)) {
-  await check(`the page ${name} fits at all widths`, onPage(hash, async page => {
-    for (const width of WIDTHS) {
-      await page.setViewportSize({ width, height: 900 })
-      const overflow = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth)
-      for (const colorScheme of PICTURES ? ['light', 'dark'] : []) {
-        await page.emulateMedia({ colorScheme })
-        await mkdir(PICTURES, { recursive: true })
-        await page.screenshot({ path: `${PICTURES}${name}-${width}-${colorScheme}.png` })
-      }
-      strictEqual(overflow, 0, `${overflow} pixels too wide at ${width}`)
-    }
-  }))
+  await check(`the page ${name} fits at all widths`, onPage(hash, page => fits(page, name)))
 }
 
 await Promise.all(waiting)

@@ -83,6 +83,14 @@ await check('a group says what its numbers and its table lack', async () => {
   match(show("group('readers')", answer), /at least 7 behind , at least 5 s.*3 more/)
 })
 
+await check('a share group names the brokers whose deliveries are missing', async () => {
+  const { show } = await open(503)
+  const deliveries = { broker: 1, partitionCount: 0, otherLeaders: [2, 3] }
+  const text = show("group('workers')", { ...group, positions: [], positionCount: 2, deliveries })
+  match(text, /leads 0 of 2 partitions.*broker 2 and of broker 3/)
+  doesNotMatch(text, /In flight/)
+})
+
 await check('the readers of a topic are unknown while groups are missing', async () => {
   const { show } = await open(503)
   const topics = [{ name: 'orders', recordsPerS: 0, sizeBytes: 0, partitionCount: 1, readers: [], readerCount: null }]

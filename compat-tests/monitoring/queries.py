@@ -41,6 +41,10 @@ def slow_group(check):
     return lambda found: check(found[("group", "slow"), ("topic", "orders")])
 
 
+def workers(check):
+    return lambda found: check(found[("group", "workers"), ("topic", "steady")])
+
+
 def panels(began):
     """The checks of the values that the panels of the dashboard show, by the title of the panel."""
     return {
@@ -64,6 +68,10 @@ def panels(began):
         "Size": lambda found: ORDERS * 10 < found[("topic", "orders"),] < ORDERS * 100 < found[("topic", "steady"),],
         "Lag in records": slow_group(lambda lag: lag == ORDERS - CONSUMED),
         "Lag in time": slow_group(lambda age: 1 < age <= time.time() - began),
+        "Records in flight": workers(lambda held: 0 <= held < 10 * STEADY_PER_S),
+        "Accepted records": workers(lambda rate: near(rate, STEADY_PER_S)),
+        "Retries": workers(lambda rate: rate == 0),
+        "Dead letters": workers(lambda letters: letters == 0),
         "Free space": of_each_node(lambda free: near(free, shutil.disk_usage(tempfile.gettempdir()).free)),
         "Share in use": of_each_node(lambda share: 0 < share < 1),
         "Requests": lambda found: found[("api", "Produce"),] > 0 and found[("api", "Fetch"),] > 0,
@@ -148,7 +156,7 @@ def load(cluster):
     cluster.start_tool(
         "kafka-producer-perf-test", "--topic", "steady", "--num-records", "1000000", "--record-size", str(STEADY_BYTES),
         "--throughput", str(STEADY_PER_S), "--command-property", "linger.ms=100")
-    cluster.start_tool("kafka-console-consumer", "--topic", "steady", "--group", "fast")
+    cluster.start_tool("kafka-console-share-consumer", "--topic", "steady", "--group", "workers")
     # The topic exists, so this request adds to the errors. The check of the panel 'Errors' repeats it.
     create(cluster, "orders")
 

@@ -29,6 +29,7 @@ final class BrokerRole {
     private final GroupWiring groups;
     private final ReplicationWiring replication;
     private final TrafficWiring traffic;
+    private final ShareStateWiring shareStates;
     private final ShareWiring shares;
     private final RepairWiring repair;
     private final StallWiring stalls;
@@ -46,7 +47,7 @@ final class BrokerRole {
         partitions = new PartitionWiring(node, network.shards(), dirs, membership, membership::epoch);
         PartitionService service = partitions.service();
         replication = new ReplicationWiring(node, network, service, membership::epoch);
-        var shareStates = new ShareStateWiring(node, service, replication);
+        shareStates = new ShareStateWiring(node, service, replication);
         groups = new GroupWiring(node, service, shareStates);
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
@@ -154,7 +155,7 @@ final class BrokerRole {
         node.parts().add("The connections for the lags of groups", peers::close);
         var brokers = new NodeClient(
                 peers, id -> replication.others().flatMap(others -> others.addressOf(id)), GroupLags.ANSWER_TIMEOUT_MS);
-        return new GroupLags(groups.coordinators(), partitions(), brokers);
+        return new GroupLags(groups.coordinators(), shareStates::states, partitions(), brokers);
     }
 
     /** The registration of the broker. Called after {@link #serve}. */

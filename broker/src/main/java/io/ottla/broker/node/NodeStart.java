@@ -16,6 +16,7 @@ import io.ottla.broker.observe.console.ConsoleEndpoint;
 import io.ottla.broker.observe.health.ClusterEvents;
 import io.ottla.broker.observe.health.ClusterHealth;
 import io.ottla.broker.observe.health.Readiness;
+import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.observe.prometheus.MetricsEndpoint;
 import io.ottla.broker.observe.scrape.ScrapedValues;
 import io.ottla.controller.Controller;
@@ -203,6 +204,7 @@ public final class NodeStart {
         if (broker.isPresent()) {
             values.add(broker.get().partitions());
             values.add(broker.get().groupLags());
+            values.add(new OwnQueues(broker.get().shares()::partitions));
             metricsPage.orElseThrow().serveFirst(broker.get().telemetry()::page);
         }
     }
@@ -252,7 +254,8 @@ public final class NodeStart {
                 node.id(),
                 broker.network().ownAddress(settings.consoleSource().name()),
                 () -> controller.image().security(),
-                broker.findings());
+                broker.findings(),
+                new OwnQueues(broker.shares()::partitions));
         InetSocketAddress bound = console.address();
         String host = bound.getAddress().isAnyLocalAddress()
                 ? "localhost"

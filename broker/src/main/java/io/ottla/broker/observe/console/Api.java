@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.storage.json.JsonObject;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
  *   POST /api/topics/NAME/messages      see {@link MessageSender}
  *   GET  /api/groups                    find, limit
  *   GET  /api/groups/NAME
+ *   GET  /api/groups/NAME/settings
  *   GET  /api/cluster
  * </pre>
  */
@@ -36,6 +38,7 @@ final class Api {
     private final ClusterClient.Home home;
     private final LongSupplier clockMs;
     private final Findings.Source findings;
+    private final OwnQueues queues;
     private final Watch watch;
     private final SharedAnswers shared;
 
@@ -45,9 +48,16 @@ final class Api {
     private final SharedAnswers clusterPage;
 
     /** @param threads runs the {@link Watch}, which looks at the cluster each second while the console is in use */
-    Api(ClusterClient.Home home, Metrics metrics, Findings.Source findings, Executor threads, LongSupplier clockMs) {
+    Api(
+            ClusterClient.Home home,
+            Metrics metrics,
+            Findings.Source findings,
+            OwnQueues queues,
+            Executor threads,
+            LongSupplier clockMs) {
         this.home = home;
         this.findings = findings;
+        this.queues = queues;
         this.clockMs = clockMs;
         this.watch = new Watch(home, metrics, threads, clockMs);
         this.shared = new SharedAnswers(clockMs, SharedAnswers.UNTIL_NEXT_REQUEST_MS);
@@ -107,8 +117,9 @@ final class Api {
             case "groups/NAME" -> {
                 View view = watch.view();
                 checkSight(view.snapshot().groups().containsKey(name), client -> Inquiries.checkGroup(client, name));
-                yield seen(view, address, seen -> Pages.group(seen, name));
+                yield seen(view, address, seen -> group(seen, name));
             }
+            case "groups/NAME/settings" -> asked(address, client -> Inquiries.groupSettings(client, name));
             case "cluster" -> {
                 View view = watch.view();
                 if (!view.snapshot().sight().hasCluster()) {
@@ -126,6 +137,14 @@ final class Api {
             }
             default -> throw Refusal.notFound("there is no such page");
         };
+    }
+
+    private JsonObject group(View view, String name) throws IOException, Refusal {
+        JsonObject page = Pages.group(view, name);
+        Snapshot.Group group = view.snapshot().groups().get(name);
+        return group.isShare()
+                ? page.put("deliveries", Deliveries.of(view.snapshot(), group, home.brokerId(), queues.read()))
+                : page;
     }
 
     /** A disk that hangs also holds up the watch. The start page then tells of the disk, beside the last view. */
@@ -164,7 +183,7 @@ final class Api {
 
     @FunctionalInterface
     private interface Rendering {
-        JsonObject of(View view) throws Refusal;
+        JsonObject of(View view) throws IOException, Refusal;
     }
 
     /** Returns a page that shows only the view's {@link Snapshot}. It is rendered once for each snapshot. */

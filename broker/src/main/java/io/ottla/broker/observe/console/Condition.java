@@ -66,6 +66,7 @@ record Condition(Level level, String sentence) {
                 .or(() -> ifAny(behind, "partition", "with a replica that is missing or behind"))
                 .or(() -> lowSpace(snapshot))
                 .or(() -> missingGroups(snapshot.groupsMissing()))
+                .or(() -> ifAny(snapshot.stuckGroups().size(), "group", "losing members at the same offset"))
                 .or(() -> ifAny(findings.committedKept(), "committed record", "cut off, and kept on this broker"));
     }
 

@@ -9,6 +9,7 @@ import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.secure.HttpsListener;
 import io.ottla.broker.observe.console.secure.PasswordLogins;
 import io.ottla.broker.observe.console.secure.Users;
+import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
@@ -92,6 +93,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
             "/requests.js", SCRIPT,
             "/pages.js", SCRIPT,
             "/topic.js", SCRIPT,
+            "/group.js", SCRIPT,
             "/console.js", SCRIPT);
 
     /**
@@ -120,6 +122,9 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     /** Set before {@link #home}. */
     private final AtomicReference<Findings.Source> findings = new AtomicReference<>();
+
+    /** Set before {@link #home}. */
+    private final AtomicReference<OwnQueues> queues = new AtomicReference<>();
 
     /** The API for all viewers of a broker without logins. */
     private final AtomicReference<Api> api = new AtomicReference<>();
@@ -214,8 +219,13 @@ public final class ConsoleEndpoint implements AutoCloseable {
      * @param security returns the cluster's current users
      */
     public void serve(
-            int brokerId, InetSocketAddress listener, Supplier<SecurityImage> security, Findings.Source found) {
+            int brokerId,
+            InetSocketAddress listener,
+            Supplier<SecurityImage> security,
+            Findings.Source found,
+            OwnQueues led) {
         findings.set(found);
+        queues.set(led);
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
         if (logins.isPresent()) {
             users.set(new Users<>(new PasswordLogins(logins.get(), security), new UserApis(known), clockMs));
@@ -239,7 +249,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
         @Override
         public Api create(ClientLogin login) {
-            return new Api(known.as(login), metrics, findings.get(), threads, clockMs);
+            return new Api(known.as(login), metrics, findings.get(), queues.get(), threads, clockMs);
         }
 
         @Override
@@ -402,7 +412,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         }
         ClusterClient.Home known = home();
         if (api.get() == null) {
-            api.compareAndSet(null, new Api(known, metrics, findings.get(), threads, clockMs));
+            api.compareAndSet(null, new Api(known, metrics, findings.get(), queues.get(), threads, clockMs));
         }
         return api.get();
     }

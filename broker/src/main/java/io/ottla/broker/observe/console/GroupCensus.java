@@ -9,10 +9,9 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.message.ConsumerGroupDescribeRequest;
-import io.ottla.wire.message.ConsumerGroupDescribeResponse;
-import io.ottla.wire.message.DescribeGroupsRequest;
-import io.ottla.wire.message.DescribeGroupsResponse;
+import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
+import io.ottla.wire.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
+import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.OffsetFetchRequest;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Collects the members, committed offsets and lags of groups, which the console shows. Each broker answers for the
@@ -46,12 +44,11 @@ final class GroupCensus {
     /** The time for which a refused group is left alone, because the broker logs each refusal. */
     private static final long REFUSED_MS = 60_000;
 
-    private static final String CONSUMER = "consumer";
-
     private final ClusterClient client;
     private final LagAges ages;
     private final RateWindow<String> lags = new RateWindow<>();
     private final Memberships memberships = new Memberships();
+    private final Obstacles obstacles = new Obstacles();
 
     /** The groups that the user may list, but not describe. */
     private final Set<String> refused = new HashSet<>();
@@ -120,12 +117,24 @@ final class GroupCensus {
             Map<String, Snapshot.Topic> topics)
             throws IOException {
         Map<String, List<Snapshot.Member>> members = members(broker, listed);
-        List<String> allowed = listed.stream()
-                .map(ListGroupsResponse.ListedGroup::groupId)
-                .filter(group -> !refused.contains(group))
-                .toList();
-        Map<String, Map<TopicPartition, Long>> committed =
-                allowed.isEmpty() ? Map.of() : committed(broker, allowed, names);
+        List<String> sharing = new ArrayList<>();
+        List<String> committing = new ArrayList<>();
+        for (ListGroupsResponse.ListedGroup group : listed) {
+            if (!refused.contains(group.groupId())) {
+                (group.groupType().equalsIgnoreCase(Snapshot.Group.SHARE) ? sharing : committing).add(group.groupId());
+            }
+        }
+        Map<String, List<Position>> positions = new HashMap<>();
+        if (!committing.isEmpty()) {
+            committed(broker, committing, names)
+                    .forEach((group, offsets) -> positions.put(group, positions(group, offsets, topics)));
+        }
+        if (!sharing.isEmpty()) {
+            for (var group : shareOffsets(broker, sharing).groups()) {
+                checkAvailable(group.errorCode());
+                positions.put(group.groupId(), backlogs(group, topics));
+            }
+        }
         List<Snapshot.Group> groups = new ArrayList<>();
         for (ListGroupsResponse.ListedGroup group : listed) {
             groups.add(new Snapshot.Group(
@@ -134,9 +143,10 @@ final class GroupCensus {
                     group.groupState(),
                     broker,
                     members.getOrDefault(group.groupId(), List.of()),
-                    positions(group.groupId(), committed.getOrDefault(group.groupId(), Map.of()), topics),
+                    positions.getOrDefault(group.groupId(), List.of()),
                     0,
-                    ""));
+                    "",
+                    List.of()));
         }
         return groups;
     }
@@ -144,50 +154,58 @@ final class GroupCensus {
     /** The members of each group; null for a group whose members the user may not know. */
     private Map<String, List<Snapshot.Member>> members(int broker, List<ListGroupsResponse.ListedGroup> listed)
             throws IOException {
-        List<String> ofConsumers = new ArrayList<>();
-        List<String> classic = new ArrayList<>();
+        Map<String, List<String>> byType = new TreeMap<>();
         Map<String, List<Snapshot.Member>> members = new HashMap<>();
         for (ListGroupsResponse.ListedGroup group : listed) {
             if (refused.contains(group.groupId())) {
                 members.put(group.groupId(), null);
             } else {
-                (group.groupType().equalsIgnoreCase(CONSUMER) ? ofConsumers : classic).add(group.groupId());
+                byType.computeIfAbsent(group.groupType(), unused -> new ArrayList<>())
+                        .add(group.groupId());
             }
         }
-        if (!classic.isEmpty()) {
-            DescribeGroupsResponse answer = client.ask(
-                    broker,
-                    ApiKey.DESCRIBE_GROUPS,
-                    new DescribeGroupsRequest().groups(classic),
-                    DescribeGroupsResponse::read);
-            for (var group : answer.groups()) {
-                Stream<Snapshot.Member> named = group.members().stream()
-                        .map(member -> new Snapshot.Member(member.memberId(), member.clientId(), member.clientHost()));
-                members.put(group.groupId(), unlessRefused(group.groupId(), group.errorCode(), named));
-            }
-        }
-        if (!ofConsumers.isEmpty()) {
-            ConsumerGroupDescribeResponse answer = client.ask(
-                    broker,
-                    ApiKey.CONSUMER_GROUP_DESCRIBE,
-                    new ConsumerGroupDescribeRequest().groupIds(ofConsumers),
-                    ConsumerGroupDescribeResponse::read);
-            // The brokers name the members only to users who may describe all topics that the members read.
-            for (var group : answer.groups()) {
-                Stream<Snapshot.Member> named = group.members().stream()
-                        .map(member -> new Snapshot.Member(member.memberId(), member.clientId(), member.clientHost()));
-                members.put(group.groupId(), unlessRefused(group.groupId(), group.errorCode(), named));
+        for (Map.Entry<String, List<String>> ofType : byType.entrySet()) {
+            for (var described : new MemberLists(client).of(broker, ofType.getKey(), ofType.getValue())) {
+                checkAvailable(described.errorCode());
+                if (described.errorCode() == ErrorCode.GROUP_AUTHORIZATION_FAILED.code()) {
+                    refused.add(described.group());
+                }
+                // Except in classic groups, the user also needs the right to describe all topics that the members read.
+                members.put(described.group(), Refusal.isForbidden(described.errorCode()) ? null : described.members());
             }
         }
         return members;
     }
 
-    /** Returns null if the user may not know the members. Notes a group that the user may not describe at all. */
-    private List<Snapshot.Member> unlessRefused(String group, short errorCode, Stream<Snapshot.Member> members) {
-        if (errorCode == ErrorCode.GROUP_AUTHORIZATION_FAILED.code()) {
-            refused.add(group);
+    private DescribeShareGroupOffsetsResponse shareOffsets(int broker, List<String> groups) throws IOException {
+        var wanted = groups.stream()
+                .map(group -> new DescribeShareGroupOffsetsRequestGroup()
+                        .groupId(group)
+                        .topics(null));
+        var request = new DescribeShareGroupOffsetsRequest().groups(wanted.toList());
+        return client.ask(
+                broker, ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, request, DescribeShareGroupOffsetsResponse::read);
+    }
+
+    /** Returns a share group's start offset in each partition. Its lag counts only the records that are not done. */
+    private List<Position> backlogs(
+            DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseGroup group,
+            Map<String, Snapshot.Topic> topics) {
+        List<Position> positions = new ArrayList<>();
+        for (var described : group.topics()) {
+            Snapshot.Topic topic = topics.get(described.topicName());
+            for (var partition : described.partitions()) {
+                int index = partition.partitionIndex();
+                if (topic != null && index < topic.partitions().size()) {
+                    int leader = topic.partitions().get(index).leader();
+                    var source = new LedPartition(topic.id(), new TopicPartition(topic.name(), index), leader);
+                    long start = partition.errorCode() == ErrorCode.NONE.code() ? partition.startOffset() : -1;
+                    long end = start < 0 || partition.lag() < 0 ? -1 : start + partition.lag();
+                    positions.add(ages.position(group.groupId(), source, start, end));
+                }
+            }
         }
-        return Refusal.isForbidden(errorCode) ? null : members.toList();
+        return List.copyOf(positions);
     }
 
     /**
@@ -206,7 +224,7 @@ final class GroupCensus {
                                 .topics(null))
                         .toList());
         OffsetFetchResponse answer = client.ask(broker, ApiKey.OFFSET_FETCH, request, OffsetFetchResponse::read);
-        Map<String, Map<TopicPartition, Long>> committed = new HashMap<>();
+        Map<String, Map<TopicPartition, Long>> committed = new TreeMap<>();
         for (OffsetFetchResponse.OffsetFetchResponseGroup group : answer.groups()) {
             checkAvailable(group.errorCode());
             Map<TopicPartition, Long> offsets = new TreeMap<>();
@@ -241,12 +259,13 @@ final class GroupCensus {
         return List.copyOf(positions);
     }
 
-    /** Adds how fast the lag of each group changes, and the last change of its members. */
+    /** Adds how fast the lag of each group changes, the last change of its members, and where it loses them. */
     private Map<String, Snapshot.Group> withChanges(long nowMs, Map<String, Snapshot.Group> groups) {
         Map<String, Long> now = new HashMap<>();
         groups.forEach((name, group) -> group.lag().ifPresent(lag -> now.put(name, lag)));
         lags.add(nowMs, now);
         memberships.compare(nowMs, groups.values());
+        obstacles.compare(nowMs, groups.values(), memberships::hasJustLostMember);
         Map<String, Snapshot.Group> complete = new TreeMap<>();
         groups.forEach((name, group) -> complete.put(
                 name,
@@ -258,7 +277,8 @@ final class GroupCensus {
                         group.members(),
                         group.positions(),
                         lags.perSecond(name),
-                        memberships.lastChange(name))));
+                        memberships.lastChange(name),
+                        obstacles.of(name))));
         return complete;
     }
 }

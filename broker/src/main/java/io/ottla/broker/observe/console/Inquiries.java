@@ -24,29 +24,43 @@ import java.util.Objects;
  */
 final class Inquiries {
     private static final byte TOPIC = 2;
+    private static final byte GROUP = 32;
     private static final byte DEFAULT = 5;
     private static final String METADATA_TOPIC = "__cluster_metadata";
 
     /** Maps the protocol's number for the source of a value to the name that the console shows. */
-    private static final Map<Byte, String> SOURCES =
-            Map.of((byte) 1, "topic", (byte) 2, "broker", (byte) 3, "all brokers", (byte) 4, "broker's file");
+    private static final Map<Byte, String> SOURCES = Map.of(
+            (byte) 1,
+            "topic",
+            (byte) 2,
+            "broker",
+            (byte) 3,
+            "all brokers",
+            (byte) 4,
+            "broker's file",
+            (byte) 8,
+            "group");
 
     private Inquiries() {}
 
     /** The settings of a topic that differ from the default, with their sources. Secret values are left out. */
     static JsonObject settings(ClusterClient client, String topic) throws IOException, Refusal {
+        return settings(client, TOPIC, topic);
+    }
+
+    private static JsonObject settings(ClusterClient client, byte type, String name) throws IOException, Refusal {
         DescribeConfigsRequest request = new DescribeConfigsRequest()
                 .includeSynonyms(true)
                 .resources(List.of(new DescribeConfigsRequest.DescribeConfigsResource()
-                        .resourceType(TOPIC)
-                        .resourceName(topic)
+                        .resourceType(type)
+                        .resourceName(name)
                         .configurationKeys(null)));
         DescribeConfigsResponse.DescribeConfigsResult answer = client.ask(
                         client.home().brokerId(), ApiKey.DESCRIBE_CONFIGS, request, DescribeConfigsResponse::read)
                 .results()
                 .getFirst();
         if (answer.errorCode() != ErrorCode.NONE.code()) {
-            throw Refusal.of(404, "topic " + topic, answer.errorCode());
+            throw Refusal.of(404, (type == TOPIC ? "topic " : "group ") + name, answer.errorCode());
         }
         List<DescribeConfigsResponse.DescribeConfigsResourceResult> changed = answer.configs().stream()
                 .filter(config -> config.configSource() != DEFAULT && !hasDefaultValue(config))
@@ -60,6 +74,11 @@ final class Inquiries {
                                 .put("value", config.isSensitive() ? null : config.value())
                                 .put("secret", config.isSensitive())
                                 .put("source", SOURCES.getOrDefault(config.configSource(), "elsewhere")));
+    }
+
+    /** The settings of a group that differ from the default. */
+    static JsonObject groupSettings(ClusterClient client, String group) throws IOException, Refusal {
+        return settings(client, GROUP, group);
     }
 
     /** True if the default was set again, as new clusters do for {@code min.insync.replicas}. */

@@ -134,6 +134,7 @@ final class MessagePage {
         int keyBytesMax = window.isSingle() ? LONG_KEY_BYTES_MAX : KEY_BYTES_MAX;
         Payload.put(json, "key", record.key(), keyBytesMax);
         Payload.put(json, "value", record.value(), window.valueBytesMax());
+        DeadLetter.in(record).ifPresent(letter -> json.put("deadLetterOf", letter.toJson()));
         List<RecordHeader> headers = record.headers();
         int shown = Math.min(headers.size(), window.isSingle() ? MANY_HEADERS_MAX : HEADERS_MAX);
         return json.put("headers", headers.subList(0, shown), MessagePage::json)

@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -31,6 +32,8 @@ import java.util.OptionalLong;
  *   <li>{@code tombstone} for a message without a value
  *   <li>{@code again=PARTITION:OFFSET} to send a copy of the message that is stored there. The body and all other
  *       parameters except {@code partition} are then ignored
+ *   <li>{@code back=PARTITION:OFFSET} to send the record of the {@link DeadLetter} that is stored there to the
+ *       partition that it came from. The body and all other parameters are then ignored
  * </ul>
  */
 final class MessageSender {
@@ -52,12 +55,59 @@ final class MessageSender {
     }
 
     JsonObject send(String topicName, Body body, long nowMs) throws IOException, Refusal {
-        MetadataResponse.MetadataResponseTopic topic = Fetches.topic(client, topicName);
-        if (topic.isInternal()) {
-            throw new Refusal(403, topicName + " belongs to the broker itself");
+        MetadataResponse.MetadataResponseTopic topic = ordinaryTopic(topicName);
+        if (query.has("back")) {
+            return sendBack(stored(topic, "back"), nowMs);
         }
-        BatchRecord message = query.has("again") ? stored(topic) : fromRequest(body.read());
-        int partition = partitionOf(topic, message, nowMs);
+        BatchRecord message = query.has("again") ? stored(topic, "again") : fromRequest(body.read());
+        return produce(topic, partitionOf(topic, message, nowMs), message, nowMs);
+    }
+
+    private MetadataResponse.MetadataResponseTopic ordinaryTopic(String name) throws IOException, Refusal {
+        MetadataResponse.MetadataResponseTopic topic = Fetches.topic(client, name);
+        if (topic.isInternal()) {
+            throw new Refusal(Refusal.FORBIDDEN, name + " belongs to the broker itself");
+        }
+        return topic;
+    }
+
+    private JsonObject sendBack(BatchRecord message, long nowMs) throws IOException, Refusal {
+        DeadLetter letter = DeadLetter.in(message)
+                .orElseThrow(() -> new Refusal(
+                        Refusal.BAD_MESSAGE,
+                        "this is no dead letter: its headers must name a topic, a partition and an offset"));
+        MetadataResponse.MetadataResponseTopic topic =
+                ordinaryTopic(letter.source().topic());
+        Optional<BatchRecord> original = original(topic, letter);
+        return produce(topic, letter.source().partition(), original.orElseGet(letter::copy), nowMs)
+                .put("topic", topic.name())
+                .put("fromCopy", original.isEmpty());
+    }
+
+    /** Reads the record of a letter, with its headers. Empty if the letter's copy has to do. */
+    private Optional<BatchRecord> original(MetadataResponse.MetadataResponseTopic topic, DeadLetter letter)
+            throws IOException, Refusal {
+        try {
+            BatchRecord stored = read(topic, letter.source().partition(), letter.offset());
+            if (!letter.isAbout(stored)) {
+                throw Refusal.notFound(
+                        "the message at its offset is newer than the letter. If it is the right one, send it again from its topic");
+            }
+            return Optional.of(stored);
+        } catch (Refusal e) {
+            if (e.status() == Refusal.UNAVAILABLE) {
+                throw e;
+            }
+            if (letter.hasCopy()) {
+                return Optional.empty();
+            }
+            throw new Refusal(e.status(), "the letter has no copy of its record, and " + e.getMessage());
+        }
+    }
+
+    private JsonObject produce(
+            MetadataResponse.MetadataResponseTopic topic, int partition, BatchRecord message, long nowMs)
+            throws IOException, Refusal {
         ByteBuffer batch = new BatchBuilder()
                 .append(nowMs, message.key(), message.value(), message.headers())
                 .build();
@@ -65,7 +115,7 @@ final class MessageSender {
                 .acks(ACKS_ALL)
                 .timeoutMs(TIMEOUT_MS)
                 .topicData(List.of(new ProduceRequest.TopicProduceData()
-                        .name(topicName)
+                        .name(topic.name())
                         .topicId(topic.topicId())
                         .partitionData(List.of(new ProduceRequest.PartitionProduceData()
                                 .index(partition)
@@ -86,16 +136,21 @@ final class MessageSender {
         return new JsonObject().put("partition", partition).put("offset", answer.baseOffset());
     }
 
-    private BatchRecord stored(MetadataResponse.MetadataResponseTopic topic) throws IOException, Refusal {
-        String[] place = query.text("again").split(":", -1);
+    /** Reads the message at the place that a parameter names. */
+    private BatchRecord stored(MetadataResponse.MetadataResponseTopic topic, String parameter)
+            throws IOException, Refusal {
+        String[] place = query.text(parameter).split(":", -1);
         try {
-            int partition = Integer.parseInt(place[0]);
-            LedPartition source = new LedPartition(
-                    topic.topicId(), new TopicPartition(topic.name(), partition), leader(topic, partition));
-            return MessageReader.one(client, source, Long.parseLong(place[1]));
+            return read(topic, Integer.parseInt(place[0]), Long.parseLong(place[1]));
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            throw Refusal.wrong("\"again\" must be a partition and an offset, such as 0:1200");
+            throw Refusal.wrong("\"" + parameter + "\" must be a partition and an offset, such as 0:1200");
         }
+    }
+
+    private BatchRecord read(MetadataResponse.MetadataResponseTopic topic, int partition, long offset)
+            throws IOException, Refusal {
+        var name = new TopicPartition(topic.name(), partition);
+        return MessageReader.one(client, new LedPartition(topic.topicId(), name, leader(topic, partition)), offset);
     }
 
     private BatchRecord fromRequest(byte[] body) throws Refusal {

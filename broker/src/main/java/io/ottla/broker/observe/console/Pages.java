@@ -19,6 +19,8 @@ final class Pages {
     private static final int ROWS = 100;
     private static final int ROWS_MAX = 1_000;
     private static final int READERS_MAX = 5;
+    private static final int STUCK_GROUPS_MAX = 10;
+    private static final int OBSTACLES_MAX = 5;
 
     private Pages() {}
 
@@ -33,6 +35,10 @@ final class Pages {
                 .put("level", condition.level().name().toLowerCase(Locale.ROOT))
                 .put("sentence", condition.sentence())
                 .put("findings", findings.toJson())
+                .put(
+                        "stuckGroups",
+                        snapshot.stuckGroups().stream().limit(STUCK_GROUPS_MAX).toList(),
+                        group -> group(group, snapshot.sight()))
                 .put(
                         "recordsPerS",
                         snapshot.topics().values().stream()
@@ -239,13 +245,26 @@ final class Pages {
                         "memberCount",
                         group.members() == null ? -1 : group.members().size())
                 .put("lagPerS", group.lagPerS())
-                .put("lastChange", group.lastChange());
+                .put("lastChange", group.lastChange())
+                .put("obstacleCount", group.obstacles().size())
+                .put(
+                        "obstacles",
+                        group.obstacles().stream().limit(OBSTACLES_MAX).toList(),
+                        Pages::obstacle);
         if (!group.positions().isEmpty()) {
             return putLag(json, group.positions());
         }
         // The group may have committed offsets that the user may not see.
         return json.putKnown("lag", sight.hasTopics() && group.members() != null ? 0 : -1)
                 .putNull("lagMs");
+    }
+
+    private static JsonObject obstacle(Obstacles.Obstacle obstacle) {
+        return new JsonObject()
+                .put("topic", obstacle.partition().topic())
+                .put("partition", obstacle.partition().partition())
+                .put("offset", obstacle.offset())
+                .put("losses", obstacle.losses());
     }
 
     /**
@@ -284,7 +303,7 @@ final class Pages {
                             JsonObject json = new JsonObject()
                                     .put("topic", position.partition().topic())
                                     .put("partition", position.partition().partition())
-                                    .put("committed", position.committed());
+                                    .putKnown("committed", position.committed());
                             return put(put(json, "lag", position.lag()), "lagMs", position.lagMs());
                         });
     }

@@ -8,6 +8,7 @@ final class Refusal extends Exception {
 
     static final int UNAUTHORIZED = 401;
     static final int FORBIDDEN = 403;
+    static final int UNAVAILABLE = 503;
 
     /** The status for a message that is damaged, or that a broker does not accept. */
     static final int BAD_MESSAGE = 422;
@@ -54,6 +55,6 @@ final class Refusal extends Exception {
     }
 
     static Refusal unavailable(String message) {
-        return new Refusal(503, message);
+        return new Refusal(UNAVAILABLE, message);
     }
 }

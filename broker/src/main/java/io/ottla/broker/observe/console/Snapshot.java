@@ -78,6 +78,13 @@ record Snapshot(
                 && groups.values().stream().allMatch(group -> group.members() != null);
     }
 
+    /** The groups that keep losing members at an offset. */
+    List<Group> stuckGroups() {
+        return groups.values().stream()
+                .filter(group -> !group.obstacles().isEmpty())
+                .toList();
+    }
+
     /** The partitions of each broker, counted. A broker without any is left out. */
     Map<Integer, Load> loads() {
         Map<Integer, Load> loads = new HashMap<>();
@@ -159,6 +166,7 @@ record Snapshot(
      * @param members null if the viewer may not know them
      * @param lagPerS how fast the lag grows, in records per second; negative if it shrinks
      * @param lastChange the last change of its members, in words; empty if the console has seen none
+     * @param obstacles the offsets at which it keeps losing members
      */
     record Group(
             String name,
@@ -168,7 +176,14 @@ record Snapshot(
             List<Member> members,
             List<Position> positions,
             double lagPerS,
-            String lastChange) {
+            String lastChange,
+            List<Obstacles.Obstacle> obstacles) {
+        static final String SHARE = "share";
+
+        boolean isShare() {
+            return type.equalsIgnoreCase(SHARE);
+        }
+
         OptionalLong lag() {
             return Position.lag(positions);
         }

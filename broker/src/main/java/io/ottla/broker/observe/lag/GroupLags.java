@@ -5,6 +5,7 @@ import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +48,7 @@ public final class GroupLags {
 
     /**
      * The lag of a group in a topic. It covers the partitions in which the group has committed an offset, and whose
-     * leader answers.
+     * leader answers. The lag of a share group is its backlog: the records that are not done.
      *
      * @param records the number of records from the committed offsets to the ends of the partitions
      * @param ageMs the highest known age of these records; empty if no age is known yet
@@ -56,10 +58,11 @@ public final class GroupLags {
     /** @param brokers reaches the leaders of the partitions that this broker does not lead */
     public GroupLags(
             Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators,
+            Supplier<ShareStates> shareStates,
             PartitionService service,
             BrokerCalls brokers) {
         this.views = service.views();
-        this.groups = new OwnGroups(coordinators);
+        this.groups = new OwnGroups(coordinators, shareStates);
         this.own = new OwnPartitions(service.partitions());
         this.others = new AskedLeaders(brokers);
         this.ages = new LagAges((source, offset) -> at(source.leader()).header(source, offset), AGES_OF_ROUND);
@@ -75,7 +78,8 @@ public final class GroupLags {
      * @throws IOException when the coordinators do not answer
      */
     public List<Lag> read(long nowMs) throws IOException {
-        Map<String, Map<TopicPartition, Long>> committed = groups.committed();
+        Map<String, Map<TopicPartition, Progress>> committed =
+                groups.progress(views.current().image().topics());
         Map<TopicPartition, LedPartition> sources = sources(committed.values());
         refused.begin(nowMs);
         Map<TopicPartition, Long> ends = ends(sources.values());
@@ -84,8 +88,11 @@ public final class GroupLags {
         committed.forEach((group, offsets) -> {
             List<Position> positions = offsets.keySet().stream()
                     .filter(sources::containsKey)
-                    .map(name ->
-                            ages.position(group, sources.get(name), offsets.get(name), ends.getOrDefault(name, -1L)))
+                    .map(name -> ages.position(
+                            group,
+                            sources.get(name),
+                            offsets.get(name).offset(),
+                            offsets.get(name).endOfLag(ends.getOrDefault(name, -1L))))
                     .toList();
             addTo(lags, group, positions);
         });
@@ -101,10 +108,10 @@ public final class GroupLags {
     }
 
     /** The partitions in which groups have committed offsets, as far as they still exist. */
-    private Map<TopicPartition, LedPartition> sources(Collection<Map<TopicPartition, Long>> committed) {
+    private Map<TopicPartition, LedPartition> sources(Collection<Map<TopicPartition, Progress>> committed) {
         TopicsImage topics = views.current().image().topics();
         Map<TopicPartition, LedPartition> sources = new HashMap<>();
-        for (Map<TopicPartition, Long> offsets : committed) {
+        for (Map<TopicPartition, Progress> offsets : committed) {
             for (TopicPartition name : offsets.keySet()) {
                 PartitionRegistration registered = topics.partition(name.topic(), name.partition());
                 if (registered != null) {

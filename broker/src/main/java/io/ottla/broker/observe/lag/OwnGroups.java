@@ -4,8 +4,12 @@ import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.Outcome;
+import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
+import io.ottla.wire.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.OffsetFetchRequest;
@@ -18,26 +22,47 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The groups that this broker coordinates. Those of a coordinator that is loading or has moved are left out. */
-record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators) {
+record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators, Supplier<ShareStates> shareStates) {
     /** More questions at once would keep the clients of the coordinators waiting. */
     private static final int QUESTIONS_MAX = 500;
 
-    /** The offsets that each group has committed, in the order of the names. */
-    Map<String, Map<TopicPartition, Long>> committed() throws IOException {
+    /** The progress of each group, in the order of the names. */
+    Map<String, Map<TopicPartition, Progress>> progress(TopicsImage topics) throws IOException {
         List<Coordinators.Question<GroupCommand>> lists = coordinators.ledPartitions().stream()
                 .map(partition -> question(partition, new ListGroupsRequest()))
                 .toList();
-        List<Coordinators.Question<GroupCommand>> fetches = ask(lists, ListGroupsResponse.class).stream()
-                .flatMap(list -> list.groups().stream())
-                .map(group -> allOffsets(group.groupId()))
-                .toList();
-        Map<String, Map<TopicPartition, Long>> committed = new TreeMap<>();
-        for (OffsetFetchResponse answer : ask(fetches, OffsetFetchResponse.class)) {
-            answer.groups().forEach(group -> committed.put(group.groupId(), offsetsOf(group)));
+        List<Coordinators.Question<GroupCommand>> fetches = new ArrayList<>();
+        List<Coordinators.Question<GroupCommand>> shares = new ArrayList<>();
+        for (ListGroupsResponse list : ask(lists, ListGroupsResponse.class)) {
+            for (ListGroupsResponse.ListedGroup group : list.groups()) {
+                if (group.groupType().equalsIgnoreCase("share")) {
+                    shares.add(allSharePartitions(group.groupId()));
+                } else {
+                    fetches.add(allOffsets(group.groupId()));
+                }
+            }
         }
-        return committed;
+        Map<String, Map<TopicPartition, Progress>> progress = new TreeMap<>();
+        if (!shares.isEmpty()) {
+            var named = ask(shares, DescribeShareGroupOffsetsRequest.class).stream()
+                    .flatMap(request -> request.groups().stream())
+                    .toList();
+            progress.putAll(new ShareProgress(shareStates.get(), topics).of(named));
+        }
+        for (OffsetFetchResponse answer : ask(fetches, OffsetFetchResponse.class)) {
+            answer.groups().forEach(group -> progress.put(group.groupId(), offsetsOf(group)));
+        }
+        return progress;
+    }
+
+    /** The coordinator answers with a request that names the group's partitions. */
+    private Coordinators.Question<GroupCommand> allSharePartitions(String groupId) {
+        var group = new DescribeShareGroupOffsetsRequestGroup().groupId(groupId).topics(null);
+        return question(
+                coordinators.partitionOf(groupId), new DescribeShareGroupOffsetsRequest().groups(List.of(group)));
     }
 
     private Coordinators.Question<GroupCommand> allOffsets(String groupId) {
@@ -46,13 +71,14 @@ record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators
         return question(coordinators.partitionOf(groupId), new OffsetFetchRequest().groups(List.of(group)));
     }
 
-    private static Map<TopicPartition, Long> offsetsOf(OffsetFetchResponseGroup group) {
-        Map<TopicPartition, Long> offsets = new TreeMap<>();
+    private static Map<TopicPartition, Progress> offsetsOf(OffsetFetchResponseGroup group) {
+        Map<TopicPartition, Progress> offsets = new TreeMap<>();
         for (var topic : group.topics()) {
             for (var partition : topic.partitions()) {
                 if (partition.committedOffset() >= 0) {
                     offsets.put(
-                            new TopicPartition(topic.name(), partition.partitionIndex()), partition.committedOffset());
+                            new TopicPartition(topic.name(), partition.partitionIndex()),
+                            new Progress(partition.committedOffset(), 0));
                 }
             }
         }

@@ -3,6 +3,7 @@
  *
  * <pre>
  *   metrics ──► GroupLags ─┬─► OwnGroups       committed offsets, from this broker's coordinators
+ *                          │    └─► ShareProgress   start offsets, from the share coordinators
  *                          ├─► OwnPartitions   ends and timestamps, from this broker's shards
  *                          └─► AskedLeaders    the same from other brokers, asked as this node
  * </pre>

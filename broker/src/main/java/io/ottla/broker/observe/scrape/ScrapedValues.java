@@ -3,6 +3,7 @@ package io.ottla.broker.observe.scrape;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.observe.lag.GroupLags;
+import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.storage.dirs.LogDir;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,12 @@ public final class ScrapedValues implements AutoCloseable {
     public void add(GroupLags lags) {
         GroupValues groups = new GroupValues(seriesMax);
         add(nowMs -> groups.samples(lags.read(nowMs)));
+    }
+
+    /** Adds the work of share groups in the partitions that the broker leads. */
+    public void add(OwnQueues queues) {
+        QueueValues values = new QueueValues(seriesMax);
+        add(nowMs -> values.samples(queues.read()));
     }
 
     private void add(BackgroundReading.Work work) {

@@ -7,7 +7,8 @@
 /** The time until a page is asked for again that does not exist, or that the user may not see. */
 const REFUSED_INTERVAL_MS = 10000
 
-const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics], [/^#\/topics\/(.+)$/, name => new Topic(name)],
+const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics],
+  [/^#\/topics\/(.+)\/(\d+):(\d+)$/, (name, partition, offset) => new Message(name, partition, offset)], [/^#\/topics\/(.+)$/, name => new Topic(name)],
   [/^#\/groups$/, groups], [/^#\/groups\/(.+)$/, group], [/^#\/cluster$/, cluster]]
 
 const main = document.getElementById('main')

@@ -1,4 +1,4 @@
-// All pages but that of a topic. Each has the path of what to ask for, and shows the answer.
+// All pages but those of a topic and a group. Each has the path of what to ask for, and shows the answer.
 'use strict'
 
 /** A controller that runs asks the active one for records several times a second. */
@@ -7,6 +7,7 @@ const ERRORS_MAX = 10
 
 const topicLink = name => h('a', { href: `#/topics/${part(name)}` }, name)
 const groupLink = name => h('a', { href: `#/groups/${part(name)}` }, name)
+const messageLink = at => h('a', { href: `#/topics/${part(at.topic)}/${at.partition}:${at.offset}` }, `${at.topic} ${at.partition}:${at.offset}`)
 
 // These say why a page lacks something.
 const refused = it => h('p', { class: 'none' }, `Hidden, since you may not describe the cluster: ${it.refused}`)
@@ -19,7 +20,7 @@ const now = () => ({
   show: it => {
     if (it.refused) {
       return [h('h1', { class: `state ${it.level}` }, it.sentence), figures(['Records in', perS(it.recordsPerS)]),
-        findings(it.findings), section('Traffic, disk and errors', refused(it))]
+        findings(it.findings), stuck(it.stuckGroups), section('Traffic, disk and errors', refused(it))]
     }
     const errors = it.errors.filter(error => error.total > 0).sort((a, b) => b.recent - a.recent || b.total - a.total)
     const left = Math.min(...it.folders.map(folder => folder.usableBytes))
@@ -29,7 +30,7 @@ const now = () => ({
       figures(['Records in', perS(it.recordsPerS)],
         ['Produced', `${bytes(it.traffic.at(-1)?.inBytesPerS ?? 0)}/s`, 'in'], ['Sent', `${bytes(it.traffic.at(-1)?.outBytesPerS ?? 0)}/s`, 'out'],
         ['Disk left', left < Infinity ? bytes(left) : 'unknown'], ['Errors in 5 s', whole.format(recent), recent > 0 ? 'warning' : null]),
-      findings(it.findings),
+      findings(it.findings), stuck(it.stuckGroups),
       chart(it.traffic, it.broker),
       h('div', { class: 'halves' },
         section('Disk', folders(it.folders)),
@@ -124,10 +125,10 @@ const readers = (topic, answer) => (topic.readerCount === null ? (answer.groupsM
   topic.readers.map(reader => h('li', null, groupLink(reader.group), ' ', lag(reader))),
   topic.readerCount > topic.readers.length ? h('li', null, quiet(`and ${topic.readerCount - topic.readers.length} more`)) : null))
 
-const groups = () => list('Groups', 'groups', { values: {}, fields: () => [] }, it => table([
-  ['Group', group => groupLink(group.name)], ['State', stateOf], ['Members', group => known(group.memberCount, count => whole.format(count)), 'number'],
+const groups = () => list('Groups', 'groups', { values: {}, fields: () => [] }, it => [stuck(it.groups), table([
+  ['Group', group => groupLink(group.name)], ['Type', group => quiet(group.type)], ['State', stateOf], ['Members', group => known(group.memberCount, count => whole.format(count)), 'number'],
   ['Lag', lag], ['Trend', trend], ['Last rebalance', group => lastChange(group) || quiet('none seen')]
-], it.groups, group => group.name, 'No group found'))
+], it.groups, group => group.name, 'No group found')])
 
 /** The last change of a group's members. Its time is in UTC, and shown like all others in the time zone of the user. */
 const lastChange = group => group.lastChange.replace(/\S+Z$/, at => time(Date.parse(at)).replace(/\.\d+$/, ''))
@@ -142,21 +143,15 @@ function trend (group) {
   return h('span', { class: kind }, `${word} by ${perS(Math.abs(group.lagPerS))}`)
 }
 
-const group = name => ({
-  title: name,
-  path: () => `groups/${part(name)}`,
-  show: it => [
-    h('h1', null, name),
-    figures(['State', stateOf(it)], ['Lag', lag(it)], ['Trend', trend(it)], ['Coordinator', `Broker ${it.coordinator}`]),
-    h('p', null, it.lastChange ? `Last rebalance: ${lastChange(it)}` : quiet('No rebalance since the console has been watching')),
-    h('div', { class: 'halves' },
-      section('Partitions', it.lag === null && it.positions.length === 0 ? hidden() : table([['Topic', at => topicLink(at.topic)], ['Partition', at => at.partition, 'number'],
-        ['Committed', at => whole.format(at.committed), 'number'], ['Lag', lag]], it.positions, at => `${at.topic} ${at.partition}`),
-      more(it.positionCount - it.positions.length, ', which are no further behind')),
-      section('Members', it.memberCount === null ? hidden() : table([['Client', member => member.client], ['Host', member => member.host.replace('/', '')], ['Member', member => quiet(member.id)]],
-        it.members, member => member.id)))
-  ]
-})
+/** Names the groups that keep losing members, and links to the records at which they stand. */
+const stuck = (all = []) => h('div', null, all.filter(one => one.obstacleCount > 0).map(one => h('p', { class: 'warning' },
+  groupLink(one.name), ` has lost members ${one.obstacles[0].losses} times without getting past `,
+  one.obstacles.map((at, index) => [index > 0 && ', ', messageLink(at)]),
+  one.obstacleCount > one.obstacles.length && ` and ${whole.format(one.obstacleCount - one.obstacles.length)} more`,
+  '. A message there, or soon after, may make them fail.')))
+
+const settingsSection = (settings, error) => section('Settings that differ from the default', error ? h('p', { class: 'warning' }, error)
+  : table([['Setting', one => one.name], ['Value', one => (one.secret ? h('i', null, 'secret') : one.value)], ['Set for', one => one.source]], settings, one => one.name))
 
 const cluster = () => ({
   title: 'Cluster',

@@ -53,7 +53,11 @@ class Topic {
       query[wanted.from] = (wanted.from === 'time' ? Date.parse(wanted.at) : wanted.at) || 0
     }
     const places = this.before.map(place => `&before=${placeOf(place)}`).join('')
-    return unlessForbidden(ask(`${this.address}/messages?${parameters(query)}${places}`),
+    return this.messages(parameters(query) + places)
+  }
+
+  messages (query) {
+    return unlessForbidden(ask(`${this.address}/messages?${query}`),
       error => ({ messages: [], problems: [error], older: [], refused: error }))
   }
 
@@ -77,7 +81,9 @@ class Topic {
   async post (query, body) {
     try {
       const sent = await ask(`${this.address}/messages?${query}`, { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body })
-      this.notice = `Stored in partition ${sent.partition} at offset ${whole.format(sent.offset)}`
+      this.notice = sent.topic
+        ? ['Sent back as ', messageLink(sent), sent.fromCopy && ", from the letter's copy, which lacks the record's headers"]
+        : `Stored in partition ${sent.partition} at offset ${whole.format(sent.offset)}`
     } catch (failure) {
       this.notice = failure.status ? failure.message : 'The broker did not answer. The message may have been stored'
     }
@@ -116,9 +122,13 @@ class Topic {
     if (confirm(`Send message ${placeOf(message)} once more?`)) this.post(`again=${placeOf(message)}`, '')
   }
 
-  showMessage (message) {
+  back (message) {
+    if (confirm(`Send this record back to ${message.deadLetterOf.topic}? All groups that read the topic get it.`)) this.post(`back=${placeOf(message)}`, '')
+  }
+
+  showMessage (message, open = false) {
     const button = (text, onclick) => h('button', { type: 'button', onclick }, text)
-    return h('details', { class: 'message', 'data-key': `message ${this.id} ${placeOf(message)}` },
+    return h('details', { class: 'message', open, 'data-key': `message ${this.id} ${placeOf(message)}` },
       h('summary', null,
         h('time', null, time(message.time)), h('span', { class: 'place' }, `${message.partition}:${message.offset}`),
         h('span', { class: 'key foreign' }, message.key === null ? null : payload(message.key)),
@@ -127,7 +137,9 @@ class Topic {
       message.headers.length === 0 ? null : table([['Header', header => [header.name, cutMark(header)]],
         ['Value', header => h('span', { class: 'foreign' }, payload(header.value), cutMark(header.value))]],
         message.headers, header => message.headers.indexOf(header)),
+      message.deadLetterOf && h('p', null, 'By its headers, this is the dead letter of ', messageLink(message.deadLetterOf)),
       h('p', { class: 'actions' },
+        message.deadLetterOf && button('Send back', () => this.back(message)),
         message.moreHeaders > 0 || message.key?.cut || message.value?.cut ? button(`Show all ${bytes(message.value?.bytes ?? 0)}`, () => this.showAll(message)) : null,
         button('Send again', () => this.again(message)), canEdit(message) ? button('Edit and send', () => this.edit(message)) : null))
   }
@@ -195,9 +207,34 @@ class Topic {
           : found.searched === 0 ? 'No messages here ' : `None of the ${whole.format(found.searched)} messages that were searched matches `,
           found.older.length > 0 ? h('button', { type: 'button', onclick: () => this.look(found.older) }, 'Older') : null, ' ',
           before.length > 0 ? h('button', { type: 'button', onclick: () => this.look([]) }, 'Newest') : null)),
-      section('Settings that differ from the default',
-        this.settingsError ? h('p', { class: 'warning' }, this.settingsError) : table([['Setting', one => one.name], ['Value', one => (one.secret ? h('i', null, 'secret') : one.value)], ['Set for', one => one.source]],
-          this.settings, one => one.name))
+      settingsSection(this.settings, this.settingsError)
+    ]
+  }
+}
+
+/** The page of one message, to which other pages link. */
+class Message extends Topic {
+  constructor (name, partition, offset) {
+    super(name)
+    this.place = { partition: Number(partition), offset: Number(offset) }
+    this.wanted.follow = false
+  }
+
+  read () {
+    return this.messages(parameters({ id: this.id, ...this.place, limit: 1 }))
+  }
+
+  show (it) {
+    const { found, place } = this
+    const [message] = found.messages
+    return [
+      h('h1', null, topicLink(this.title), ' ', quiet(placeOf(place))),
+      h('p', { role: 'status' }, this.notice),
+      h('div', null, found.problems.map(problem => h('p', { class: 'warning' }, problem)),
+        found.problems.length === 0 && message?.offset !== place.offset && h('p', { class: 'warning' }, 'There is no message at this offset.', message && ' This is the next one.')),
+      h('div', { class: 'messages' }, message && this.showMessage(this.complete.get(placeOf(message)) ?? message, true)),
+      h('p', null, message && ['Next: ', messageLink({ ...place, topic: this.title, offset: message.offset + 1 })]),
+      it.internal ? null : this.showSending(it)
     ]
   }
 }

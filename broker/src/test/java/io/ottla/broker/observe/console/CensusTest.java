@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 class CensusTest {
     private static final List<String> OPEN = List.of("t", "deleted");
 
-    private static ClusterClient.Home home(Ottla broker) {
+    static ClusterClient.Home home(Ottla broker) {
         Endpoint at = broker.endpoints().getFirst();
         return new ClusterClient.Home(1, new InetSocketAddress(at.host(), at.port()), new LongAdder());
     }

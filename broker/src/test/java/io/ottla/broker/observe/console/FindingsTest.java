@@ -6,6 +6,7 @@ import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.data.repair.ReplicaStatus.State;
 import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.OffsetRange;
@@ -14,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
@@ -80,7 +82,8 @@ class FindingsTest {
         var home =
                 new ClusterClient.Home(1, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), new LongAdder());
         var hanging = new Findings.Source(() -> true, List::of, List::of);
-        Api api = new Api(home, new MetricsRegistry(), hanging, neverRun -> {}, () -> 0);
+        Api api =
+                new Api(home, new MetricsRegistry(), hanging, new OwnQueues(Optional::empty), neverRun -> {}, () -> 0);
 
         assertThat(new String(api.get("now", null), StandardCharsets.UTF_8)).contains("A disk of this broker hangs");
     }

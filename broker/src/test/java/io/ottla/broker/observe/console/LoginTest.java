@@ -102,6 +102,15 @@ class LoginTest {
                 .isEqualTo(200);
     }
 
+    @Test
+    void aDeadLetterGivesNoRightToItsTopic() throws Exception {
+        var letter = alice.post("/api/topics/orders/messages?" + SendBackTest.headers("bills", "0", "0"), "a bill");
+        String back = "/api/topics/orders/messages?back=0:" + SendBackTest.offsetIn(letter);
+
+        assertThat(alice.post(back, "").statusCode()).isEqualTo(403);
+        assertThat(admin.post(back, "").statusCode()).isEqualTo(200);
+    }
+
     private Admin client() {
         return Admin.create(Map.of(
                 "bootstrap.servers",

@@ -14,7 +14,7 @@ class MembershipsTest {
         List<Snapshot.Member> members = Stream.of(clients)
                 .map(client -> new Snapshot.Member("id of " + client, client, "/127.0.0.1"))
                 .toList();
-        return new Snapshot.Group("g", "classic", "Stable", 1, members, List.of(), 0, "");
+        return new Snapshot.Group("g", "classic", "Stable", 1, members, List.of(), 0, "", List.of());
     }
 
     @Test

@@ -28,7 +28,7 @@ class PagesTest {
 
     private static Snapshot.Group group(String name, long lag, OptionalLong lagMs) {
         Position position = new Position(new TopicPartition("busy", 0), 100 - lag, OptionalLong.of(lag), lagMs);
-        return new Snapshot.Group(name, "classic", "Stable", 1, List.of(), List.of(position), 0, "");
+        return new Snapshot.Group(name, "classic", "Stable", 1, List.of(), List.of(position), 0, "", List.of());
     }
 
     private static View view() {
@@ -101,7 +101,7 @@ class PagesTest {
     }
 
     private static String pageOfGroup(List<Position> positions) throws Refusal {
-        Snapshot.Group group = new Snapshot.Group("g", "classic", "Stable", 1, List.of(), positions, 0, "");
+        Snapshot.Group group = new Snapshot.Group("g", "classic", "Stable", 1, List.of(), positions, 0, "", List.of());
         return Pages.group(view(Map.of(), Map.of("g", group)), "g").toString();
     }
 

@@ -19,6 +19,7 @@ public final class AllValues {
         FolderValues.add(samples, new LogDirReport(Path.of("data"), ErrorCode.NONE, 2, 1, false, List.of()));
         samples.addAll(new TopicValues(1).samples(1, Map.of(), Map.of("t", 1L)));
         samples.addAll(new GroupValues(1).samples(List.of(new GroupLags.Lag("g", "t", 1, OptionalLong.of(1)))));
+        samples.addAll(new QueueValues(1).samples(List.of(QueueValuesTest.figures("g", 0, 1, 1))));
         return samples;
     }
 }

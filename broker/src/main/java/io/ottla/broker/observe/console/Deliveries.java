@@ -1,0 +1,56 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.broker.data.share.QueueFigures;
+import io.ottla.broker.data.share.ShareTarget;
+import io.ottla.broker.observe.lag.Position;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.json.JsonObject;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Renders what this broker has counted for a share group. Only the leader of a partition knows its deliveries. */
+final class Deliveries {
+    private Deliveries() {}
+
+    /** Sums up the group's partitions, as far as the brokers have named them to the viewer. */
+    static JsonObject of(Snapshot snapshot, Snapshot.Group group, int brokerId, List<QueueFigures> all) {
+        Map<ShareTarget, Integer> leaders = new HashMap<>();
+        for (Position position : group.positions()) {
+            TopicPartition name = position.partition();
+            Snapshot.Topic topic = snapshot.topics().get(name.topic());
+            leaders.put(
+                    new ShareTarget(topic.id(), name),
+                    topic.partitions().get(name.partition()).leader());
+        }
+        List<QueueFigures> seen = all.stream()
+                .filter(one -> one.groupId().equals(group.name()) && leaders.containsKey(one.partition()))
+                .toList();
+        List<QueueFigures.Open> open =
+                seen.stream().flatMap(one -> one.open().stream()).toList();
+        var counts =
+                seen.stream().map(QueueFigures::counts).reduce(QueueFigures.Counts.NONE, QueueFigures.Counts::plus);
+        List<Integer> others = leaders.values().stream()
+                .filter(leader -> leader >= 0 && leader != brokerId)
+                .distinct()
+                .sorted()
+                .toList();
+        return new JsonObject()
+                .put("broker", brokerId)
+                .put("partitionCount", Collections.frequency(leaders.values(), brokerId))
+                .putNumbers("otherLeaders", others)
+                .put(
+                        "inFlight",
+                        open.stream().mapToLong(QueueFigures.Open::inFlight).sum())
+                .put(
+                        "awaitingRetry",
+                        open.stream()
+                                .mapToLong(QueueFigures.Open::awaitingRetry)
+                                .sum())
+                .put("accepted", counts.accepted())
+                .put("retries", counts.retried())
+                .put("rejected", counts.rejected())
+                .put("deadLetters", counts.deadLetters());
+    }
+}

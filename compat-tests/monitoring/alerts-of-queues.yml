@@ -1,0 +1,30 @@
+# Cases for 'promtool test rules': share groups.
+rule_files:
+  - ../../monitoring/alerts.yml
+
+evaluation_interval: 1m
+
+tests:
+  - name: new dead letters, also the first of a series, and old ones
+    interval: 1m
+    input_series:
+      - series: up{job="j", instance="a"}
+        values: 1x60
+      - series: ottla_share_dead_letters_total{job="j", instance="a", group="old", topic="t"}
+        values: 5x60
+      - series: ottla_share_dead_letters_total{job="j", instance="a", group="more", topic="t"}
+        values: 5x20 6x39
+      - series: ottla_share_dead_letters_total{job="j", instance="a", group="first", topic="t"}
+        values: _x20 1x40
+    promql_expr_test:
+      - expr: count by (group) (ALERTS{alertname="OttlaDeadLetters"})
+        eval_time: 5m
+      - expr: count by (group) (ALERTS{alertname="OttlaDeadLetters"})
+        eval_time: 25m
+        exp_samples:
+          - labels: '{group="more"}'
+            value: 1
+          - labels: '{group="first"}'
+            value: 1
+      - expr: count by (group) (ALERTS{alertname="OttlaDeadLetters"})
+        eval_time: 40m
