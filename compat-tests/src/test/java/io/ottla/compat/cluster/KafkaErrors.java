@@ -23,7 +23,6 @@ final class KafkaErrors {
             "OutOfOrderSequenceException",
             // The machine is busy.
             "Exceptionally slow controller event",
-            "controller event queue overloaded",
             // A partition was added to a topic.
             "to exist, but it was missing. Creating");
 

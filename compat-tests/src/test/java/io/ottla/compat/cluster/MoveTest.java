@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -60,6 +61,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class MoveTest {
     private static final Duration DONE_WITHIN = Duration.ofMinutes(2);
+
+    /** Kafka's errors about records and messages that it cannot use. It logs many others whenever leaders change. */
+    private static final Pattern MISUNDERSTANDING =
+            Pattern.compile("FATAL|\\bfault\\b|Replaying|Error loading|Error reading field"
+                    + "|(UnsupportedVersion|InvalidRequest|CorruptRecord|Schema|BufferUnderflow)Exception");
 
     /** The user of the applications, and the prefix of all names that it may use. */
     private static final String APP = "app";
@@ -278,6 +284,6 @@ class MoveTest {
         for (int partition = 0; partition < PARTITIONS; partition++) {
             new Replicas(admin, nodes.all()).awaitEqualLogs(new TopicPartition(TOPIC, partition));
         }
-        assertThat(KafkaErrors.in(nodes.all())).isEmpty();
+        assertThat(KafkaErrors.in(nodes.all())).noneMatch(MISUNDERSTANDING.asPredicate());
     }
 }
