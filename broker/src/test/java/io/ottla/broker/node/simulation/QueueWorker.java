@@ -147,12 +147,21 @@ final class QueueWorker extends SimulatedClient {
             if (isSuccess(data.acknowledgeErrorCode(), LOST_LOCK)) {
                 history.confirmed(verdicts.getOrDefault(id, List.of()));
             }
-            if (isSuccess(data.errorCode(), Set.of())) {
+            if (!lacksState(data) && isSuccess(data.errorCode(), Set.of())) {
                 used.unsent.put(id, work(id, data, arrival));
             } else {
                 used.isUsable = false;
             }
         }
+    }
+
+    /**
+     * A deposed share coordinator may not know a new group's state. Clients try again. A state that is really lost stops
+     * the queue, or brings finished records back.
+     */
+    private static boolean lacksState(PartitionData data) {
+        return data.errorCode() == ErrorCode.UNKNOWN_SERVER_ERROR.code()
+                && data.errorMessage().contains("uninitialized share partition");
     }
 
     private boolean isSuccess(short code, Set<ErrorCode> expected) {
