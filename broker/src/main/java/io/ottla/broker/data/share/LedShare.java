@@ -213,7 +213,7 @@ final class LedShare {
 
     void release(String memberId) {
         if (isServing()) {
-            current().releaseAll(memberId, outcome -> {}, nowMs());
+            current().releaseAll(memberId, nowMs());
             changed();
         }
     }

@@ -78,11 +78,6 @@ public final class Selection {
         return recordCount > before;
     }
 
-    /** The number of offsets chosen so far. */
-    public int recordCount() {
-        return (int) Math.min(recordCount, Integer.MAX_VALUE);
-    }
-
     private void passUpTo(long lastOffset) {
         while (next.firstOffset() <= lastOffset) {
             moveOver(next.within(next.firstOffset(), lastOffset), undeliverable);

@@ -143,7 +143,11 @@ public final class SharePartition<W> {
             // Ignored offsets wait too: the start offset that has passed them may not be stored yet.
             needsWrite |= run.type() != Acknowledgement.Type.RENEW;
         }
-        confirm(waiter, needsWrite);
+        if (needsWrite) {
+            writes.answerWhenStored(waiter);
+        } else {
+            writes.answerNow(waiter, ErrorCode.NONE, null);
+        }
     }
 
     private List<Span> spansOf(Acknowledgement.Run run) {
@@ -191,18 +195,8 @@ public final class SharePartition<W> {
     }
 
     /** Releases the records of a member whose session has ended. */
-    public void releaseAll(String memberId, W waiter, long nowMs) {
-        List<Span> locked = window.lockedBy(memberId);
-        locked.forEach(span -> store(failAttempt(span, nowMs)));
-        confirm(waiter, !locked.isEmpty());
-    }
-
-    private void confirm(W waiter, boolean needsWrite) {
-        if (needsWrite) {
-            writes.answerWhenStored(waiter);
-        } else {
-            writes.answerNow(waiter, ErrorCode.NONE, null);
-        }
+    public void releaseAll(String memberId, long nowMs) {
+        window.lockedBy(memberId).forEach(span -> store(failAttempt(span, nowMs)));
     }
 
     /** The time for the next {@link #advanceTo}, or {@link #NEVER}. */

@@ -57,7 +57,6 @@ final class ComparedLeader {
         }
         List<AcquiredRecords> acquired = real.acquire(member, selection, naive.nowMs);
         agree("acquired records", byOffset(acquired), expected);
-        agree("the number of chosen records", selection.recordCount(), expected.size());
     }
 
     private static Map<Long, Integer> byOffset(List<AcquiredRecords> acquired) {
@@ -87,8 +86,7 @@ final class ComparedLeader {
     }
 
     void endSession(String member) {
-        real.releaseAll(member, ++requests, naive.nowMs);
-        expectSuccess(!naive.lockedBy(member).isEmpty());
+        real.releaseAll(member, naive.nowMs);
         naive.lockedBy(member).forEach(naive::fail);
     }
 

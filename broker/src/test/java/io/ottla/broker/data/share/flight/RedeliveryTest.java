@@ -26,7 +26,7 @@ class RedeliveryTest extends OnSharePartition {
         List<String> deliveries = new ArrayList<>();
         for (int attempt = 0; attempt < 12; attempt++) {
             deliveries.add(fetch("a"));
-            partition.releaseAll("a", "a", nowMs);
+            partition.releaseAll("a", nowMs);
         }
         assertThat(String.join(", ", deliveries))
                 .isEqualTo("0-7#1, 0-7#2, 0-7#3, 0-7#4, 0-3#5, 0-1#6, 0-0#7, 1-1#7, 2-3#6, 2-2#7, 3-3#7, 4-7#5");
