@@ -92,7 +92,7 @@ waiting.push(check('a dead letter is found from its group, and sent back', onPag
   await page.locator('.figures div', { hasText: /Dead letters\s*1/ }).waitFor()
   await fits(page, 'queue')
   await page.getByRole('link', { name: 'dlq.parcels' }).click()
-  await page.locator('.message summary').click()
+  await page.locator('.message summary', { hasText: 'dead letter of parcels 0:0' }).click()
   await page.getByRole('button', { name: 'Send back' }).click()
   await page.getByText('Sent back as').waitFor()
   await fits(page, 'letter')

@@ -10,7 +10,7 @@ const group = name => ({
   async add (it) {
     if (!it.deliveries || Date.now() < this.settingsAt + 10 * INTERVAL_MS) return
     const { settings = [], error } = await unlessForbidden(ask(`${this.path()}/settings`), error => ({ error }))
-    Object.assign(this, { settings, settingsError: error, settingsAt: Date.now() })
+    Object.assign(this, { settings: settings.filter(concernsShareGroups), settingsError: error, settingsAt: Date.now() })
   },
 
   show (it) {
@@ -32,6 +32,7 @@ const group = name => ({
   }
 })
 
+const concernsShareGroups = setting => !/^(consumer|streams)\./.test(setting.name)
 const positionOffset = at => (at.committed === null ? quiet('unknown') : whole.format(at.committed))
 
 function deliveries (it, partitionCount, settings) {

@@ -11,6 +11,11 @@ const canEdit = message => message.moreHeaders === 0 && message.headers.every(he
 const cutMark = it => (it?.cut ? quiet('…') : null)
 const choices = (all, text) => [h('option', { value: '' }, text), all.map(it => h('option', { value: it.partition }, it.partition))]
 
+function preview ({ value, deadLetterOf }) {
+  if (value === null && deadLetterOf) return h('i', { class: 'quiet' }, `dead letter of ${deadLetterOf.topic} ${placeOf(deadLetterOf)}`)
+  return value?.text ? plain(value.text.slice(0, 300)) : payload(value)
+}
+
 class Topic {
   wanted = { partition: '', from: 'newest', at: '', find: '', follow: true }
 
@@ -132,7 +137,7 @@ class Topic {
       h('summary', null,
         h('time', null, time(message.time)), h('span', { class: 'place' }, `${message.partition}:${message.offset}`),
         h('span', { class: 'key foreign' }, message.key === null ? null : payload(message.key)),
-        h('span', { class: 'value foreign' }, message.value?.text ? plain(message.value.text.slice(0, 300)) : payload(message.value))),
+        h('span', { class: 'value foreign' }, preview(message))),
       h('pre', { class: 'foreign', tabindex: 0 }, payload(message.value, laidOut)),
       message.headers.length === 0 ? null : table([['Header', header => [header.name, cutMark(header)]],
         ['Value', header => h('span', { class: 'foreign' }, payload(header.value), cutMark(header.value))]],
