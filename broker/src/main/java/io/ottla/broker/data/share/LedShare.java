@@ -43,7 +43,7 @@ final class LedShare {
     private static final Logger LOG = LoggerFactory.getLogger(LedShare.class);
     private static final int RELOAD_PAUSE_MS = 250;
 
-    /** A fetch waits this long for the dead letters and writes of a retiring share partition. */
+    /** A fetch waits this long for the dead letters of a retiring share partition. Its successor sends them again. */
     private static final int RETIRING_MS_MAX = 2_000;
 
     private enum Stage {
@@ -158,7 +158,7 @@ final class LedShare {
     void loadFailed(ApiError error) {
         // Java clients throw an exception when a fetch has this error, although it passes.
         loadFailure = Optional.of(error).filter(failure -> failure.code() != ErrorCode.COORDINATOR_NOT_AVAILABLE);
-        closeWithin(RELOAD_PAUSE_MS);
+        wakeAt(nowMs() + RELOAD_PAUSE_MS);
     }
 
     Optional<ApiError> loadFailure() {
@@ -236,10 +236,12 @@ final class LedShare {
             send(effects.deadLetters());
         }
         answer(effects.answers());
-        if (stage == Stage.RETIRING && isStored && records.count(RecordState.ARCHIVING) == 0) {
+        boolean awaitsLetters = records.count(RecordState.ARCHIVING) > 0 && nowMs() < closesAtMs;
+        // Writes are always awaited: the successor has the same leader epoch, so its read would not fence them.
+        if (stage == Stage.RETIRING && isStored && !awaitsLetters) {
             close();
         } else {
-            wakeAt(Math.min(records.nextDeadlineMs(), closesAtMs));
+            wakeAt(Math.min(records.nextDeadlineMs(), awaitsLetters ? closesAtMs : SharePartition.NEVER));
             wakeWatches();
         }
     }
@@ -308,7 +310,7 @@ final class LedShare {
 
     private void timeHasCome() {
         cancelTimer();
-        if (stage == Stage.LOADING || nowMs() >= closesAtMs) {
+        if (stage == Stage.LOADING) {
             close();
         } else {
             current().advanceTo(nowMs());
@@ -347,14 +349,10 @@ final class LedShare {
 
     /** Notes that a fetch wants the share partition. */
     void noteWanted() {
-        if (stage == Stage.RETIRING) {
-            closeWithin(RETIRING_MS_MAX);
+        if (stage == Stage.RETIRING && closesAtMs == SharePartition.NEVER) {
+            closesAtMs = nowMs() + RETIRING_MS_MAX;
+            wakeAt(closesAtMs);
         }
-    }
-
-    private void closeWithin(int delayMs) {
-        closesAtMs = Math.min(closesAtMs, nowMs() + delayMs);
-        wakeAt(closesAtMs);
     }
 
     void close() {

@@ -109,6 +109,7 @@ class StoredProgressTest {
         states.hold();
         worker.disconnect();
         Worker next = holderOfOne();
+        queue.broker.advance(10_000);
         states.stored = new ShareState(2, 2, List.of());
 
         queue.letStatesAnswer();
@@ -139,6 +140,19 @@ class StoredProgressTest {
         queue.broker.advance(1_000);
 
         assertThat(holderOfOne().acquired()).containsExactly("0:0-0 x2");
+    }
+
+    @Test
+    void aStuckDeadLetterHoldsUpTheNextWorkerOnlyBriefly() {
+        queue.set("errors.deadletterqueue.topic.name", "dlq.orders");
+        holderOfOne().acknowledge(0, SimulatedQueue.REJECT).disconnect();
+        states.stored = new ShareState(1, 0, states.writes.getLast().batches());
+        Worker next = holderOfOne();
+
+        queue.broker.advance(2_000);
+
+        assertThat(next.acquired()).containsExactly("0:1-1 x1");
+        assertThat(queue.letters).hasSize(2);
     }
 
     @Test
