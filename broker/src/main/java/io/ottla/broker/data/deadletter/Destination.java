@@ -1,6 +1,7 @@
 package io.ottla.broker.data.deadletter;
 
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.image.ConfigResource;
@@ -56,7 +57,14 @@ sealed interface Destination {
                 new TopicPartition(name, index),
                 topic.id(),
                 topic.partition(index).leader(),
-                view.settingsOf(name).batches(),
+                rulesOf(view.settingsOf(name)),
                 group.booleanValue(COPY_ENABLE));
+    }
+
+    /** A log also refuses a batch that is larger than its segments. */
+    private static BatchRules rulesOf(TopicSettings topic) {
+        BatchRules rules = topic.batches();
+        int bytesMax = Math.min(rules.batchBytesMax(), topic.log().segments().bytes());
+        return new BatchRules(bytesMax, rules.keysRequired(), rules.timestamps(), rules.packing(), rules.unpacking());
     }
 }

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A dead letter names its record, and has a copy of it where that is wanted and possible. */
 class LetterContentTest {
@@ -47,9 +49,10 @@ class LetterContentTest {
         assertThat(office.reported).containsExactly(1, 1, 1, 1, 1);
     }
 
-    @Test
-    void batchesFitTheTopicAndATooLargeRecordIsNotCopied() {
-        office.broker.setConfig("dlq.work", "max.message.bytes", "1000");
+    @ParameterizedTest
+    @ValueSource(strings = {"max.message.bytes", "internal.segment.bytes"})
+    void batchesFitTheTopicAndATooLargeRecordIsNotCopied(String limit) {
+        office.broker.setConfig("dlq.work", limit, "1000");
         String half = "x".repeat(500);
         office.requests.appendAll("work", 2, half, half, half + half, "d");
         office.reject(0, 1, 2, 3);
