@@ -82,11 +82,17 @@ final class PostOffice {
 
     List<BatchRecord> written() {
         List<BatchRecord> records = new ArrayList<>();
-        for (RecordBatch batch : Records.batches(requests.read("dlq.work", 0, 0).records())) {
-            try (RecordReader reader = RecordReader.open(batch, 1 << 20)) {
-                reader.forEachRemaining(records::add);
+        int offset;
+        // A fetch ends with its segment.
+        do {
+            offset = records.size();
+            for (RecordBatch batch :
+                    Records.batches(requests.read("dlq.work", 0, offset).records())) {
+                try (RecordReader reader = RecordReader.open(batch, 1 << 20)) {
+                    reader.forEachRemaining(records::add);
+                }
             }
-        }
+        } while (records.size() > offset);
         return records;
     }
 
