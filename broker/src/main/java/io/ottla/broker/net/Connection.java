@@ -198,7 +198,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         pause();
         threads.execute(() -> {
             handle(exchange, work);
-            loop.eventLoop().execute(() -> {
+            LateTasks.offer(loop.eventLoop(), () -> {
                 isOffloaded = false;
                 resumeReading();
             });
@@ -332,7 +332,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         if (loop.eventLoop().inEventLoop() && (inReadBurst || inFlight.size() < 2)) {
             sendAnswers();
         } else if (drainScheduled.compareAndSet(false, true)) {
-            loop.eventLoop().execute(this::sendScheduled);
+            LateTasks.offer(loop.eventLoop(), this::sendScheduled);
         }
     }
 

@@ -84,7 +84,7 @@ public final class Exchange {
         if (connection.eventLoop().inEventLoop()) {
             release();
         } else {
-            connection.eventLoop().execute(this::release);
+            LateTasks.offer(connection.eventLoop(), this::release);
         }
     }
 
@@ -212,7 +212,7 @@ public final class Exchange {
     public void answerLast(Answer given, int delayMs) {
         if (!connection.eventLoop().inEventLoop()) {
             // The loop runs this task before it reads the next request.
-            connection.eventLoop().execute(() -> answerLast(given, delayMs));
+            LateTasks.offer(connection.eventLoop(), () -> answerLast(given, delayMs));
             return;
         }
         connection.endWhenAnswered();

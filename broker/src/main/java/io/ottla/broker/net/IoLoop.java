@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -34,6 +35,10 @@ final class IoLoop {
     static final int DIRECT_ANSWERS_MAX = 4;
 
     private final EventLoop eventLoop;
+
+    /** Queues a task without waking the loop. */
+    private final Executor lazily;
+
     private final Semaphore directAnswers = new Semaphore(DIRECT_ANSWERS_MAX);
     private final BusyPoll busyPoll = new BusyPoll();
     private final ByteBuf scratch;
@@ -50,6 +55,7 @@ final class IoLoop {
 
     IoLoop(EventLoop eventLoop, ByteBufAllocator pool) {
         this.eventLoop = eventLoop;
+        this.lazily = ((AbstractEventExecutor) eventLoop)::lazyExecute;
         this.pool = pool;
         // Not pooled: otherwise a loop without connections would hold a whole chunk of the pool.
         this.scratch = Unpooled.directBuffer(SCRATCH_BYTES, SCRATCH_BYTES);
@@ -108,7 +114,7 @@ final class IoLoop {
 
     /** Runs {@code task} when the loop wakes up for another reason. Called by the thread that has sent a response. */
     void endDirect(Runnable task) {
-        ((AbstractEventExecutor) eventLoop).lazyExecute(() -> {
+        LateTasks.offer(lazily, () -> {
             directAnswers.release();
             task.run();
         });

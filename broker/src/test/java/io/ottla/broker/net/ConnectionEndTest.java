@@ -78,6 +78,21 @@ class ConnectionEndTest {
     }
 
     @Test
+    void anAnswerAfterTheServersEndIsDropped() throws Exception {
+        TestServer server = new TestServer();
+        try (FrameClient client = server.connect()) {
+            client.send("waits for records");
+            Exchange exchange = server.next();
+            server.closeAtOnce();
+
+            exchange.releaseFrame();
+            assertThat(exchange.answer(RawResponse.of("too late"))).isTrue();
+        } finally {
+            server.closeAtOnce();
+        }
+    }
+
+    @Test
     void anIdleConnectionIsClosedAndAWaitingOneIsNot() throws Exception {
         try (TestServer server = new TestServer(new Connections(
                         Integer.MAX_VALUE, Integer.MAX_VALUE, Map.of(), Integer.MAX_VALUE, 200, ListenerLimits.NONE));

@@ -173,6 +173,11 @@ final class TestServer implements AutoCloseable {
         }
     }
 
+    /** Ends the I/O loops, and leaves open requests unanswered. */
+    void closeAtOnce() {
+        server.close();
+    }
+
     boolean drain(Duration patience) {
         try {
             return server.drain(patience);
