@@ -12,6 +12,12 @@ import java.util.Map;
  */
 public record ClientIdentity(Uuid instanceId, String softwareName, String softwareVersion, RequestContext request) {
 
+    /** The client's address and user. Unlike its ids, it cannot choose them freely. */
+    String sender() {
+        return request.connection().remote().getAddress().getHostAddress() + " "
+                + request.principal().name();
+    }
+
     /** The values that the {@code match} of a subscription can name. */
     Map<String, String> selectors() {
         InetSocketAddress source = request.connection().remote();

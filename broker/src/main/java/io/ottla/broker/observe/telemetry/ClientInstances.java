@@ -43,13 +43,15 @@ final class ClientInstances {
 
     private static final class Instance {
         private final int subscriptionId;
+        private final String sender;
         private long connectionId;
         private Pace pace;
         private ClientSeries shown = ClientSeries.NONE;
         private long expiresAtMs;
 
-        Instance(int subscriptionId) {
+        Instance(int subscriptionId, String sender) {
             this.subscriptionId = subscriptionId;
+            this.sender = sender;
         }
     }
 
@@ -113,15 +115,16 @@ final class ClientInstances {
         return subscriptions.termsOf(client);
     }
 
-    /** Finds or adds a client. With new terms, it begins afresh. With a new connection, it keeps its values. */
+    /** Finds or adds a client. With new terms or another sender, it begins afresh. With a new connection, it keeps its values. */
     private Instance instanceOf(ClientIdentity client, Terms terms, long steadyMs) {
         int subscriptionId = terms.subscriptionId(client.instanceId());
+        String sender = client.sender();
         Instance instance = byId.get(client.instanceId());
         if (instance == null) {
-            instance = new Instance(subscriptionId);
-        } else if (instance.subscriptionId != subscriptionId) {
+            instance = new Instance(subscriptionId, sender);
+        } else if (instance.subscriptionId != subscriptionId || !instance.sender.equals(sender)) {
             release(instance);
-            instance = new Instance(subscriptionId);
+            instance = new Instance(subscriptionId, sender);
         }
         long connectionId = client.request().connection().id();
         if (instance.pace == null || instance.connectionId != connectionId) {
@@ -167,14 +170,14 @@ final class ClientInstances {
     private void show(Instance instance, ClientIdentity client, Payload payload) {
         Map<Series, Double> wanted = instance.shown.after(payload.points());
         wanted.put(Series.info(client, payload.resource()), 1.0);
-        SortedMap<Series, Double> granted = pool.exchange(instance.shown.series(), wanted);
+        SortedMap<Series, Double> granted = pool.exchange(instance.sender, instance.shown.series(), wanted);
         instance.shown = ClientSeries.of(Series.labelsOf(client), granted);
         metrics.dropped(payload.pointsLeftOut() + wanted.size() - granted.size());
     }
 
     private void release(Instance instance) {
         for (Series series : instance.shown.series()) {
-            pool.release(series);
+            pool.release(instance.sender, series);
         }
     }
 

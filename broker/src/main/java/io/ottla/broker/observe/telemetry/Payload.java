@@ -10,8 +10,8 @@ import java.util.Map;
  * @param pointsLeftOut the number of points beyond {@link #POINTS_MAX}
  */
 record Payload(Map<String, String> resource, List<Point> points, int pointsLeftOut) {
-    /** A Java client has about a hundred points, and more with each broker, topic or partition. */
-    static final int POINTS_MAX = 2_000;
+    /** A Java client has about a hundred points, and more with each broker, topic, partition or state store. */
+    static final int POINTS_MAX = 10_000;
 
     static final Payload EMPTY = new Payload(Map.of(), List.of(), 0);
 

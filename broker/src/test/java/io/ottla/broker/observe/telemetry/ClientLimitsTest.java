@@ -95,14 +95,31 @@ class ClientLimitsTest {
     }
 
     @Test
+    void aUserWithManyClientsLeavesRoomForOthers() {
+        String text = "t".repeat(290);
+        Map<String, String> labels = Map.of("a", text, "b", text, "c", text);
+        for (int from = 0; broker.dropped() == 0; from += 500) {
+            broker.client("many", "greedy")
+                    .push(IntStream.range(from, from + 500)
+                            .mapToObj(i -> Otlp.gauge("x" + i, 1, labels))
+                            .toArray(SinglePointMetric[]::new));
+        }
+        long dropped = broker.dropped();
+
+        client.push(Otlp.gauge("another", 1, labels));
+
+        assertThat(broker.dropped()).isEqualTo(dropped);
+    }
+
+    @Test
     void aFullPoolServesOnlyTheSeriesThatItHas() {
         SeriesPool pool = new SeriesPool();
         Series old = new Series("old", "");
         for (int i = 0; i < SeriesPool.USES_MAX; i++) {
-            pool.exchange(NO_SERIES, Map.of(old, 1.0));
+            pool.exchange("sender " + i, NO_SERIES, Map.of(old, 1.0));
         }
 
-        assertThat(pool.exchange(new Series[] {old}, Map.of(old, 2.0, new Series("new", ""), 1.0)))
+        assertThat(pool.exchange("sender 0", new Series[] {old}, Map.of(old, 2.0, new Series("new", ""), 1.0)))
                 .isEqualTo(Map.of(old, 2.0));
     }
 
@@ -112,12 +129,13 @@ class ClientLimitsTest {
         String labels = "t".repeat(900);
         int tooMany = SeriesPool.BYTES_MAX / labels.length();
         for (int i = 0; i < tooMany; i++) {
-            pool.exchange(NO_SERIES, Map.of(new Series("x" + i, labels), 1.0));
+            pool.exchange("sender " + i, NO_SERIES, Map.of(new Series("x" + i, labels), 1.0));
         }
         assertThat(pool.uses()).isLessThan(tooMany);
 
         Series[] held = {new Series("x0", labels)};
-        assertThat(pool.exchange(held, Map.of(new Series("y0", labels), 1.0))).hasSize(1);
+        assertThat(pool.exchange("sender 0", held, Map.of(new Series("y0", labels), 1.0)))
+                .hasSize(1);
     }
 
     private static Sample level(String name, int value) {

@@ -29,7 +29,7 @@ import org.apache.kafka.common.telemetry.internals.SinglePointMetric;
 /** The table of clients in virtual time. The subscription "all" asks each client for everything. */
 final class PushedTo {
     static final int INTERVAL_MS = 30_000;
-    static final int BYTES_MAX = 200_000;
+    static final int BYTES_MAX = 1 << 20;
 
     private final DecidingController controller =
             new DecidingController(Settings.embedded().configs());
@@ -42,10 +42,12 @@ final class PushedTo {
     final class Client {
         private final Uuid id = new Uuid(1, ++clients);
         private final String clientId;
+        private final Principal user;
         private ConnectionInfo connection = Calls.CONNECTION;
         final GetTelemetrySubscriptionsResponse terms;
 
-        private Client(String clientId) {
+        private Client(String clientId, String user) {
+            this.user = new Principal("User", user, false);
             this.clientId = clientId;
             terms = get();
         }
@@ -73,8 +75,7 @@ final class PushedTo {
         }
 
         ClientIdentity identity() {
-            var context = new RequestContext(
-                    connection, Principal.ANONYMOUS, (short) 0, 1, clientId, 1, nowMs, Access.UNLIMITED);
+            var context = new RequestContext(connection, user, (short) 0, 1, clientId, 1, nowMs, Access.UNLIMITED);
             return new ClientIdentity(id, "java", "4.4", context);
         }
     }
@@ -95,7 +96,11 @@ final class PushedTo {
     }
 
     Client client(String clientId) {
-        return new Client(clientId);
+        return client(clientId, Principal.ANONYMOUS.name());
+    }
+
+    Client client(String clientId, String user) {
+        return new Client(clientId, user);
     }
 
     void advance(long ms) {
