@@ -7,8 +7,10 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest.CopartitionGroup;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest.Subtopology;
+import io.ottla.wire.message.StreamsGroupHeartbeatRequest.TaskIds;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest.TopicInfo;
 import io.ottla.wire.message.StreamsGroupHeartbeatResponse;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -92,6 +94,46 @@ class StreamsTopologyTest {
                 .toArray(Subtopology[]::new));
 
         assertThat(answer.status().getFirst().statusDetail()).contains("50000 tasks at most");
+    }
+
+    @Test
+    void noTopicIsCreatedForTooManyTasks() {
+        var answer = join(IntStream.range(0, 6)
+                .mapToObj(id -> reading("s" + id).repartitionSourceTopics(topic("r" + id, 9_000)))
+                .toArray(Subtopology[]::new));
+
+        assertThat(answer.status().getFirst().statusDetail()).contains("50000 tasks at most");
+        assertThat(scene.run.effects).isEmpty();
+    }
+
+    @Test
+    void fewTasksWithTooManyInputsAreReported() {
+        scene.run.createTopic("wide", 201);
+
+        var answer = join(reading("0").sourceTopics(Collections.nCopies(1_000, "wide")));
+
+        assertThat(answer.status()).singleElement().asString().contains("200000 partitions");
+    }
+
+    @Test
+    void aLongIdOfASubtopologyIsRefused() {
+        assertThat(join(reading("s".repeat(101), "two")).errorCode())
+                .isEqualTo(ErrorCode.STREAMS_INVALID_TOPOLOGY.code());
+    }
+
+    @Test
+    void tasksThatNoTopologyCanHaveAreRefused() {
+        StreamsThread member = scene.join("a");
+        var many = new TaskIds().subtopologyId("0").partitions(Collections.nCopies(50_001, 0));
+        var longId = new TaskIds().subtopologyId("s".repeat(101)).partitions(List.of(0));
+
+        for (TaskIds tasks : List.of(many, longId)) {
+            var request = member.bare(member.epoch)
+                    .activeTasks(List.of())
+                    .standbyTasks(List.of(tasks))
+                    .warmupTasks(List.of());
+            assertThat(scene.errorOf(request)).isEqualTo(ErrorCode.INVALID_REQUEST);
+        }
     }
 
     private StreamsGroupHeartbeatResponse joinRekeyed(int partitions) {

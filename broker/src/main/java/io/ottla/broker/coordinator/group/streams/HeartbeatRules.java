@@ -3,9 +3,11 @@ package io.ottla.broker.coordinator.group.streams;
 import io.ottla.broker.coordinator.group.part.Refusal;
 import io.ottla.broker.coordinator.group.streams.task.HeldTasks;
 import io.ottla.broker.coordinator.group.streams.task.Task;
+import io.ottla.broker.coordinator.group.streams.topology.TopicPlanner;
 import io.ottla.broker.coordinator.group.streams.topology.TopologyRules;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
+import io.ottla.wire.message.StreamsGroupHeartbeatRequest.TaskIds;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest.TaskOffset;
 import java.util.List;
 import java.util.Objects;
@@ -51,10 +53,18 @@ public final class HeartbeatRules {
                         taskLists(request).allMatch(Objects::isNull)
                                 || taskLists(request).allMatch(Objects::nonNull),
                         "A member must send all three lists of tasks, or none."))
+                .or(() -> require(
+                        taskLists(request).filter(Objects::nonNull).allMatch(HeartbeatRules::fitsATopology),
+                        "The member names more tasks, or longer ids, than a topology may have."))
                 .or(() -> require(request.topology() == null, "Only a joining member may send a Topology."));
     }
 
-    private static Stream<List<?>> taskLists(StreamsGroupHeartbeatRequest request) {
+    private static boolean fitsATopology(List<TaskIds> tasks) {
+        return tasks.stream().mapToLong(each -> each.partitions().size()).sum() <= TopicPlanner.TASKS_MAX
+                && tasks.stream().allMatch(each -> each.subtopologyId().length() <= TopologyRules.ID_LENGTH_MAX);
+    }
+
+    private static Stream<List<TaskIds>> taskLists(StreamsGroupHeartbeatRequest request) {
         return Stream.of(request.activeTasks(), request.standbyTasks(), request.warmupTasks());
     }
 

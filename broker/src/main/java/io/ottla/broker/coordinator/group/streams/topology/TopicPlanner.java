@@ -29,7 +29,10 @@ import java.util.stream.IntStream;
  */
 public final class TopicPlanner {
     /** Bounds the memory of a group, since many subtopologies may name the same large topic. */
-    private static final int TASKS_MAX = 50_000;
+    public static final int TASKS_MAX = 50_000;
+
+    /** Bounds the list of endpoints, which names each partition that a task reads. */
+    private static final int INPUT_PARTITIONS_MAX = 200_000;
 
     private final Topology topology;
     private final TopicsView topics;
@@ -52,6 +55,7 @@ public final class TopicPlanner {
         return planner.findSources()
                 .or(planner::sizeRepartitionTopics)
                 .or(planner::alignJoins)
+                .or(planner::checkSize)
                 .or(planner::findInternalTopics)
                 .orElseGet(planner::listTasks);
     }
@@ -134,6 +138,20 @@ public final class TopicPlanner {
         return Optional.empty();
     }
 
+    private Optional<TopicPlan> checkSize() {
+        long tasks = subtopologies.stream().mapToLong(this::taskCountOf).sum();
+        long inputs = subtopologies.stream()
+                .flatMap(each -> Topology.inputsOf(each))
+                .mapToLong(this::partitionsOf)
+                .sum();
+        if (tasks <= TASKS_MAX && inputs <= INPUT_PARTITIONS_MAX) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new TopicPlan.WrongPartitions("A group may have " + TASKS_MAX + " tasks at most, which read up to "
+                        + INPUT_PARTITIONS_MAX + " partitions. Use fewer partitions, or split the application."));
+    }
+
     private Optional<TopicPlan> findInternalTopics() {
         for (Subtopology subtopology : subtopologies) {
             int tasks = taskCountOf(subtopology);
@@ -161,10 +179,6 @@ public final class TopicPlanner {
     }
 
     private TopicPlan listTasks() {
-        if (subtopologies.stream().mapToLong(this::taskCountOf).sum() > TASKS_MAX) {
-            return new TopicPlan.WrongPartitions("A group may have " + TASKS_MAX
-                    + " tasks at most. Use fewer partitions, or split the application.");
-        }
         return new TopicPlan.Ready(topology.subtopologies().stream()
                 .flatMap(each -> IntStream.range(0, taskCountOf(each))
                         .mapToObj(partition -> new Task(each.subtopologyId(), partition)))

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** Checks the topology that a joining member sends, as far as that needs no knowledge of the cluster. */
 public final class TopologyRules {
+    /** The id of a subtopology is compared and hashed for each of its tasks. Kafka Streams uses small numbers. */
+    public static final int ID_LENGTH_MAX = 100;
+
     // These limits bound the time for which one topology can occupy its coordinator.
     private static final int SUBTOPOLOGIES_MAX = 2_000;
     private static final int TOPICS_MAX = 20_000;
@@ -61,6 +64,9 @@ public final class TopologyRules {
     }
 
     private static Optional<Refusal> checkSubtopology(Subtopology subtopology) {
+        if (subtopology.subtopologyId().length() > ID_LENGTH_MAX) {
+            return invalid("The id of a subtopology may have " + ID_LENGTH_MAX + " characters at most.");
+        }
         for (TopicInfo topic : subtopology.stateChangelogTopics()) {
             if (topic.partitions() != 0) {
                 return invalid("The changelog topic " + topic.name()
