@@ -20,8 +20,14 @@ import java.util.function.Supplier;
 /**
  * Finds groups by their ids, in all parts. A client may commit offsets for a group that nobody has joined. Such a group
  * is shown as an empty classic group.
+ *
+ * <p>A release without share groups and streams groups skips their records, so consumers may have taken the id of such a
+ * group. Their group then hides the older one until it is deleted.
  */
 final class AllGroups {
+    private static final List<GroupType> BY_PRECEDENCE =
+            List.of(GroupType.CONSUMER, GroupType.CLASSIC, GroupType.STREAMS, GroupType.SHARE);
+
     private final List<GroupPart> parts = new ArrayList<>();
     private final Map<GroupType, GroupPart> byType = new EnumMap<>(GroupType.class);
     private final Map<GroupType, Supplier<GroupPart>> unused = new EnumMap<>(GroupType.class);
@@ -54,11 +60,13 @@ final class AllGroups {
         return offsets;
     }
 
-    /** The last part that has the group; empty if the group has only offsets or does not exist. */
+    /** The part that has the group; empty if the group has only offsets or does not exist. */
     Optional<GroupPart> partOf(String groupId) {
-        for (int i = parts.size() - 1; i >= 0; i--) {
-            if (parts.get(i).has(groupId)) {
-                return Optional.of(parts.get(i));
+        for (GroupType type : BY_PRECEDENCE) {
+            GroupPart part = byType.get(type);
+            if (part != null && part.has(groupId)) {
+                // Committed offsets never belong to a share group.
+                return type == GroupType.SHARE && offsets.has(groupId) ? Optional.empty() : Optional.of(part);
             }
         }
         return Optional.empty();

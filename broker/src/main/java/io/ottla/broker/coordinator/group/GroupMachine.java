@@ -108,7 +108,8 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             case DescribeGroupsRequest describe ->
                 askParts(request, nowMs).orElseGet(() -> describeOther(describe, caller));
             case DeleteGroupsRequest delete ->
-                askParts(request, nowMs)
+                groups.partOf(delete.groupsNames().getFirst())
+                        .flatMap(part -> part.decideIfOwn(request, nowMs))
                         .orElseGet(() -> delete(delete.groupsNames().getFirst(), nowMs));
             default ->
                 groups.use(GroupTypes.ofRequest(request.message()))

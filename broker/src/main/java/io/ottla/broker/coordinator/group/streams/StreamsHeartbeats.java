@@ -25,7 +25,7 @@ record StreamsHeartbeats(StreamsGroups groups, Surroundings surroundings) {
         String groupId = request.groupId();
         Draft draft = new Draft(nowMs);
         Optional<StreamsGroup> existing = groups.find(groupId);
-        if (existing.isEmpty()) {
+        if (existing.isEmpty() || (heartbeat.joins() && isHidden(groupId))) {
             if (!heartbeat.joins() || !isVacant(groupId)) {
                 return refuse(surroundings.notFound(groupId, GroupType.STREAMS));
             }
@@ -44,6 +44,11 @@ record StreamsHeartbeats(StreamsGroups groups, Surroundings surroundings) {
         }
         MemberUpdate update = new MemberUpdate(Situation.of(group, request, surroundings), heartbeat, draft);
         return update.refusal().map(StreamsHeartbeats::refuse).orElseGet(() -> draft.reply(update.decide()));
+    }
+
+    /** Tells if a group of another type has the id of an existing streams group. */
+    private boolean isHidden(String groupId) {
+        return surroundings.facts(groupId).orElseThrow().type() != GroupType.STREAMS;
     }
 
     /** Tells if a streams group may take this id. It replaces an empty classic group, and inherits its offsets. */
