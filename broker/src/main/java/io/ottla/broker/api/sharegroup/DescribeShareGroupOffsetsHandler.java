@@ -17,8 +17,10 @@ import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
 import io.ottla.wire.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseGroup;
 import io.ottla.wire.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseTopic;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -54,7 +56,10 @@ record DescribeShareGroupOffsetsHandler(GroupRequests groups, ShareProtocol prot
             RequestContext context,
             DescribeShareGroupOffsetsRequest request,
             Responder<DescribeShareGroupOffsetsResponse> responder) {
+        // The size of the request does not bound an answer with all offsets, so each group gets only one.
+        Set<String> describedInFull = new HashSet<>();
         var answers = request.groups().stream()
+                .filter(group -> group.topics() != null || describedInFull.add(group.groupId()))
                 .map(group -> group.topics() == null ? describeAll(context, group) : describe(context.access(), group))
                 .toList();
         CompletableFuture<Void> unused = Answers.all(answers)
