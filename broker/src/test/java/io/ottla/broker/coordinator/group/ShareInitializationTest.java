@@ -82,4 +82,19 @@ class ShareInitializationTest {
         group.finishJobs();
         assertThat(partitions(group.heartbeat("a"))).containsExactly(0, 1);
     }
+
+    @Test
+    void aStateThatIsLostWhileTheGroupRunsIsCreatedAgain() {
+        group.settle("a");
+        group.states.replaceAll((key, state) -> new ShareState(state.stateEpoch(), 7, List.of()));
+        group.states.keySet().removeIf(key -> key.partition() == 1);
+
+        for (int i = 0; i < 2; i++) {
+            run.advance(30_000);
+            group.heartbeat("a");
+            group.finishJobs();
+        }
+
+        assertThat(group.startOffsets()).containsExactly(7L, -1L);
+    }
 }

@@ -110,6 +110,7 @@ public final class ShareGroupPart implements GroupPart {
         switch (timer) {
             case ShareTimer.Session session -> heartbeats.remove(group(session.groupId()), session.memberId(), draft);
             case ShareTimer.JobEnd end -> jobs.fail(group(end.groupId()), ErrorCode.COORDINATOR_NOT_AVAILABLE, draft);
+            case ShareTimer.Check check -> draft.happens(new ShareGroups.CheckChanged(check.groupId(), true));
             case ShareTimer.DeletedTopics deleted -> {
                 jobs.forgetDeletedTopics(draft);
                 return draft.nothing().divisible();

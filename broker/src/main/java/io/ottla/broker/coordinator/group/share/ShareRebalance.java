@@ -79,7 +79,7 @@ final class ShareRebalance {
         } else if (group.needsCheck() && group.job().isEmpty()) {
             PartitionSet stored =
                     group.states().initialized().ofTopics(id -> topics.byId(id).isPresent());
-            jobs.begin(group, new StateJob.Check(new StateJob.Restoration(group.groupId(), epoch, stored)), draft);
+            jobs.begin(group, new StateJob.Check(new StateJob.Restoration(group.groupId(), stored)), draft);
         }
         long nextInMs = job.map(this::expectedInMs).orElse(Long.MAX_VALUE);
         if (group.targetEpoch() < epoch) {

@@ -10,6 +10,9 @@ sealed interface ShareTimer extends TimerCommand.Key {
     /** Due when the group gives up its running job. */
     record JobEnd(String groupId) implements ShareTimer {}
 
+    /** Lets the next heartbeat begin a {@link StateJob.Check}. */
+    record Check(String groupId) implements ShareTimer {}
+
     /** Lets all groups forget the topics that no longer exist. */
     record DeletedTopics() implements ShareTimer {}
 }

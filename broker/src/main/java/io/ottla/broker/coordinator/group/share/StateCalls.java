@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
 public final class StateCalls {
     private static final Logger LOG = LoggerFactory.getLogger(StateCalls.class);
 
+    /** A deposed coordinator may miss a state that exists. With this epoch, the restoration cannot erase it. */
+    private static final int FIRST_EPOCH = 1;
+
     private StateCalls() {}
 
     /** Reports to {@code group} when all calls are answered, so that none of them can overtake the next job. */
@@ -31,8 +34,7 @@ public final class StateCalls {
                 case StateJob.Restart restart ->
                     states.initialize(
                             key, restart.stateEpoch(), restart.startOffsets().get(key), answer::complete);
-                case StateJob.Restoration restoration ->
-                    restore(states, key, restoration.stateEpoch(), answer::complete);
+                case StateJob.Restoration restoration -> restore(states, key, answer::complete);
                 case StateJob.Deletion deletion -> states.delete(key, answer::complete);
             }
         });
@@ -40,8 +42,7 @@ public final class StateCalls {
                 .thenRun(() -> group.accept(result(job, answers)));
     }
 
-    private static void restore(
-            ShareStates states, SharePartitionKey key, int stateEpoch, Consumer<StateAnswer<Void>> then) {
+    private static void restore(ShareStates states, SharePartitionKey key, Consumer<StateAnswer<Void>> then) {
         states.summary(key, summary -> {
             if (summary.isFailure()) {
                 then.accept(StateAnswer.failed(summary.error()));
@@ -52,7 +53,7 @@ public final class StateCalls {
                         LogText.printable(key.groupId()),
                         key.partition(),
                         key.topicId());
-                states.initialize(key, stateEpoch, ShareStates.UNKNOWN, then);
+                states.initialize(key, FIRST_EPOCH, ShareStates.UNKNOWN, then);
             } else {
                 then.accept(StateAnswer.DONE);
             }

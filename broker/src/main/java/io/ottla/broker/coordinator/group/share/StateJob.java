@@ -27,8 +27,8 @@ public sealed interface StateJob extends Effect {
     record Initialize(Restart change, long beganMs, boolean isRetry) implements StateJob {}
 
     /**
-     * Makes sure that a loaded group has its states. They are in another log than the group, so a power failure may take
-     * a new state, and leave the record that calls it initialized.
+     * Makes sure that a group has its states, after loading and then from time to time. They are in another log than the
+     * group. So a power failure, an unclean election or a late deletion may take a state that counts as initialized.
      */
     record Check(Restoration change) implements StateJob {}
 
@@ -58,7 +58,7 @@ public sealed interface StateJob extends Effect {
     }
 
     /** Creates the states that are missing, and leaves the others as they are. */
-    record Restoration(String groupId, int stateEpoch, PartitionSet partitions) implements Change {}
+    record Restoration(String groupId, PartitionSet partitions) implements Change {}
 
     record Deletion(String groupId, PartitionSet partitions) implements Change {}
 

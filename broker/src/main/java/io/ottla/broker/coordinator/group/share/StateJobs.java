@@ -26,6 +26,8 @@ record StateJobs(ShareGroups groups, Surroundings surroundings) {
     /** The pause before heartbeats repeat a job that has failed. */
     static final int RETRY_MS = 1_000;
 
+    private static final int CHECK_INTERVAL_MS = 60_000;
+
     void begin(ShareGroup group, StateJob job, Draft draft) {
         StatePartitions noted = switch (job.change()) {
             case StateJob.Restart restart -> group.states().withInitializing(restart.partitions());
@@ -69,6 +71,7 @@ record StateJobs(ShareGroups groups, Surroundings surroundings) {
 
     private void succeed(ShareGroup group, StateJob job, Draft draft) {
         end(group, draft);
+        draft.set(new ShareTimer.Check(group.groupId()), draft.nowMs() + CHECK_INTERVAL_MS);
         PartitionSet partitions = job.change().partitions();
         switch (job) {
             case StateJob.Initialize initialize -> store(group, group.states().withInitialized(partitions), draft);
@@ -83,6 +86,7 @@ record StateJobs(ShareGroups groups, Surroundings surroundings) {
             }
             case StateJob.DeleteGroup delete -> {
                 draft.happens(ShareRecords.noGroup(group.groupId()));
+                draft.cancel(new ShareTimer.Check(group.groupId()));
                 draft.wake(waiterKey(group), deleted(group, ErrorCode.NONE));
             }
         }
