@@ -17,7 +17,11 @@ public interface DeadLetters {
     void write(String groupId, Partition source, List<Range> records, ShardTurn turn, Done done);
 
     /** Records that a group has given up. Both offsets are included. */
-    record Range(long firstOffset, long lastOffset, int deliveryCount, Cause cause) {}
+    record Range(long firstOffset, long lastOffset, int deliveryCount, Cause cause) {
+        public long size() {
+            return lastOffset - firstOffset + 1;
+        }
+    }
 
     /** The reason why a group has given up a record. */
     enum Cause {

@@ -29,15 +29,13 @@ final class Outbox {
     private static final int FIRST_PAUSE_MS = 20;
     private static final int LONGEST_PAUSE_MS = 2_000;
 
-    /** Errors that last until a setting or a right is changed. To wait for that would stop the group. */
+    /** Errors that last until a setting is changed. To wait for that would stop the group. */
     private static final Set<ErrorCode> LASTING = EnumSet.of(
-            ErrorCode.TOPIC_AUTHORIZATION_FAILED,
             ErrorCode.INVALID_TOPIC_EXCEPTION,
             ErrorCode.POLICY_VIOLATION,
             ErrorCode.MESSAGE_TOO_LARGE,
             ErrorCode.RECORD_LIST_TOO_LARGE,
-            ErrorCode.INVALID_RECORD,
-            ErrorCode.INVALID_TIMESTAMP);
+            ErrorCode.INVALID_RECORD);
 
     private final Source source;
     private final PartitionTable table;
@@ -48,6 +46,12 @@ final class Outbox {
     private final Queue<Letter> letters = new ArrayDeque<>();
     private final Queue<Caller> callers = new ArrayDeque<>();
     private int pauseMs = FIRST_PAUSE_MS;
+
+    /** The number of first letters that go one by one, since their batch was too large. */
+    private int singleCount;
+
+    /** True if the first letter was too large even alone, and so goes without a copy. */
+    private boolean isFirstBare;
 
     record Source(String groupId, Partition partition, int leaderEpoch) {
         @Override
@@ -130,11 +134,11 @@ final class Outbox {
             case Destination.Found to ->
                 new Composition(
                                 table,
-                                risingLetters(),
+                                singleCount > 0 ? List.of(letters.element()) : risingLetters(),
                                 to.rules(),
                                 batch -> later(next -> send(to, batch, next)),
                                 reason -> later(next -> retry(reason, next)))
-                        .begin(source.partition(), to.copies(), turn);
+                        .begin(source.partition(), to.copies() && !isFirstBare, turn);
         }
     }
 
@@ -152,6 +156,7 @@ final class Outbox {
 
     private void send(Destination.Found to, LetterBatch batch, ShardTurn turn) {
         switch (batch.admission()) {
+            case Admission.Refused refused when canShrink(refused.error()) -> shrink(batch.count());
             case Admission.Refused refused ->
                 drop(
                         batch.count(),
@@ -165,15 +170,30 @@ final class Outbox {
     private void sent(Destination.Found to, int count, ErrorCode error, ShardTurn turn) {
         if (error == ErrorCode.NONE) {
             finish(count, true, turn);
+        } else if (canShrink(error)) {
+            shrink(count);
         } else {
             retryOrDrop(count, error, "the append to " + to.partition(), turn);
         }
     }
 
+    /** A batch that seemed to fit may grow by compression, exceed a segment, or meet a leader with a lower limit. */
+    private boolean canShrink(ErrorCode error) {
+        return !isFirstBare && (error == ErrorCode.MESSAGE_TOO_LARGE || error == ErrorCode.RECORD_LIST_TOO_LARGE);
+    }
+
+    private void shrink(int count) {
+        singleCount = Math.max(singleCount, count);
+        isFirstBare = count == 1;
+        begin();
+    }
+
     private void retryOrDrop(int count, ErrorCode error, String step, ShardTurn turn) {
         String reason = step + " was answered with " + error;
         if (LASTING.contains(error)) {
-            drop(count, reason + ". Check the topic's name and settings, and the brokers' right to write to it", turn);
+            drop(count, reason + ". Check the topic's name and settings", turn);
+        } else if (error == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
+            retry(reason + ". Give the brokers' user WRITE on the topic, and CREATE if it is missing", turn);
         } else {
             retry(reason, turn);
         }
@@ -205,6 +225,8 @@ final class Outbox {
         for (int i = 0; i < count; i++) {
             letters.remove();
         }
+        singleCount = Math.max(0, singleCount - count);
+        isFirstBare = false;
         pauseMs = FIRST_PAUSE_MS;
         begin();
         int left = count;

@@ -8,6 +8,6 @@
  *     └──────────── committed, refused, or try again ────────────┘
  * </pre>
  *
- * <p>A letter is written at least once. It is dropped only if settings or rights forbid it, and the log then says why.
+ * <p>A letter is written at least once. It is dropped only if settings forbid it, and the log then says why.
  */
 package io.ottla.broker.data.deadletter;

@@ -80,4 +80,15 @@ class LetterContentTest {
         assertThat(office.values()).containsExactly("b");
         assertThat(office.reported).containsExactly(0, 1);
     }
+
+    @Test
+    void lettersThatTheLeaderFindsTooLargeGoAloneAndThenWithoutACopy() {
+        office.broker.setConfig("dlq.work", "internal.segment.bytes", "1000");
+        office.requests.appendAll("work", 2, "a", "x".repeat(1_000), "c");
+
+        office.reject(0, 1, 2);
+
+        assertThat(office.reported).containsExactly(1, 1, 1);
+        assertThat(office.values()).containsExactly("a", null, "c");
+    }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A letter waits while a fault may pass, and is dropped if settings or rights forbid it. */
+/** A letter waits while a fault may pass, and is dropped if settings forbid it. */
 class LetterFaultsTest {
     private final OtherLeader other = new OtherLeader();
 
@@ -82,7 +82,7 @@ class LetterFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NONE, 1", "TOPIC_AUTHORIZATION_FAILED, 0"})
+    @CsvSource({"NONE, 1", "INVALID_RECORD, 0"})
     void anotherBrokerIsAskedUntilItsAnswerIsFinal(ErrorCode answer, int letters) {
         PostOffice office = office(Map.of());
         office.broker.elect(office.createTarget(), 0, 2);
@@ -134,5 +134,18 @@ class LetterFaultsTest {
         office.reject(0);
         office.broker.advance(100);
         assertThat(office.values()).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TOPIC_AUTHORIZATION_FAILED", "INVALID_TIMESTAMP"})
+    void aLetterWaitsForARightOrAClock(ErrorCode refusal) {
+        PostOffice office = office(Map.of());
+        office.broker.elect(office.createTarget(), 0, 2);
+        other.answers.addAll(List.of(refusal, ErrorCode.NONE));
+
+        office.reject(0);
+        office.broker.advance(100);
+
+        assertThat(office.reported).containsExactly(1);
     }
 }
