@@ -17,7 +17,7 @@ import io.ottla.controller.image.TopicsImage;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ShareFetchRequest;
 import io.ottla.wire.message.ShareFetchResponse;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +45,7 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
     private final ShareFetchAnswer answer;
 
     /** The partitions that the request adds to its session. The answer names them even if they have no records. */
-    private final Set<ReplicaId> added = new HashSet<>();
+    private final Set<ReplicaId> added = new LinkedHashSet<>();
 
     private int lockDurationMs;
 
@@ -106,6 +106,9 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
 
     private void run(ShareSession session, ShardTurn turn) {
         update(session);
+        for (ShareTarget target : call.targets(added, (refused, error) -> {})) {
+            call.shares().noteNewReader(call.groupId(), target);
+        }
         acknowledgements.apply(
                 session,
                 turn,

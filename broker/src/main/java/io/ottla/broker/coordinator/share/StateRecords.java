@@ -50,6 +50,7 @@ final class StateRecords {
                 .snapshotEpoch(snapshot.epoch())
                 .stateEpoch(snapshot.stateEpoch())
                 .leaderEpoch(progress.leaderEpoch())
+                .unknownTaggedFields(OwnField.of(progress.logEpoch()))
                 .startOffset(progress.startOffset())
                 .deliveryCompleteCount(progress.deliveryCompleteCount())
                 .createTimestamp(snapshot.createdMs())
@@ -68,6 +69,7 @@ final class StateRecords {
         return new ShareUpdateValue()
                 .snapshotEpoch(update.snapshotEpoch())
                 .leaderEpoch(progress.leaderEpoch())
+                .unknownTaggedFields(OwnField.of(progress.logEpoch()))
                 .startOffset(progress.startOffset())
                 .deliveryCompleteCount(progress.deliveryCompleteCount())
                 .stateBatches(progress.batches().stream()
@@ -108,6 +110,7 @@ final class StateRecords {
                 .toList();
         var progress = new Progress(
                 value.leaderEpoch(),
+                OwnField.in(value.unknownTaggedFields()),
                 value.startOffset(),
                 value.deliveryCompleteCount(),
                 StateBatches.tidy(batches, value.startOffset()));
@@ -128,6 +131,7 @@ final class StateRecords {
                 .toList();
         var progress = new Progress(
                 value.leaderEpoch(),
+                OwnField.in(value.unknownTaggedFields()),
                 value.startOffset(),
                 value.deliveryCompleteCount(),
                 StateBatches.tidy(batches, value.startOffset()));

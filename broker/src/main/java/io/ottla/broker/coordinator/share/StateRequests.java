@@ -75,7 +75,7 @@ final class StateRequests {
 
     private static Snapshot emptySnapshot(Initialize request, int epoch, int leaderEpoch, long nowMs) {
         int completeCount = request.startOffset() == ShareStates.UNKNOWN ? ShareStates.UNKNOWN : 0;
-        var progress = new Progress(leaderEpoch, request.startOffset(), completeCount, List.of());
+        var progress = new Progress(leaderEpoch, ShareStates.UNKNOWN, request.startOffset(), completeCount, List.of());
         return new Snapshot(request.key(), epoch, request.stateEpoch(), progress, nowMs, nowMs);
     }
 
@@ -91,7 +91,9 @@ final class StateRequests {
                 ? List.of()
                 : List.of(change(state, progress.updateForLeader(leaderEpoch), nowMs));
         return CoordinatorDecision.reply(
-                fence, StateAnswer.of(new ShareState(state.stateEpoch(), progress.startOffset(), progress.batches())));
+                fence,
+                StateAnswer.of(new ShareState(
+                        state.stateEpoch(), progress.startOffset(), progress.batches(), progress.logEpoch())));
     }
 
     private CoordinatorDecision<StateEvent, StateAnswer<?>> write(StoredState state, StateWrite write, long nowMs) {
@@ -107,7 +109,11 @@ final class StateRequests {
         if (write.stateEpoch() < state.stateEpoch()) {
             return refused(ErrorCode.FENCED_STATE_EPOCH);
         }
-        return done(List.of(change(state, state.progress().updateFor(write), nowMs)));
+        return done(List.of(
+                switch (write.kind()) {
+                    case PLAIN, IN_EPOCH -> change(state, state.progress().updateFor(write), nowMs);
+                    case REPLACEMENT -> state.nextSnapshot(state.progress().replacedBy(write), nowMs, nowMs);
+                }));
     }
 
     private StateEvent change(StoredState state, Progress update, long nowMs) {

@@ -33,23 +33,24 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   LOADING ──state read──► SERVING ──the group's last session ends──► RETIRING ──all is stored──► CLOSED
+ *   RETIRING ──a fetch comes while only dead letters are open──► SERVING
+ *   SERVING, RETIRING ──the state was reset──► OUTDATED ──writes have ended──► CLOSED
  *   any ──new leader epoch, fenced write, pause after a failed read──► CLOSED
  * </pre>
  *
  * <p>A group without members can be given new offsets, or be deleted. Leaders are not told of that. So a share partition
- * retires with the group's last session, and the next fetch reads the state anew.
+ * retires with the group's last session, and the next fetch reads the state anew. If it lingers, each new member
+ * starts a {@link ResetCheck}.
  */
 final class LedShare {
     private static final Logger LOG = LoggerFactory.getLogger(LedShare.class);
     private static final int RELOAD_PAUSE_MS = 250;
 
-    /** A fetch waits this long for the dead letters of a retiring share partition. Its successor sends them again. */
-    private static final int RETIRING_MS_MAX = 2_000;
-
     private enum Stage {
         LOADING,
         SERVING,
         RETIRING,
+        OUTDATED,
         CLOSED
     }
 
@@ -69,6 +70,7 @@ final class LedShare {
     private final QueueFigures.Counts earlierCounts;
     private final Set<ShareWait.Watch> watches = new LinkedHashSet<>();
     private final ShareLoad load;
+    private final ResetCheck check;
     private Stage stage = Stage.LOADING;
 
     /** Null until the state is read. */
@@ -77,9 +79,9 @@ final class LedShare {
     private Optional<ApiError> loadFailure = Optional.empty();
     private Timers.Timer timer;
     private long timerMs = SharePartition.NEVER;
-    private long closesAtMs = SharePartition.NEVER;
     private long changedAtMs;
     private long deadLetters;
+    private long droppedLetters;
     private boolean isStored = true;
     private boolean isSettleDue;
 
@@ -94,6 +96,7 @@ final class LedShare {
                 .map(Past::changedAtMs)
                 .orElse(nowMs());
         this.load = new ShareLoad(table, this);
+        this.check = new ResetCheck(table.states(), this);
     }
 
     SharePartitionKey key() {
@@ -110,6 +113,10 @@ final class LedShare {
 
     int leaderEpoch() {
         return leaderEpoch;
+    }
+
+    ResetCheck check() {
+        return check;
     }
 
     QueueSettings settings() {
@@ -236,12 +243,13 @@ final class LedShare {
             send(effects.deadLetters());
         }
         answer(effects.answers());
-        boolean awaitsLetters = records.count(RecordState.ARCHIVING) > 0 && nowMs() < closesAtMs;
+        boolean isDone =
+                stage == Stage.OUTDATED || (stage == Stage.RETIRING && records.count(RecordState.ARCHIVING) == 0);
         // Writes are always awaited: the successor has the same leader epoch, so its read would not fence them.
-        if (stage == Stage.RETIRING && isStored && !awaitsLetters) {
+        if (isDone && isStored) {
             close();
         } else {
-            wakeAt(Math.min(records.nextDeadlineMs(), awaitsLetters ? closesAtMs : SharePartition.NEVER));
+            wakeAt(records.nextDeadlineMs());
             wakeWatches();
         }
     }
@@ -249,10 +257,10 @@ final class LedShare {
     private void write(StateWrite write) {
         isStored = false;
         changedAtMs = nowMs();
-        table.states().write(key, write, answer -> later(() -> written(answer)));
+        table.states().write(key, write.as(StateWrite.Kind.IN_EPOCH), answer -> later(() -> written(write, answer)));
     }
 
-    private void written(StateAnswer<Void> answer) {
+    private void written(StateWrite write, StateAnswer<Void> answer) {
         ApiError outcome = ShareErrors.of(answer);
         if (ShareErrors.outdatesLeader(answer)) {
             LOG.info(
@@ -263,6 +271,9 @@ final class LedShare {
             close(outcome);
         } else {
             isStored = !answer.isFailure();
+            if (isStored) {
+                check.noteStored(write.stateEpoch(), write.startOffset());
+            }
             records.written(outcome.code(), outcome.message(), nowMs());
             changed();
         }
@@ -277,6 +288,10 @@ final class LedShare {
                         table.turn(),
                         (count, turn) -> later(() -> {
                             deadLetters += count;
+                            droppedLetters += letters.stream()
+                                            .mapToLong(DeadLetters.Range::size)
+                                            .sum()
+                                    - count;
                             records.deadLettersWritten(letters);
                             changed();
                         }));
@@ -340,18 +355,24 @@ final class LedShare {
     void retire() {
         if (stage == Stage.LOADING) {
             close();
-        } else {
+        } else if (isServing()) {
             load.storeStart();
             stage = Stage.RETIRING;
             changed();
         }
     }
 
-    /** Notes that a fetch wants the share partition. */
+    void noteReset() {
+        load.cancel();
+        stage = Stage.OUTDATED;
+        changed();
+    }
+
+    /** Notes that a fetch wants the share partition. A new one would order the open dead letters a second time. */
     void noteWanted() {
-        if (stage == Stage.RETIRING && closesAtMs == SharePartition.NEVER) {
-            closesAtMs = nowMs() + RETIRING_MS_MAX;
-            wakeAt(closesAtMs);
+        if (stage == Stage.RETIRING && isStored && !isSettleDue) {
+            stage = Stage.SERVING;
+            check.start();
         }
     }
 
@@ -380,6 +401,8 @@ final class LedShare {
                 key.groupId(),
                 target,
                 isServing() ? Optional.of(QueueFigures.Open.of(current(), boundOffset())) : Optional.empty(),
-                records == null ? earlierCounts : earlierCounts.plus(QueueFigures.Counts.of(records, deadLetters)));
+                records == null
+                        ? earlierCounts
+                        : earlierCounts.plus(QueueFigures.Counts.of(records, deadLetters, droppedLetters)));
     }
 }

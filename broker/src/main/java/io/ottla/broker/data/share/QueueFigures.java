@@ -28,15 +28,16 @@ public record QueueFigures(String groupId, ShareTarget partition, Optional<Open>
     }
 
     /** What has become of records while this broker has led the partition. */
-    public record Counts(long accepted, long retried, long rejected, long deadLetters) {
-        public static final Counts NONE = new Counts(0, 0, 0, 0);
+    public record Counts(long accepted, long retried, long rejected, long deadLetters, long droppedLetters) {
+        public static final Counts NONE = new Counts(0, 0, 0, 0, 0);
 
-        static Counts of(SharePartition<?> records, long deadLetters) {
+        static Counts of(SharePartition<?> records, long deadLetters, long droppedLetters) {
             return new Counts(
                     records.total(DeliveryResult.ACCEPTED),
                     records.total(DeliveryResult.RETRIED),
                     records.total(DeliveryResult.REJECTED),
-                    deadLetters);
+                    deadLetters,
+                    droppedLetters);
         }
 
         public Counts plus(Counts other) {
@@ -44,7 +45,8 @@ public record QueueFigures(String groupId, ShareTarget partition, Optional<Open>
                     accepted + other.accepted,
                     retried + other.retried,
                     rejected + other.rejected,
-                    deadLetters + other.deadLetters);
+                    deadLetters + other.deadLetters,
+                    droppedLetters + other.droppedLetters);
         }
     }
 }

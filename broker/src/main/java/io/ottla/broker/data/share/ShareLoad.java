@@ -3,15 +3,22 @@ package io.ottla.broker.data.share;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.ProgressWaits;
+import io.ottla.broker.data.share.flight.StateCut;
 import io.ottla.broker.data.share.state.ShareState;
 import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.broker.data.share.state.StateWrite;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.broker.text.LogText;
+import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.TimestampSearch;
 import java.time.Duration;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the stored state of a share partition. If it has no start offset yet, finds one by {@code share.auto.offset.reset}. */
 final class ShareLoad implements ProgressWaits.Waiter {
+    private static final Logger LOG = LoggerFactory.getLogger(ShareLoad.class);
     private static final String BY_DURATION = "by_duration:";
 
     /**
@@ -39,10 +46,54 @@ final class ShareLoad implements ProgressWaits.Waiter {
                         answer -> share.later(() -> {
                             if (answer.isFailure()) {
                                 share.loadFailed(ShareErrors.of(answer));
-                            } else if (answer.value().startOffset() == ShareStates.UNKNOWN) {
-                                chooseStart(answer.value());
                             } else {
-                                share.resume(answer.value());
+                                take(answer.value());
+                            }
+                        }));
+    }
+
+    private void take(ShareState stored) {
+        share.check().noteStored(stored.stateEpoch(), stored.startOffset());
+        if (stored.startOffset() == ShareStates.UNKNOWN) {
+            chooseStart(stored);
+        } else {
+            resumeOrCut(stored);
+        }
+    }
+
+    /**
+     * A power failure or an unclean election may have taken the log's end since the state was written. New records then
+     * have offsets that count as done. The end of the state's leader epoch tells where they begin.
+     */
+    private void resumeOrCut(ShareState stored) {
+        boolean isOfEarlierLeader = stored.logEpoch() != ShareStates.UNKNOWN && stored.logEpoch() < share.leaderEpoch();
+        EpochEndOffset end = isOfEarlierLeader
+                ? share.partition().log().endOffsetForEpoch(stored.logEpoch())
+                : EpochEndOffset.UNDEFINED;
+        if (end.isDefined() && end.endOffset() < stored.endOffset()) {
+            cut(stored, end.endOffset());
+        } else {
+            share.resume(stored);
+        }
+    }
+
+    private void cut(ShareState stored, long endOffset) {
+        StateWrite write = StateCut.at(endOffset, stored, share.leaderEpoch());
+        table.states()
+                .write(
+                        share.key(),
+                        write,
+                        answer -> share.later(() -> {
+                            if (answer.isFailure()) {
+                                share.loadFailed(ShareErrors.of(answer));
+                            } else {
+                                LOG.warn(
+                                        "{} has lost its records from offset {} on. Share group {} goes back there from offset {}",
+                                        share.partition(),
+                                        endOffset,
+                                        LogText.quoted(share.key().groupId()),
+                                        stored.endOffset());
+                                start();
                             }
                         }));
     }

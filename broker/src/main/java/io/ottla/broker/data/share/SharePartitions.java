@@ -84,6 +84,12 @@ public final class SharePartitions {
         }
     }
 
+    /** Notes that a member begins to fetch a partition. Its group may have been empty, and reset, before. */
+    public void noteNewReader(String groupId, ShareTarget target) {
+        ShareTable table = tableOf(target);
+        table.shard().sendEvenIfFull(turn -> table.checkForReset(groupId, target));
+    }
+
     private void release(ShareSession ended, boolean wasLast) {
         for (ShareTable table : tables) {
             table.shard().sendEvenIfFull(turn -> table.release(ended, wasLast));

@@ -121,6 +121,13 @@ public final class ShareTable implements PartitionWatcher {
         }
     }
 
+    void checkForReset(String groupId, ShareTarget target) {
+        LedShare share = sharesOf(groupId).get(target.name());
+        if (share != null) {
+            share.check().start();
+        }
+    }
+
     /** Releases the records of a session that has ended. */
     void release(ShareSession ended, boolean wasLast) {
         for (LedShare share : List.copyOf(sharesOf(ended.groupId()).values())) {

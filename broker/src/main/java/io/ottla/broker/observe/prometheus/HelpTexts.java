@@ -64,6 +64,7 @@ final class HelpTexts {
             entry("share_retries_total", "Failed deliveries after which the record gets another attempt"),
             entry("share_rejected_records_total", "Records that members have rejected"),
             entry("share_dead_letters_total", "Letters that were written to the group's dead-letter topic"),
+            entry("share_dropped_letters_total", "Dead letters that were dropped because settings forbid them"),
             entry("group_lag_records", "Records that the group has not committed, in all partitions of the topic"),
             entry("group_lag_ms", "Age of the oldest record that the group has not committed"),
             entry("log_dir_online", "1 while the data folder is in use, 0 after it has failed"),

@@ -69,7 +69,8 @@ final class QueueValues {
                     new Sample.Count(name.in("share_accepted_records_total"), counts.accepted()),
                     new Sample.Count(name.in("share_retries_total"), counts.retried()),
                     new Sample.Count(name.in("share_rejected_records_total"), counts.rejected()),
-                    new Sample.Count(name.in("share_dead_letters_total"), counts.deadLetters()));
+                    new Sample.Count(name.in("share_dead_letters_total"), counts.deadLetters()),
+                    new Sample.Count(name.in("share_dropped_letters_total"), counts.droppedLetters()));
         }
     }
 
@@ -81,7 +82,7 @@ final class QueueValues {
     List<Sample> samples(List<QueueFigures> partitions) {
         Map<Name, Counts> queues =
                 partitions.stream().collect(Collectors.toMap(Name::of, QueueFigures::counts, Counts::plus));
-        Set<Name> shown = ranking.choose(queues, List.of(QueueValues::deliveries, Counts::deadLetters));
+        Set<Name> shown = ranking.choose(queues, List.of(QueueValues::deliveries, QueueValues::letters));
         Map<Source, Counts> counts = new HashMap<>();
         Map<Name, Series> series = new TreeMap<>();
         for (QueueFigures figures : partitions) {
@@ -102,12 +103,17 @@ final class QueueValues {
         return counts.accepted() + counts.retried() + counts.rejected();
     }
 
+    private static long letters(Counts counts) {
+        return counts.deadLetters() + counts.droppedLetters();
+    }
+
     private static Counts growth(Counts before, Counts now) {
         return new Counts(
                 growth(before.accepted(), now.accepted()),
                 growth(before.retried(), now.retried()),
                 growth(before.rejected(), now.rejected()),
-                growth(before.deadLetters(), now.deadLetters()));
+                growth(before.deadLetters(), now.deadLetters()),
+                growth(before.droppedLetters(), now.droppedLetters()));
     }
 
     /** A count that has fallen has begun at 0 again. */

@@ -68,6 +68,7 @@ final class FakeStates implements ShareStates {
 
     @Override
     public void summary(SharePartitionKey key, Consumer<StateAnswer<StateSummary>> then) {
-        throw new AssertionError("a leader reads no summary");
+        long startOffset = writes.stream().mapToLong(StateWrite::startOffset).reduce(stored.startOffset(), Math::max);
+        answer(new StateSummary(stored.stateEpoch(), 0, startOffset, 0), then);
     }
 }

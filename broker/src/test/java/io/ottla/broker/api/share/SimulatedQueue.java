@@ -5,6 +5,7 @@ import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.share.QueueFigures;
 import io.ottla.broker.data.share.SharePartitions;
+import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.dispatch.PermittedCall;
@@ -23,6 +24,7 @@ import io.ottla.wire.record.metadata.FeatureLevelRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -33,27 +35,37 @@ final class SimulatedQueue {
     static final byte ACCEPT = 1;
     static final byte RELEASE = 2;
     static final byte REJECT = 3;
-    private static final String GROUP = "workers";
+    static final String GROUP = "workers";
     private static final short VERSION = 2;
 
-    final SimulatedBroker broker = SimulatedBroker.start(2);
-    final Requests requests = new Requests(broker);
-    final Uuid topicId = broker.createTopic(TOPIC, 2);
+    final SimulatedBroker broker;
+    final Requests requests;
+    final Uuid topicId;
     final FakeStates states = new FakeStates();
 
     /** Each entry confirms the writing of one dead letter. */
     final List<Runnable> letters = new ArrayList<>();
 
-    final SharePartitions shares = new SharePartitions(
-            broker.service.partitions(),
-            broker.service.views(),
-            states,
-            () -> (group, source, records, turn, done) -> letters.add(() -> done.done(1, turn)));
+    final SharePartitions shares;
 
-    private final ShareFetchHandler handler = new ShareFetchHandler(shares, requests.quotas, 1 << 20);
+    private final ShareFetchHandler handler;
     private int workers;
 
     SimulatedQueue() {
+        this(SimulatedBroker.start(2), Optional.empty());
+    }
+
+    /** @param coordinator takes the place of {@link #states} */
+    SimulatedQueue(SimulatedBroker broker, Optional<ShareStates> coordinator) {
+        this.broker = broker;
+        requests = new Requests(broker);
+        topicId = broker.createTopic(TOPIC, 2);
+        shares = new SharePartitions(
+                broker.service.partitions(),
+                broker.service.views(),
+                coordinator.orElse(states),
+                () -> (group, source, records, turn, done) -> letters.add(() -> done.done(1, turn)));
+        handler = new ShareFetchHandler(shares, requests.quotas, 1 << 20);
         setShareVersion(2);
     }
 

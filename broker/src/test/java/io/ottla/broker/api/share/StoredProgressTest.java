@@ -7,6 +7,7 @@ import io.ottla.broker.api.share.SimulatedQueue.Worker;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.share.state.ShareState;
 import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.broker.data.share.state.StateBatch;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -143,16 +144,14 @@ class StoredProgressTest {
     }
 
     @Test
-    void aStuckDeadLetterHoldsUpTheNextWorkerOnlyBriefly() {
+    void aStuckDeadLetterDoesNotHoldUpTheNextWorker() {
         queue.set("errors.deadletterqueue.topic.name", "dlq.orders");
         holderOfOne().acknowledge(0, SimulatedQueue.REJECT).disconnect();
         states.stored = new ShareState(1, 0, states.writes.getLast().batches());
         Worker next = holderOfOne();
 
-        queue.broker.advance(2_000);
-
         assertThat(next.acquired()).containsExactly("0:1-1 x1");
-        assertThat(queue.letters).hasSize(2);
+        assertThat(queue.letters).hasSize(1);
     }
 
     @Test
@@ -166,5 +165,17 @@ class StoredProgressTest {
 
         assertThat(states.writes).hasSize(2);
         assertThat(queue.figures().getFirst().counts().deadLetters()).isEqualTo(1);
+    }
+
+    @Test
+    void lettersThatWereNotWrittenAreCounted() {
+        queue.set("errors.deadletterqueue.topic.name", "dlq.orders");
+        states.stored = new ShareState(1, 0, List.of(new StateBatch(0, 2, (byte) 3, (short) 1)));
+        queue.worker(0).fetch();
+
+        queue.letters.getFirst().run();
+        queue.broker.settle();
+
+        assertThat(queue.figures().getFirst().counts().droppedLetters()).isEqualTo(2);
     }
 }

@@ -155,4 +155,21 @@ class RemoteCoordinatorTest {
 
         assertThat(answers).extracting(StateAnswer::error).containsExactly(error);
     }
+
+    @Test
+    void aReplacementTakesEffectOnce() {
+        SharePartitionKey key = stored.key(1);
+        stored.initialize(1, 2, 9);
+        var replacement = new StateWrite(2, 3, 5, 0, List.of(), StateWrite.Kind.REPLACEMENT);
+        var next = new StateWrite(2, 3, 6, 0, List.of(), StateWrite.Kind.IN_EPOCH);
+        for (StateWrite write : List.of(replacement, next, replacement)) {
+            states.write(key, write, answers::add);
+            serve();
+        }
+        stored.reload();
+        states.read(key, 4, answers::add);
+        serve();
+
+        assertThat(answers.getLast()).isEqualTo(StateAnswer.of(new ShareState(2, 6, List.of(), 3)));
+    }
 }

@@ -48,7 +48,7 @@ public final class StateBroker {
     /** The attempts to create the coordinators' topic. Only {@link #createStateTopic} creates it. */
     final List<CommandReply<?>> creations = new ArrayList<>();
 
-    final ShareStateClient states = client(SimulatedBroker.NODE_ID, Optional.empty());
+    public final ShareStateClient states = client(SimulatedBroker.NODE_ID, Optional.empty());
     private Uuid stateTopicId;
 
     StateBroker() {
@@ -120,7 +120,7 @@ public final class StateBroker {
     }
 
     /** Replaces the coordinator by one that knows only the log. */
-    void reload() {
+    public void reload() {
         resign();
         lead();
     }

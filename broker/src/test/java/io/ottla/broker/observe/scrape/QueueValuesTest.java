@@ -20,7 +20,7 @@ class QueueValuesTest {
                 group,
                 new ShareTarget(new Uuid(1, 1), new TopicPartition("t", partition)),
                 Optional.empty(),
-                new QueueFigures.Counts(accepted, 0, 0, deadLetters));
+                new QueueFigures.Counts(accepted, 0, 0, deadLetters, 0));
     }
 
     private Map<String, Long> accepted(QueueFigures... all) {

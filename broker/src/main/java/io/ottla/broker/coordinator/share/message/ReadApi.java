@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.share.message;
 
+import io.ottla.broker.coordinator.share.OwnField;
 import io.ottla.broker.coordinator.share.StateCommand.Read;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareState;
@@ -70,6 +71,7 @@ public final class ReadApi
                 ? result
                 : result.stateEpoch(value.stateEpoch())
                         .startOffset(value.startOffset())
+                        .unknownTaggedFields(OwnField.of(value.logEpoch()))
                         .stateBatches(value.batches().stream()
                                 .map(batch -> new ReadShareGroupStateResponse.StateBatch()
                                         .firstOffset(batch.firstOffset())
@@ -99,6 +101,7 @@ public final class ReadApi
                 result.stateBatches().stream()
                         .map(batch -> new StateBatch(
                                 batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()))
-                        .toList());
+                        .toList(),
+                OwnField.in(result.unknownTaggedFields()));
     }
 }

@@ -1,7 +1,9 @@
 package io.ottla.broker.coordinator.share.message;
 
+import io.ottla.broker.coordinator.share.OwnField;
 import io.ottla.broker.coordinator.share.StateCommand.Write;
 import io.ottla.broker.data.share.state.SharePartitionKey;
+import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.data.share.state.StateBatch;
 import io.ottla.broker.data.share.state.StateWrite;
 import io.ottla.wire.api.ApiKey;
@@ -40,6 +42,7 @@ public final class WriteApi
                 .partition(command.key().partition())
                 .stateEpoch(change.stateEpoch())
                 .leaderEpoch(change.leaderEpoch())
+                .unknownTaggedFields(OwnField.of(codeOf(change.kind())))
                 .startOffset(change.startOffset())
                 .deliveryCompleteCount(change.deliveryCompleteCount())
                 .stateBatches(change.batches().stream()
@@ -72,7 +75,25 @@ public final class WriteApi
                 partition.stateBatches().stream()
                         .map(batch -> new StateBatch(
                                 batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()))
-                        .toList());
+                        .toList(),
+                kindOf(OwnField.in(partition.unknownTaggedFields())));
+    }
+
+    private static int codeOf(StateWrite.Kind kind) {
+        return switch (kind) {
+            case PLAIN -> ShareStates.UNKNOWN;
+            case IN_EPOCH -> 0;
+            case REPLACEMENT -> 1;
+        };
+    }
+
+    private static StateWrite.Kind kindOf(int code) {
+        for (StateWrite.Kind kind : StateWrite.Kind.values()) {
+            if (codeOf(kind) == code) {
+                return kind;
+            }
+        }
+        return StateWrite.Kind.PLAIN;
     }
 
     @Override
