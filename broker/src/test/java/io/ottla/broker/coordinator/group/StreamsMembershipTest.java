@@ -97,6 +97,23 @@ class StreamsMembershipTest {
     }
 
     @Test
+    void tasksThatCameWithAnEpochAreSentAgainOnlyIfTheMemberLacksThatEpoch() {
+        StreamsThread first = scene.join("a");
+        StreamsThread second = scene.join("b");
+        StreamsScene.settle(first, second);
+        second.leave();
+        first.beatAndLoseAnswer();
+        var withFormerTasks = first.request();
+
+        first.beat();
+
+        assertThat(first.partitions(TaskRole.ACTIVE)).containsExactly(0, 1);
+        var answer = scene.send(withFormerTasks.memberEpoch(first.epoch));
+        assertThat(answer.memberEpoch()).isEqualTo(first.epoch);
+        assertThat(answer.activeTasks()).isNull();
+    }
+
+    @Test
     void aStaticMemberComesBackWithoutARebalance() {
         StreamsThread former = new StreamsThread(scene, "former", "process", "instance");
         StreamsThread next = new StreamsThread(scene, "next", "process", "instance");

@@ -200,12 +200,16 @@ final class MemberUpdate {
     private void tellTasks(StreamsMember member) {
         Tasks assigned = member.held().assigned();
         boolean areNew = heartbeat.joins() || !assigned.equals(before.held().assigned());
-        boolean knew = before.report().knowsTasks();
+        int epochOfSender = heartbeat.request().memberEpoch();
+        boolean knew =
+                before.report().knowsTasks() && epochOfSender == before.held().epoch();
         boolean knows = !areNew
                 && reported.map(tasks -> knew ? assigned.covers(tasks) : assigned.equals(tasks))
                         .orElse(knew);
         if (areNew || (reported.isPresent() && !knows)) {
             answer.assign(assigned);
+            // A member that comes back with this answer's new epoch has got its tasks too.
+            knows = member.held().epoch() != epochOfSender;
         }
         if (member.held().isWaiting()) {
             answer.expectNewsIn(HANDOVER_POLL_MS);

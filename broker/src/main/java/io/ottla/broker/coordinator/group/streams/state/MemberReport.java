@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  *
  * @param offsets for each task whose state the member has, the sum of its changelog offsets
  * @param endOffsets the sums of the ends of these changelogs
- * @param knowsTasks whether the member has confirmed the tasks that are now assigned to it
+ * @param knowsTasks whether the member knows the tasks that are now assigned to it, provided that it knows its epoch
  */
 public record MemberReport(Map<Task, Long> offsets, Map<Task, Long> endOffsets, boolean knowsTasks) {
     public static final MemberReport NONE = new MemberReport(Map.of(), Map.of(), false);
