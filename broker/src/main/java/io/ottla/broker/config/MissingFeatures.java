@@ -1,6 +1,7 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.coordinator.group.consumer.assignor.Assignor;
+import io.ottla.broker.coordinator.group.streams.ProcessorGraphs;
 import java.util.List;
 
 /**
@@ -17,6 +18,9 @@ final class MissingFeatures {
     /** The only replica selector that is part of Kafka. */
     private static final String RACK_AWARE_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
+    /** The only plug-in for descriptions of topologies that is part of Kafka. */
+    private static final String GRAPHS_IN_MEMORY = "org.apache.kafka.server.streams.InMemoryTopologyDescriptionPlugin";
+
     private MissingFeatures() {}
 
     static void drop(NodeKeys keys) {
@@ -25,12 +29,14 @@ final class MissingFeatures {
         drop(keys, "unstable.api.versions.enable", "only stable versions of requests are offered");
         drop(keys, "transaction.two.phase.commit.enable", "clients are not offered two-phase commit");
         drop(keys, "group.streams.assignors", "streams groups use the assignor sticky");
-        drop(keys, "group.streams.topology.description.plugin.class", "descriptions of topologies are not stored");
         drop(keys, "group.share.assignors", "share groups use the assignor simple");
         drop(keys, "group.share.persister.class.name", "share groups keep their state in __share_group_state");
         drop(keys, "group.share.dlq.manager.class.name", "the broker writes dead letters itself");
         if (!keys.get(SELECTOR).equals(RACK_AWARE_SELECTOR)) {
             drop(keys, SELECTOR, "consumers read from leaders, since the only selector is " + RACK_AWARE_SELECTOR);
+        }
+        if (!keys.get(ProcessorGraphs.PLUGIN_KEY).equals(GRAPHS_IN_MEMORY)) {
+            drop(keys, ProcessorGraphs.PLUGIN_KEY, "descriptions of topologies are kept only with " + GRAPHS_IN_MEMORY);
         }
         if (keys.has(ASSIGNORS)) {
             dropAssignors(keys);

@@ -24,12 +24,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * StreamsGroupDescribe, versions 0 and 1: describes streams groups with their topologies, members and tasks. The
- * description of a topology's processors (KIP-1331) is always reported as not stored.
+ * StreamsGroupDescribe, versions 0 and 1: describes streams groups with their topologies, members and tasks. On
+ * request, it adds the graph of their processors (KIP-1331).
  */
 final class StreamsGroupDescribeHandler
         implements ApiHandler<StreamsGroupDescribeRequest, StreamsGroupDescribeResponse> {
     private static final byte DESCRIPTION_NOT_STORED = 1;
+    private static final byte DESCRIPTION_AVAILABLE = 3;
 
     private final GroupRequests groups;
     private final StreamsProtocol protocol;
@@ -101,7 +102,11 @@ final class StreamsGroupDescribeHandler
         if (request.includeAuthorizedOperations()) {
             group.authorizedOperations(AuthorizedOperations.ofGroup(access, group.groupId()));
         }
-        return request.includeTopologyDescription() ? group.topologyDescriptionStatus(DESCRIPTION_NOT_STORED) : group;
+        if (!request.includeTopologyDescription()) {
+            return group.topologyDescription(null);
+        }
+        return group.topologyDescriptionStatus(
+                group.topologyDescription() == null ? DESCRIPTION_NOT_STORED : DESCRIPTION_AVAILABLE);
     }
 
     private static Stream<String> topicsOf(Subtopology subtopology) {

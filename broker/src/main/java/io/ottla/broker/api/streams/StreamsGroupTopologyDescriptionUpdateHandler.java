@@ -1,5 +1,7 @@
 package io.ottla.broker.api.streams;
 
+import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.coordinator.group.streams.StreamsCommand;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -12,12 +14,24 @@ import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateResponse;
 import java.util.Optional;
 
 /**
- * StreamsGroupTopologyDescriptionUpdate, version 0 (KIP-1331). Kafka passes such descriptions to a plug-in. Ottla
- * answers as Kafka does without one: it asks no member for a description, and refuses any that it gets.
+ * StreamsGroupTopologyDescriptionUpdate, version 0 (KIP-1331): a member sends the graph of its processors. It is
+ * refused unless the settings name Kafka's plug-in that keeps such graphs in memory.
  */
 final class StreamsGroupTopologyDescriptionUpdateHandler
         implements ApiHandler<
                 StreamsGroupTopologyDescriptionUpdateRequest, StreamsGroupTopologyDescriptionUpdateResponse> {
+    private static final int REQUEST_BYTES_MAX = 256 * 1024;
+
+    private final GroupRequests groups;
+    private final StreamsProtocol protocol;
+    private final boolean keepsGraphs;
+
+    StreamsGroupTopologyDescriptionUpdateHandler(GroupRequests groups, StreamsProtocol protocol, boolean keepsGraphs) {
+        this.groups = groups;
+        this.protocol = protocol;
+        this.keepsGraphs = keepsGraphs;
+    }
+
     @Override
     public ApiKey key() {
         return ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE;
@@ -30,12 +44,35 @@ final class StreamsGroupTopologyDescriptionUpdateHandler
     }
 
     @Override
+    public ErrorCode refusal(StreamsGroupTopologyDescriptionUpdateRequest request) {
+        return protocol.refusal();
+    }
+
+    @Override
     public void handle(
             RequestContext context,
             StreamsGroupTopologyDescriptionUpdateRequest request,
             Responder<StreamsGroupTopologyDescriptionUpdateResponse> responder) {
-        responder.send(failed(ErrorCode.UNSUPPORTED_VERSION)
-                .errorMessage("The broker has no streams group topology description plugin configured."));
+        if (!keepsGraphs) {
+            responder.send(failed(ErrorCode.UNSUPPORTED_VERSION)
+                    .errorMessage("The broker has no streams group topology description plugin configured."));
+        } else if (request.memberId().isEmpty()) {
+            responder.send(failed(ErrorCode.INVALID_REQUEST).errorMessage("MemberId can't be empty."));
+        } else if (request.groupId().isEmpty()) {
+            responder.send(failed(ErrorCode.INVALID_REQUEST).errorMessage("GroupId can't be empty."));
+        } else if (request.size(context.apiVersion()) > REQUEST_BYTES_MAX) {
+            responder.send(failed(ErrorCode.STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED)
+                    .errorMessage("The topology's description exceeds " + REQUEST_BYTES_MAX
+                            + " bytes. Set topology.description.push.enabled=false in the application."));
+        } else {
+            groups.ask(
+                    request.groupId(),
+                    new StreamsCommand.KeepGraph(request),
+                    new GroupRequests.Answering<>(
+                            StreamsGroupTopologyDescriptionUpdateResponse.class,
+                            error -> failed(error),
+                            responder::send));
+        }
     }
 
     @Override

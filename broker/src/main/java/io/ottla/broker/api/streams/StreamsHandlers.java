@@ -1,6 +1,7 @@
 package io.ottla.broker.api.streams;
 
 import io.ottla.broker.api.group.GroupRequests;
+import io.ottla.broker.coordinator.group.streams.ProcessorGraphs;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.LazyHandler;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -26,9 +27,10 @@ public final class StreamsHandlers {
             GroupRequests groups, BrokerConfigs configs, Supplier<ClusterImage> images) {
         List<?> protocols = (List<?>) configs.get("group.coordinator.rebalance.protocols");
         StreamsProtocol protocol = new StreamsProtocol(protocols.contains("streams"), images);
+        boolean keepsGraphs = configs.get(ProcessorGraphs.PLUGIN_KEY) instanceof String plugin && !plugin.isBlank();
         return List.of(
                 new StreamsGroupHeartbeatHandler(groups, protocol),
                 new StreamsGroupDescribeHandler(groups, protocol),
-                new StreamsGroupTopologyDescriptionUpdateHandler());
+                new StreamsGroupTopologyDescriptionUpdateHandler(groups, protocol, keepsGraphs));
     }
 }

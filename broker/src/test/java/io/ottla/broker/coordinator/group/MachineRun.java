@@ -66,6 +66,10 @@ final class MachineRun {
     long nowMs = 1_000_000;
 
     MachineRun(long seed) {
+        this(seed, CONFIGS);
+    }
+
+    MachineRun(long seed, BrokerConfigs configs) {
         GroupCoordinatorSettings settings = new GroupCoordinatorSettings(
                 50,
                 (short) 1,
@@ -76,7 +80,7 @@ final class MachineRun {
                 RETENTION_MS,
                 RETENTION_CHECK_MS,
                 new ClassicSettings(Integer.MAX_VALUE, 0, 6_000, 1_800_000));
-        this.kind = new GroupCoordinatorKind(settings, any -> CONFIGS, new Random(seed), (effect, origin) -> {});
+        this.kind = new GroupCoordinatorKind(settings, any -> configs, new Random(seed), (effect, origin) -> {});
         start();
     }
 

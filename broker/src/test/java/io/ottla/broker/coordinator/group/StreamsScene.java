@@ -23,10 +23,15 @@ final class StreamsScene {
     static final int SESSION_MS = 45_000;
     static final int REBALANCE_MS = 20_000;
 
-    final MachineRun run = new MachineRun(1);
+    final MachineRun run;
     boolean mayCreate = true;
 
     StreamsScene() {
+        this(new MachineRun(1));
+    }
+
+    StreamsScene(MachineRun run) {
+        this.run = run;
         configure("assignment.interval.ms", "0");
     }
 

@@ -77,6 +77,10 @@ public final class HeartbeatAnswer {
                 .warmupTasks(tasks.list(TaskRole.WARMUP, entry));
     }
 
+    void askForGraph() {
+        response.topologyDescriptionRequired(true);
+    }
+
     void endpointEpoch(int epoch) {
         response.endpointInformationEpoch(epoch);
     }

@@ -28,6 +28,10 @@ import java.util.stream.Stream;
 final class MemberUpdate {
     /** The time after which a member asks again for tasks that others have yet to give up. */
     private static final int HANDOVER_POLL_MS = 500;
+    /** The time that a member has to send the graph of its processors, before the next one is asked. */
+    private static final int GRAPH_WAIT_MS = 30_000;
+
+    private static final int FIRST_VERSION_WITH_GRAPHS = 1;
 
     private final Situation situation;
     private final StreamsGroup group;
@@ -81,6 +85,7 @@ final class MemberUpdate {
         tellTasks(after);
         tellEndpoints(after);
         new TopicObstacles(situation, answer, draft).handle(heartbeat.mayCreate());
+        askForGraph(after);
         passOnShutdown(after.memberId());
         answer.compareTags(
                 after.profile().placement().tags().keySet(), heartbeat.caller().apiVersion());
@@ -226,6 +231,19 @@ final class MemberUpdate {
         answer.endpointEpoch(epoch);
         if (epoch != heartbeat.request().endpointInformationEpoch()) {
             answer.endpoints(endpoints.of(membersWith(member)));
+        }
+    }
+
+    private void askForGraph(StreamsMember member) {
+        boolean isDue = situation.settings().keepsGraph()
+                && group.graph().isEmpty()
+                && Math.abs(draft.nowMs() - group.graphAskedAtMs()) >= GRAPH_WAIT_MS;
+        boolean canSend = heartbeat.caller().apiVersion() >= FIRST_VERSION_WITH_GRAPHS
+                && member.profile().placement().topologyEpoch()
+                        == situation.topology().epoch();
+        if (isDue && canSend) {
+            draft.happens(new StreamsEvent.GraphAsked(groupId, draft.nowMs()));
+            answer.askForGraph();
         }
     }
 

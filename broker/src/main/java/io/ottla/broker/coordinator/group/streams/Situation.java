@@ -27,7 +27,7 @@ record Situation(
         long topicsHash = surroundings.hashOf(topology.neededTopics());
         return new Situation(
                 group,
-                StreamsSettings.of(surroundings.valuesOf(group.groupId())),
+                StreamsSettings.of(surroundings.valuesOf(group.groupId()), surroundings.brokerValues()),
                 topology,
                 surroundings.topics(),
                 topicsHash,

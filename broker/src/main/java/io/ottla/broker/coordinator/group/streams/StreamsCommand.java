@@ -6,6 +6,7 @@ import io.ottla.broker.coordinator.group.streams.task.HeldTasks;
 import io.ottla.broker.coordinator.group.streams.task.Tasks;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest.TaskIds;
+import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -39,6 +40,9 @@ public sealed interface StreamsCommand extends GroupCommand.OfPart {
                             TaskIds::partitions));
         }
     }
+
+    /** A member sends the graph of its processors. */
+    record KeepGraph(StreamsGroupTopologyDescriptionUpdateRequest request) implements StreamsCommand {}
 
     /**
      * The controller's answer to {@link CreateInternalTopics}.

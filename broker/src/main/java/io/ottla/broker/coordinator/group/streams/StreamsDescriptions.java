@@ -49,6 +49,7 @@ record StreamsDescriptions(StreamsGroups groups, Surroundings surroundings) {
                 .groupEpoch(group.epoch())
                 .assignmentEpoch(group.targetEpoch())
                 .assignorName(StickyAssignor.NAME)
+                .topologyDescription(group.graph().orElse(null))
                 .topology(new StreamsGroupDescribeResponse.Topology()
                         .epoch(topology.epoch())
                         .subtopologies(topology.subtopologies().stream()

@@ -35,11 +35,13 @@ public final class StreamsGroupPart implements GroupPart {
     private final Surroundings surroundings;
     private final StreamsHeartbeats heartbeats;
     private final StreamsDescriptions descriptions;
+    private final ProcessorGraphs graphs;
 
     public StreamsGroupPart(Surroundings surroundings) {
         this.surroundings = surroundings;
         this.heartbeats = new StreamsHeartbeats(groups, surroundings);
         this.descriptions = new StreamsDescriptions(groups, surroundings);
+        this.graphs = new ProcessorGraphs(groups, surroundings);
     }
 
     @Override
@@ -86,6 +88,7 @@ public final class StreamsGroupPart implements GroupPart {
     public CoordinatorDecision<GroupEvent, ApiMessage> decide(GroupCommand.OfPart command, long nowMs) {
         return switch ((StreamsCommand) command) {
             case StreamsCommand.Heartbeat heartbeat -> heartbeats.decide(heartbeat, nowMs);
+            case StreamsCommand.KeepGraph keep -> graphs.decide(keep.request(), nowMs);
             case StreamsCommand.CreationResult result -> {
                 Draft draft = new Draft(nowMs);
                 draft.happens(new StreamsEvent.CreationEnded(result.groupId(), result.failures()));
@@ -111,8 +114,8 @@ public final class StreamsGroupPart implements GroupPart {
     public CoordinatorDecision<GroupEvent, ApiMessage> loaded(long nowMs) {
         Draft draft = new Draft(nowMs);
         for (StreamsGroup group : groups.all()) {
-            GroupTiming timing =
-                    StreamsSettings.of(surroundings.valuesOf(group.groupId())).timing();
+            GroupTiming timing = StreamsSettings.of(surroundings.valuesOf(group.groupId()), surroundings.brokerValues())
+                    .timing();
             for (StreamsMember member : group.members()) {
                 draft.set(
                         new StreamsTimer.Session(group.groupId(), member.memberId()),

@@ -12,6 +12,7 @@ import java.util.TreeMap;
  * @param initialDelayMs the time for which the first member waits for others
  * @param standbys the number of standbys of each task that has state
  * @param requiredTags the client tags that each member should have
+ * @param keepsGraph whether members are asked for the graph of their processors
  */
 record StreamsSettings(
         GroupTiming timing,
@@ -19,15 +20,17 @@ record StreamsSettings(
         int standbys,
         List<String> requiredTags,
         int taskOffsetIntervalMs,
-        long acceptableRecoveryLag) {
-    static StreamsSettings of(ConfigValues values) {
+        long acceptableRecoveryLag,
+        boolean keepsGraph) {
+    static StreamsSettings of(ConfigValues values, ConfigValues ofBroker) {
         return new StreamsSettings(
                 GroupTiming.of(values, "streams"),
                 values.intValue("streams.initial.rebalance.delay.ms"),
                 values.intValue("streams.num.standby.replicas"),
                 values.list("streams.rack.aware.assignment.tags"),
                 values.intValue("streams.task.offset.interval.ms"),
-                values.longValue("streams.acceptable.recovery.lag"));
+                values.longValue("streams.acceptable.recovery.lag"),
+                ofBroker.optionalText(ProcessorGraphs.PLUGIN_KEY).isPresent());
     }
 
     /** The settings that an assignment depends on, in the form of the group's record. */

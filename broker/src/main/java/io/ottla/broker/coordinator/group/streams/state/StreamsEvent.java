@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.group.streams.state;
 
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.streams.topology.TopicPlan;
+import io.ottla.wire.message.StreamsGroupDescribeResponse.TopologyDescription;
 import java.util.List;
 
 /** Events of streams groups that are not stored, and so are lost when the coordinator moves. */
@@ -19,6 +20,12 @@ public sealed interface StreamsEvent extends GroupEvent.Volatile {
 
     /** @param failures each topic that was not created, with the reason */
     record CreationEnded(String groupId, List<String> failures) implements StreamsEvent {}
+
+    /** A member was asked for the graph of its processors. */
+    record GraphAsked(String groupId, long atMs) implements StreamsEvent {}
+
+    /** @param graph never changed, since answers share it */
+    record GraphSent(String groupId, TopologyDescription graph) implements StreamsEvent {}
 
     record Reported(String groupId, String memberId, MemberReport report) implements StreamsEvent {}
 

@@ -4,6 +4,7 @@ import io.ottla.broker.coordinator.group.streams.task.Task;
 import io.ottla.broker.coordinator.group.streams.task.Tasks;
 import io.ottla.broker.coordinator.group.streams.topology.TopicPlan;
 import io.ottla.broker.coordinator.group.streams.topology.Topology;
+import io.ottla.wire.message.StreamsGroupDescribeResponse.TopologyDescription;
 import io.ottla.wire.record.group.StreamsGroupMetadataValue;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,6 +40,8 @@ public final class StreamsGroup {
     private Optional<StreamsEvent.Planned> planned = Optional.empty();
     private long creationAskedAtMs;
     private List<String> creationFailures = List.of();
+    private long graphAskedAtMs;
+    private Optional<TopologyDescription> graph = Optional.empty();
     private Optional<String> shutdownAskedBy = Optional.empty();
 
     public StreamsGroup(String groupId) {
@@ -140,6 +143,16 @@ public final class StreamsGroup {
         return creationFailures;
     }
 
+    /** The time at which a member was last asked for the {@link #graph}; 0 if none was. */
+    public long graphAskedAtMs() {
+        return graphAskedAtMs;
+    }
+
+    /** The graph of the application's processors, if a member has sent it. */
+    public Optional<TopologyDescription> graph() {
+        return graph;
+    }
+
     public Optional<String> shutdownAskedBy() {
         return shutdownAskedBy;
     }
@@ -152,6 +165,7 @@ public final class StreamsGroup {
 
     void setTopology(Optional<Topology> value) {
         topology = value;
+        graph = Optional.empty();
         planned = Optional.empty();
     }
 
@@ -212,6 +226,8 @@ public final class StreamsGroup {
             }
             case StreamsEvent.CreationAsked asked -> creationAskedAtMs = asked.atMs();
             case StreamsEvent.CreationEnded ended -> creationFailures = ended.failures();
+            case StreamsEvent.GraphAsked asked -> graphAskedAtMs = asked.atMs();
+            case StreamsEvent.GraphSent sent -> graph = Optional.of(sent.graph());
             case StreamsEvent.Reported reported ->
                 members.computeIfPresent(reported.memberId(), (id, member) -> member.with(reported.report()));
             case StreamsEvent.ShutdownAsked asked ->

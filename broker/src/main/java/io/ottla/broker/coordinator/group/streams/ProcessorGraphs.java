@@ -1,0 +1,88 @@
+package io.ottla.broker.coordinator.group.streams;
+
+import io.ottla.broker.coordinator.group.part.Draft;
+import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.coordinator.group.part.Refusal;
+import io.ottla.broker.coordinator.group.part.Surroundings;
+import io.ottla.broker.coordinator.group.streams.state.StreamsEvent;
+import io.ottla.broker.coordinator.group.streams.state.StreamsGroup;
+import io.ottla.broker.coordinator.group.streams.state.StreamsGroups;
+import io.ottla.broker.coordinator.group.streams.topology.Topology;
+import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.message.StreamsGroupDescribeResponse.TopologyDescription;
+import io.ottla.wire.message.StreamsGroupDescribeResponse.TopologyDescriptionGlobalStore;
+import io.ottla.wire.message.StreamsGroupDescribeResponse.TopologyDescriptionNode;
+import io.ottla.wire.message.StreamsGroupDescribeResponse.TopologyDescriptionSubtopology;
+import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
+import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateResponse;
+import java.util.Optional;
+
+/**
+ * Takes the graph of an application's processors from a member, for tools to show. The protocol calls it the topology's
+ * description (KIP-1331). Graphs live in memory only, so a new coordinator asks for them again.
+ */
+public record ProcessorGraphs(StreamsGroups groups, Surroundings surroundings) {
+    /** Graphs are kept if this key of the broker is set. */
+    public static final String PLUGIN_KEY = "group.streams.topology.description.plugin.class";
+
+    CoordinatorDecision<GroupEvent, ApiMessage> decide(
+            StreamsGroupTopologyDescriptionUpdateRequest request, long nowMs) {
+        Optional<Refusal> refusal = check(request);
+        if (refusal.isPresent()) {
+            return CoordinatorDecision.reply(new StreamsGroupTopologyDescriptionUpdateResponse()
+                    .errorCode(refusal.get().error().code())
+                    .errorMessage(refusal.get().message()));
+        }
+        Draft draft = new Draft(nowMs);
+        draft.happens(new StreamsEvent.GraphSent(request.groupId(), graph(request.topologyDescription())));
+        return draft.reply(new StreamsGroupTopologyDescriptionUpdateResponse());
+    }
+
+    private Optional<Refusal> check(StreamsGroupTopologyDescriptionUpdateRequest request) {
+        Optional<StreamsGroup> group = groups.find(request.groupId());
+        if (group.isEmpty()) {
+            return Optional.of(surroundings.notFound(request.groupId(), GroupType.STREAMS));
+        }
+        if (group.get().member(request.memberId()).isEmpty()) {
+            return Optional.of(new Refusal(ErrorCode.UNKNOWN_MEMBER_ID, "The group has no such member."));
+        }
+        return group.get()
+                .topology()
+                .map(Topology::epoch)
+                .filter(epoch -> epoch != request.topologyEpoch())
+                .map(epoch -> new Refusal(
+                        ErrorCode.INVALID_REQUEST,
+                        "Topology epoch " + request.topologyEpoch()
+                                + " does not match the group's current topology epoch " + epoch + "."));
+    }
+
+    private static TopologyDescription graph(StreamsGroupTopologyDescriptionUpdateRequest.TopologyDescription sent) {
+        return new TopologyDescription()
+                .subtopologies(sent.subtopologies().stream()
+                        .map(each -> new TopologyDescriptionSubtopology()
+                                .subtopologyId(each.subtopologyId())
+                                .nodes(each.nodes().stream()
+                                        .map(ProcessorGraphs::node)
+                                        .toList()))
+                        .toList())
+                .globalStores(sent.globalStores().stream()
+                        .map(each -> new TopologyDescriptionGlobalStore()
+                                .source(node(each.source()))
+                                .processor(node(each.processor())))
+                        .toList());
+    }
+
+    private static TopologyDescriptionNode node(
+            StreamsGroupTopologyDescriptionUpdateRequest.TopologyDescriptionNode sent) {
+        return new TopologyDescriptionNode()
+                .name(sent.name())
+                .nodeType(sent.nodeType())
+                .sourceTopics(sent.sourceTopics())
+                .sinkTopic(sent.sinkTopic())
+                .stores(sent.stores())
+                .successors(sent.successors());
+    }
+}
