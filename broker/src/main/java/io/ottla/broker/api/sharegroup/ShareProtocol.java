@@ -1,14 +1,23 @@
 package io.ottla.broker.api.sharegroup;
 
+import io.ottla.broker.api.TurnedOff;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ErrorCode;
 import java.util.function.Supplier;
 
 /** Says whether the cluster has share groups. {@code share.version} may change at any time. */
-record ShareProtocol(Supplier<ClusterImage> images) {
+final class ShareProtocol {
+    private final Supplier<ClusterImage> images;
+    private final TurnedOff byFeature =
+            new TurnedOff("share groups", "Run: kafka-features upgrade --feature share.version=2");
+
+    ShareProtocol(Supplier<ClusterImage> images) {
+        this.images = images;
+    }
+
     /** The error for requests about share groups, or {@link ErrorCode#NONE} if they may be used. */
     ErrorCode refusal() {
-        return images.get().features().hasShareGroups() ? ErrorCode.NONE : ErrorCode.UNSUPPORTED_VERSION;
+        return images.get().features().hasShareGroups() ? ErrorCode.NONE : byFeature.refuse();
     }
 
     /** Like {@link #refusal()}, for a request that changes one group. */

@@ -1,9 +1,11 @@
 package io.ottla.broker.observe.health;
 
 import io.ottla.broker.data.partition.InternalTopics;
+import io.ottla.broker.text.LogText;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.ImageDelta.ChangedPartition;
 import io.ottla.controller.image.PartitionRegistration;
@@ -22,11 +24,12 @@ import org.slf4j.event.Level;
 
 /**
  * Logs, at the active controller, which brokers leave the cluster and return, which partitions are left without a
- * leader, and which get a leader that may lack records. Called on the controller's thread.
+ * leader, which get a leader that may lack records, and which features are missed. Called on the controller's thread.
  */
 public final class ClusterEvents implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterEvents.class);
     private static final int NAMES_MAX = 50;
+    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 
     private final BooleanSupplier isActive;
     /** The brokers that have left: they have stopped, or the controller hears nothing from them. */
@@ -76,6 +79,9 @@ public final class ClusterEvents implements ImageListener {
         if (reports && delta.features()) {
             addTurnedOff(before, after, events);
         }
+        if (reports && !after.features().hasDeadLetters()) {
+            addWithoutDeadLetters(after, delta, events);
+        }
         if (reports && !isOnlyBrokerDown(after) && !areAllStopping(after)) {
             // Internal topics come last, or their many partitions would crowd the users' topics out of a line.
             List<ChangedPartition> changed = delta.changedPartitions().stream()
@@ -103,6 +109,23 @@ public final class ClusterEvents implements ImageListener {
                                 + level));
             }
         });
+    }
+
+    /** The changed groups that name a dead-letter topic in vain. */
+    private static void addWithoutDeadLetters(ClusterImage image, ImageDelta delta, List<Event> events) {
+        for (ConfigResource resource : delta.configs()) {
+            if (resource.type() == ConfigResource.Type.GROUP
+                    && !image.configs()
+                            .of(resource)
+                            .getOrDefault(DEAD_LETTER_TOPIC, "")
+                            .isEmpty()) {
+                events.add(new Event(
+                        Level.WARN,
+                        "Group " + LogText.quoted(resource.name())
+                                + " has a dead-letter topic, but dead letters are turned off."
+                                + " Run: kafka-features upgrade --feature share.version=2"));
+            }
+        }
     }
 
     /** The stop of a cluster's only broker leaves all partitions without a leader. That is no reason for a warning. */

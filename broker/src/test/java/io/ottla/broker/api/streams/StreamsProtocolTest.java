@@ -3,7 +3,10 @@ package io.ottla.broker.api.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.DecidingController;
+import io.ottla.broker.api.TurnedOff;
+import io.ottla.broker.net.LogLines;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.StreamsGroupDescribeRequest;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
@@ -14,6 +17,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Streams groups need both their entry in {@code group.coordinator.rebalance.protocols} and {@code streams.version}. */
 class StreamsProtocolTest {
+    @ParameterizedTest
+    @CsvSource({"false, group.coordinator.rebalance.protocols", "true, --feature streams.version=1"})
+    void onlyTheFirstRefusalLogsTheStep(boolean enabled, String step) {
+        StreamsProtocol protocol = new StreamsProtocol(enabled, () -> ClusterImage.empty("cluster"));
+        try (LogLines log = new LogLines(TurnedOff.class.getName())) {
+            protocol.refusal();
+            protocol.refusal();
+            assertThat(log.warnings()).singleElement().asString().contains(step);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"true, 1, NONE", "false, 1, UNSUPPORTED_VERSION", "true, 0, UNSUPPORTED_VERSION"})
     void theSettingAndTheFeatureEachSwitchTheProtocolOff(boolean enabled, short level, ErrorCode refusal) {

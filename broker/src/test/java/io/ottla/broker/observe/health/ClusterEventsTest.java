@@ -3,10 +3,12 @@ package io.ottla.broker.observe.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ImageBuilder;
 import io.ottla.controller.image.LeaderRecoveryState;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
+import io.ottla.wire.record.metadata.ConfigRecord;
 import io.ottla.wire.record.metadata.FeatureLevelRecord;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import io.ottla.wire.record.metadata.PartitionRecord;
@@ -77,6 +79,21 @@ class ClusterEventsTest {
 
     private void endLeadership() {
         images.apply(new PartitionChangeRecord().topicId(ORDERS).partitionId(0).leader(-1));
+    }
+
+    @Test
+    void aDeadLetterTopicIsReportedWhileTheLevelIsTooLow() {
+        ConfigRecord setting = new ConfigRecord()
+                .resourceType(ConfigResource.Type.GROUP.id())
+                .resourceName("workers")
+                .name("errors.deadletterqueue.topic.name");
+        images.apply(new FeatureLevelRecord().name("share.version").featureLevel((short) 1));
+        images.apply(setting.value("dlq.jobs"));
+        assertThat(news()).singleElement().asString().contains("WARN Group \"workers\"", "share.version=2");
+
+        images.apply(new FeatureLevelRecord().name("share.version").featureLevel((short) 2));
+        images.apply(setting.value("dlq.other"));
+        assertThat(news()).isEmpty();
     }
 
     @Test
