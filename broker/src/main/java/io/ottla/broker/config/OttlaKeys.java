@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Names and reads the keys that only Ottla has. */
 final class OttlaKeys {
@@ -48,6 +49,10 @@ final class OttlaKeys {
     private static final long WEEK_MS = 7 * 24 * 60 * 60 * 1000L;
 
     private OttlaKeys() {}
+
+    static Stream<String> names() {
+        return ALL.stream().sorted();
+    }
 
     static boolean has(String key) {
         return ALL.contains(key);

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Warns about unknown configuration keys. Each key that looks like a typing error gets its own line. Keys of other
- * software, such as {@code zookeeper.connect}, share a line if they begin with the same prefix. All other unknown keys
- * share one line.
+ * Warns about unknown configuration keys. Each key that looks like a typing error, or belongs to a group or a topic,
+ * gets its own line. Keys of other software, such as {@code zookeeper.connect}, share a line if they begin with the same
+ * prefix. All other unknown keys share one line.
  */
 final class UnknownKeys {
 
@@ -42,9 +42,9 @@ final class UnknownKeys {
         List<String> unexplained = new ArrayList<>(
                 keys.stream().filter(key -> !isKnown(key)).sorted().toList());
         unexplained.removeIf(key -> {
-            Optional<String> meant = closest(key);
-            meant.ifPresent(other -> warnings.add(ignored(List.of(key), places) + "; did you mean " + other + "?"));
-            return meant.isPresent();
+            Optional<String> advice = advice(key);
+            advice.ifPresent(text -> warnings.add(ignored(List.of(key), places) + "; " + text));
+            return advice.isPresent();
         });
         for (Map.Entry<String, String> reason : OF_OTHERS) {
             List<String> ofOthers = unexplained.stream()
@@ -59,6 +59,23 @@ final class UnknownKeys {
             warnings.add(ignored(unexplained, places));
         }
         return warnings;
+    }
+
+    private static Optional<String> advice(String key) {
+        if (ConfigDefinitions.group().find(key).isPresent()) {
+            return Optional.of(misplaced("group", "group." + key));
+        }
+        if (ConfigDefinitions.topic().find(key).isPresent()) {
+            return Optional.of(misplaced("topic", "log." + key));
+        }
+        return closest(key).or(() -> closest(key, OttlaKeys.names())).map(meant -> "did you mean " + meant + "?");
+    }
+
+    /** @param defaultKey the name that the broker's default has, if there is one */
+    private static String misplaced(String owner, String defaultKey) {
+        return isGeneral(defaultKey)
+                ? "did you mean " + defaultKey + "?"
+                : "set it for each " + owner + ", by 'ottla configs --alter --" + owner + " NAME'";
     }
 
     private static String ignored(List<String> keys, Map<String, String> places) {
@@ -77,11 +94,16 @@ final class UnknownKeys {
         return ConfigDefinitions.broker().find(key).isPresent() || OttlaKeys.has(key) || UNLISTED.contains(key);
     }
 
-    /** The known key that was probably meant. */
+    /** The key of Kafka that was probably meant. */
     static Optional<String> closest(String given) {
+        return closest(
+                given,
+                Stream.concat(ConfigDefinitions.broker().keys().stream().map(ConfigKey::name), UNLISTED.stream()));
+    }
+
+    private static Optional<String> closest(String given, Stream<String> names) {
         String key = given.toLowerCase(Locale.ROOT).replace('_', '.').replace('-', '.');
-        return Stream.concat(ConfigDefinitions.broker().keys().stream().map(ConfigKey::name), UNLISTED.stream())
-                .filter(name -> typos(key, name) <= MAX_TYPOS)
+        return names.filter(name -> typos(key, name) <= MAX_TYPOS)
                 .min(Comparator.comparingInt(name -> typos(key, name)));
     }
 

@@ -92,6 +92,21 @@ class WrongSettingsTest {
                         "unknown key auto.create.tables is ignored");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "ottla.metric.listener, did you mean ottla.metrics.listener?",
+        "share.delivery.count.limit, did you mean group.share.delivery.count.limit?",
+        "retention.ms, did you mean log.retention.ms?",
+        "share.auto.offset.reset, set it for each group",
+        "ottla.delivery.delay.ms, set it for each topic"
+    })
+    void aMisspeltOrMisplacedKeyGetsAdvice(String key, String advice) {
+        assertThat(Settings.builder().set(key, "1").build().warnings())
+                .singleElement()
+                .asString()
+                .contains(key, advice);
+    }
+
     /**
      * Configuration files for Kafka or Confluent's server, and compose files for their images, often have these keys.
      */
