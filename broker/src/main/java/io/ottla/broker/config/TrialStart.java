@@ -2,11 +2,14 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsException;
+import io.ottla.storage.dirs.MetaProperties;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The verdict of a start on some settings. A start ends at its first refusal. A trial leaves the refused key out and
@@ -22,7 +25,7 @@ public record TrialStart(List<Refused> refusals, List<String> warnings) {
         return of(GivenKeys.of(keys), SettingsReader::checkWithoutSecrets);
     }
 
-    /** Tries the keys of a file, and the certificates that they name. */
+    /** Tries the keys of a file, and the certificates and folders that they name. */
     public static TrialStart ofFile(GivenKeys file) {
         return of(file, values -> {
             // Without places, a refusal keeps its key.
@@ -39,8 +42,18 @@ public record TrialStart(List<Refused> refusals, List<String> warnings) {
             } catch (TlsException e) {
                 throw new SettingsException(e.getMessage());
             }
-            return settings.warnings();
+            return Stream.concat(settings.warnings().stream(), unformatted(settings.storage()))
+                    .toList();
         });
+    }
+
+    /** Kafka runs only on formatted folders. A start of Ottla would format the others, and run without the records. */
+    private static Stream<String> unformatted(StorageSettings storage) {
+        return Stream.concat(storage.logDirs().stream(), Stream.of(storage.metadataLogDir()))
+                .distinct()
+                .filter(folder -> !Files.isReadable(folder.resolve(MetaProperties.FILE_NAME)))
+                .map(folder -> "found no data of Kafka in " + folder.toAbsolutePath()
+                        + "; check that the node runs on this machine, with this file and as this user");
     }
 
     private static TrialStart of(GivenKeys given, Function<Map<String, String>, List<String>> start) {

@@ -75,6 +75,14 @@ class MoveCheckProgramTest {
     }
 
     @Test
+    void aFolderWithoutKafkasDataIsNamed(@TempDir Path used, @TempDir Path empty) throws IOException {
+        Files.createFile(used.resolve("meta.properties"));
+        assertThat(check(0, "", "log.dirs=" + used + "," + empty))
+                .contains("no data of Kafka in " + empty)
+                .doesNotContain(used.toString());
+    }
+
+    @Test
     void aUsableFilePassesAndItsFolderIsLeftAlone() throws IOException {
         assertThat(check(0, "", "log.dirs=" + folder.resolve("data"))).contains("Brokers: 1.", "No obstacle");
         assertThat(folder.resolve("data")).doesNotExist();

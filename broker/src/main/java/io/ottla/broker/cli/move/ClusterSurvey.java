@@ -55,6 +55,9 @@ public final class ClusterSurvey {
     /** @throws IOException when a part of the facts is missing; the message is for the user */
     public ClusterFacts of(List<Endpoint> bootstrapServers) throws IOException {
         Overview overview = askAny(bootstrapServers, broker -> {
+            if (broker.offered(ApiKey.METADATA).isEmpty()) {
+                throw new IOException("this is a controller's port, and the check needs a broker's");
+            }
             MetadataResponse metadata =
                     broker.ask(ApiKey.METADATA, new MetadataRequest().topics(null), MetadataResponse::read);
             return new Overview(metadata, levels(broker), topics(broker, metadata.topics()));
