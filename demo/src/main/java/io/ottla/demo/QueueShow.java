@@ -47,6 +47,11 @@ final class QueueShow implements Show {
 
     @Override
     public boolean play() throws DemoException, IOException, ExecutionException, InterruptedException {
+        if (!shop.canOpen()) {
+            throw new DemoException(
+                    "this cluster lacks share groups with dead letters. On Ottla or Kafka 4.4, run: ottla kafka-features"
+                            + " --bootstrap-server " + settings.bootstrap() + " upgrade --feature share.version=2");
+        }
         out.println(
                 shop.open()
                         ? "a released order comes again after a pause, which doubles with each attempt"

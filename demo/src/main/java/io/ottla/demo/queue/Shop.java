@@ -62,6 +62,18 @@ public record Shop(String bootstrap, String prefix) {
                 .toList();
     }
 
+    /** True if the cluster has share groups with dead letters. */
+    public boolean canOpen() throws ExecutionException, InterruptedException {
+        try (Admin admin = admin()) {
+            var level = admin.describeFeatures()
+                    .featureMetadata()
+                    .get()
+                    .finalizedFeatures()
+                    .get("share.version");
+            return level != null && level.maxVersionLevel() >= 2;
+        }
+    }
+
     /** Creates the topics, and configures the groups. Returns false if the broker has no back-off. */
     public boolean open() throws ExecutionException, InterruptedException {
         try (Admin admin = admin()) {
