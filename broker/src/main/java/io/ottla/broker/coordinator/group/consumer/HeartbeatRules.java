@@ -28,7 +28,7 @@ final class HeartbeatRules {
             return invalid("The member id must not be blank.");
         }
         if (isBlank(request.groupId())) {
-            return invalid("The group id must not be blank.");
+            return invalid("GroupId can't be empty.");
         }
         if (isBlank(request.instanceId())) {
             return invalid("The instance id must not be blank.");
