@@ -24,6 +24,16 @@ class StaticMembersTest {
     }
 
     @Test
+    void aReturningMemberCausesARebalanceIfItChangesTheGroupsAssignor() {
+        script.send("a", join("a"))
+                .send("a", beat("a").memberEpoch(-2))
+                .send("b", join("b").serverAssignor("uniform"))
+                .send("b", beat("b").memberEpoch(-2))
+                .send("c", join("c").serverAssignor("range"));
+        assertThat(script.transcript()).contains("b@0: epoch 2,", "c@0: epoch 3,");
+    }
+
+    @Test
     void aReturningMemberGetsItsPartitionsBack() {
         script.send("a", join("a"))
                 .join("b", "foo")

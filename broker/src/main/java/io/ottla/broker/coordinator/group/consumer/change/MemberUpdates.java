@@ -79,7 +79,9 @@ public final class MemberUpdates {
         boolean wantsOtherNames = !before.topicNames().equals(after.topicNames());
         // A new regular expression raises the epoch only when its topics are known.
         boolean wantsOthersForSure = wantsOtherNames || (regex.happened() && regex.isSettled());
-        int epoch = raiseEpoch(group, wanted, wantsOthersForSure, draft);
+        boolean changesAssignor = !before.serverAssignor().equals(after.serverAssignor())
+                && !assignor(group.preferredAssignor()).equals(assignor(group.preferredAssignor(before, after)));
+        int epoch = raiseEpoch(group, wanted, wantsOthersForSure || changesAssignor, draft);
         MemberTarget target = target(group, epoch, change, draft);
         draft.set(
                 new ConsumerGroupTimer.Session(group.groupId(), change.after().memberId()),
@@ -114,7 +116,7 @@ public final class MemberUpdates {
         return wanted;
     }
 
-    /** Raises the group's epoch if the subscriptions or the subscribed topics have changed. */
+    /** Raises the group's epoch if the subscriptions, the assignor or the subscribed topics have changed. */
     private int raiseEpoch(ConsumerGroup group, Subscriptions wanted, boolean mustRaise, Draft draft) {
         if (!mustRaise && !group.topicsAreDue(draft.nowMs())) {
             return group.epoch();
@@ -138,15 +140,19 @@ public final class MemberUpdates {
         if (group.targetEpoch() >= epoch || groups.targetDueInMs(group, draft.nowMs()) > 0) {
             return new MemberTarget(group.targetEpoch(), group.target(change.knownId()));
         }
-        // A former coordinator may have had other assignors.
-        String assignor = group.preferredAssignor(
-                        change.before().metadata(), change.after().metadata())
-                .filter(groups.settings().assignors()::contains)
-                .orElse(groups.settings().defaultAssignor());
+        String assignor = assignor(group.preferredAssignor(
+                change.before().metadata(), change.after().metadata()));
         TargetAssignment computed = TargetAssignment.compute(
                 group, epoch, change, Assignor.named(assignor), groups.topics(), draft.nowMs());
         draft.happens(computed.events());
         return computed.of(change.after().memberId());
+    }
+
+    /** The assignor to use. Members may prefer one that only a former coordinator had. */
+    private String assignor(Optional<String> preferred) {
+        return preferred
+                .filter(groups.settings().assignors()::contains)
+                .orElse(groups.settings().defaultAssignor());
     }
 
     /** The member after a step towards its target; empty if it must be fenced. */
