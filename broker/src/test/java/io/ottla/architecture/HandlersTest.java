@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks the name and the package of each handler. Its name ends with that of its API, and it lies in a family below
- * {@code api}. {@code RaftHandler} and the handlers in {@code control.link} are left out, since they serve several
- * APIs.
+ * {@code api}. Handlers that serve several APIs are left out, such as those in {@code control.link}.
  */
 class HandlersTest {
     private static final String PACKAGE = "io.ottla.broker.api.";
@@ -31,7 +30,7 @@ class HandlersTest {
                 .and()
                 .resideOutsideOfPackage("io.ottla.broker.control.link")
                 .and()
-                .doNotHaveSimpleName("RaftHandler")
+                .haveNameNotMatching(".*\\.(Raft|LoneVoter|ShareState|Lazy)Handler")
                 .should(beNamedForTheirApi())
                 .check(ProductionClasses.ALL);
     }

@@ -1,15 +1,16 @@
 package io.ottla.broker.dispatch;
 
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.io.ApiMessage;
-import java.util.ArrayList;
-import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.ErrorSink;
 import io.ottla.broker.shard.Lazy;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.ErrorSink;
+import io.ottla.wire.io.WireReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import io.ottla.wire.io.WireReader;
+
 /**
  * Stands in for the handler of an API that many brokers never use. The handlers of its family are made at the first
  * request to one of them. They must support all versions of their APIs.

@@ -1,9 +1,10 @@
 package io.ottla.broker.shard;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.CompletableFuture;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+
 /**
  * A part of the broker that is made when it is first needed, so that an unused feature loads no classes. Any thread may
  * use it. Like a class, the part is initialized once, on the thread that asks first. Threads that ask meanwhile wait

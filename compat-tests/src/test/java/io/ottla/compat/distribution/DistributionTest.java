@@ -27,6 +27,7 @@ class DistributionTest {
             "netty-(handler|transport|transport-native-unix-common|buffer|common|codec-base|resolver)",
             "jctools-core",
             "pcollections",
+            "protobuf-javalite",
             "jose4j",
             "re2j",
             String.join("|", CODECS),

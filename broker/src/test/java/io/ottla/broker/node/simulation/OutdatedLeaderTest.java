@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OutdatedLeaderTest {
@@ -18,10 +19,14 @@ class OutdatedLeaderTest {
             cluster.found();
             List<PartitionId> partitions = cluster.metadata().partitions();
             int first = cluster.operator().activeController().orElseThrow().id;
-            int next = 1 + first % 3;
             partitions.forEach(id -> cluster.operator().prefer(id, first));
             cluster.run(STARTED_MS);
 
+            int active = cluster.operator().activeController().orElseThrow().id;
+            int next = IntStream.of(1, 2, 3)
+                    .filter(id -> id != first && id != active)
+                    .findFirst()
+                    .orElseThrow();
             cluster.running(next).orElseThrow().threads().slowMetadata(LATE_MS);
             partitions.forEach(id -> cluster.operator().prefer(id, next));
             cluster.run(LATE_MS);

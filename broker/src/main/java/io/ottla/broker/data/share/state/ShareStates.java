@@ -1,6 +1,7 @@
 package io.ottla.broker.data.share.state;
 
 import java.util.function.Consumer;
+
 /**
  * Reads and changes the stored states of share partitions, on whichever broker their coordinators are. Any thread may
  * call it.

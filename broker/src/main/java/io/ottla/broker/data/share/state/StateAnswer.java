@@ -1,6 +1,7 @@
 package io.ottla.broker.data.share.state;
 
 import io.ottla.wire.api.ErrorCode;
+
 /**
  * The answer of a share coordinator about one share partition.
  *
