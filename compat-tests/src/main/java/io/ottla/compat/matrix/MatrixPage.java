@@ -22,8 +22,6 @@ final class MatrixPage {
 
         ## APIs and their versions
 
-        A single node of Ottla that opens no controller listener leaves out AddRaftVoter and RemoveRaftVoter.
-
         | API | Ottla | Kafka |
         |---|---|---|
         """;
