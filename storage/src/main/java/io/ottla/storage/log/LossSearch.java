@@ -119,7 +119,7 @@ final class LossSearch {
      * the gap, as after a torn batch. All replicas may have lost these records, and none could fill the gap.
      */
     boolean endsBefore(LogSegment next, LogSegment segment, long endOffset) {
-        if (evidence != ExpectedLog.Evidence.SEGMENT_LIST
+        if (expected.isEmpty()
                 || endOffset >= next.baseOffset()
                 || request.wasFlushed(endOffset)
                 || health.damage().stream().anyMatch(range -> range.contains(endOffset))) {
@@ -133,7 +133,9 @@ final class LossSearch {
             return true;
         }
         // The gap may also be a copy of one that the leader's compaction has made. That leader then has the rest.
-        return !keptAllWrites() && cleanedOffset.orElse(0) <= endOffset;
+        return evidence == ExpectedLog.Evidence.SEGMENT_LIST
+                && !keptAllWrites()
+                && cleanedOffset.orElse(0) <= endOffset;
     }
 
     Map<Long, Integer> abortedChecksums() {
