@@ -163,25 +163,29 @@ final class StartupRecovery {
     /**
      * Corrects the checkpoints before the shards get these logs. A log that lost records may end before its old
      * recovery point. New records up to that point would count as flushed. After a crash, the next recovery would trust
-     * them.
+     * them. Likewise, those up to the old high watermark would count as committed.
      */
     private void install(List<Recovered> logs) {
         Map<TopicPartition, Long> recoveryPoints = new HashMap<>();
         Map<TopicPartition, Long> starts = new HashMap<>();
+        Map<TopicPartition, Long> highWatermarks = new HashMap<>();
         Set<LogDir> changed = new LinkedHashSet<>();
         for (Recovered recovered : logs) {
             RecoveredLog log = recovered.opened().log();
             recoveryPoints.put(log.partition(), log.checkpoint().recoveryPoint());
             starts.put(log.partition(), log.checkpoint().logStartOffset());
+            highWatermarks.put(log.partition(), Math.min(recovered.opened().highWatermark(), log.logEndOffset()));
             changed.add(recovered.known().found().dir());
             recovered.known().expected().ifPresent(expected -> trust.recovered(recovered.opened(), expected));
         }
         trust.store();
         dirs.note(OffsetCheckpoint.RECOVERY_POINT, recoveryPoints);
         dirs.note(OffsetCheckpoint.LOG_START_OFFSET, starts);
+        dirs.note(OffsetCheckpoint.HIGH_WATERMARK, highWatermarks);
         for (LogDir dir : changed) {
             owner.checkpoints().write(OffsetCheckpoint.RECOVERY_POINT, dir);
             owner.checkpoints().write(OffsetCheckpoint.LOG_START_OFFSET, dir);
+            owner.checkpoints().write(OffsetCheckpoint.HIGH_WATERMARK, dir);
         }
         for (Recovered recovered : logs) {
             OpenedLog log = recovered.opened();
