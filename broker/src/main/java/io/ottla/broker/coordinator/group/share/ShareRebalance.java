@@ -121,7 +121,7 @@ final class ShareRebalance {
 
     /** A job normally takes milliseconds. The longer it has taken, the less often members ask. */
     private long expectedInMs(StateJob.Initialize job) {
-        return job.isRetry() ? StateJobs.RETRY_MS : (draft.nowMs() - job.beganMs()) / 4;
+        return job.isRetry() ? StateJobs.RETRY_MS : (draft.nowMs() - job.beganMs()) / 20;
     }
 
     /** A job's first attempt starts the interval again, since its end will outdate any target from before. */
