@@ -28,6 +28,8 @@ import org.pcollections.TreePMap;
  *
  * <p>Nodes of different releases may found a cluster together, and any of them may write its first feature levels. So
  * until the first group of any type is used, a broker that lacks share groups or streams groups turns them off.
+ * Controllers without these features also admit such brokers while the levels are on, as they are in folders from Kafka.
+ * Until the upgrade of that cluster is complete, its brokers may restart on either release.
  *
  * @param clusterId the cluster id in the broker's own files
  * @param incarnationId a random id, new at each start of the broker
@@ -179,13 +181,24 @@ public record RegisterBroker(
     }
 
     private List<String> featuresToTurnOff(ClusterImage image) {
+        return image.topics().topic(TOPIC_OF_GROUPS) == null ? lackingTypesOfGroups(image) : List.of();
+    }
+
+    /** Tells if this broker, or another that runs, is already registered without the feature. */
+    private boolean isDoneWithout(String feature, ClusterImage image) {
+        return image.nodes().allBrokers().stream()
+                .filter(broker -> broker.id() == brokerId || !broker.fenced())
+                .anyMatch(broker -> !broker.features().containsKey(feature));
+    }
+
+    private List<String> lackingTypesOfGroups(ClusterImage image) {
         List<String> lacking = new ArrayList<>();
         for (String feature : List.of(FeaturesImage.SHARE_VERSION, FeaturesImage.STREAMS_VERSION)) {
             if (image.features().level(feature) > 0 && !features.containsKey(feature)) {
                 lacking.add(feature);
             }
         }
-        return image.topics().topic(TOPIC_OF_GROUPS) == null ? lacking : List.of();
+        return lacking;
     }
 
     private Optional<ApiError> checkFeatures(DecisionInput input) {
@@ -198,6 +211,11 @@ public record RegisterBroker(
         SortedMap<String, Short> levels =
                 new TreeMap<>(input.rules().features().effectiveLevels(finalised, input.kraftVersion()));
         levels.keySet().removeAll(featuresToTurnOff(input.image()));
+        for (String feature : lackingTypesOfGroups(input.image())) {
+            if (isDoneWithout(feature, input.image())) {
+                levels.remove(feature);
+            }
+        }
         features.keySet().forEach(name -> levels.putIfAbsent(name, (short) 0));
         for (Map.Entry<String, Short> entry : levels.entrySet()) {
             FeatureRange range = features.getOrDefault(entry.getKey(), FeatureRange.DISABLED);

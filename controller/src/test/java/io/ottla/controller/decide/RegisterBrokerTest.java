@@ -172,6 +172,16 @@ final class RegisterBrokerTest {
     }
 
     @Test
+    void anOlderBrokerReturnsToAClusterThatHasAlwaysDoneWithoutNewerGroups() {
+        cluster.accept(withoutNewerGroups());
+        cluster.withBrokers(2).withTopic("__consumer_offsets", List.of(List.of(2)));
+
+        cluster.accept(withoutNewerGroups());
+
+        assertThat(cluster.image().features().hasShareGroups()).isTrue();
+    }
+
+    @Test
     void aFinalisedFeatureUnknownToThisBuildIsIgnored() {
         cluster.apply(new FeatureLevelRecord().name("future.version").featureLevel((short) 1));
 
