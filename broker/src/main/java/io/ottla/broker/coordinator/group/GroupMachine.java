@@ -1,6 +1,8 @@
 package io.ottla.broker.coordinator.group;
 
 import io.ottla.broker.coordinator.group.classic.UnjoinedGroup;
+import io.ottla.broker.coordinator.group.offset.LossBook;
+import io.ottla.broker.coordinator.group.offset.Losses;
 import io.ottla.broker.coordinator.group.offset.OffsetBook;
 import io.ottla.broker.coordinator.group.offset.OffsetCommitDecider;
 import io.ottla.broker.coordinator.group.offset.OffsetDeleteDecider;
@@ -16,6 +18,7 @@ import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.GroupFacts;
 import io.ottla.broker.coordinator.group.part.GroupPart;
 import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.coordinator.group.part.MemberLost;
 import io.ottla.broker.coordinator.group.part.Refusal;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.coordinator.runtime.CoordinatorRecord;
@@ -66,6 +69,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     private final ClassicRouter classic;
     private final OffsetSettings settings;
     private final OffsetBook offsets;
+    private final LossBook losses;
     private final AllGroups groups;
     private final OffsetRemoval removal;
     private final GroupSurroundings surroundings;
@@ -76,6 +80,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         this.classic = classic;
         this.settings = settings;
         this.offsets = groups.offsets();
+        this.losses = new LossBook(offsets);
         this.removal = new OffsetRemoval(offsets, settings.retentionMs());
     }
 
@@ -84,7 +89,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     @Override
     public CoordinatorDecision<GroupEvent, ApiMessage> decide(GroupCommand command, long nowMs) {
         return switch (command) {
-            case GroupCommand.Request<?> request -> decide(request, nowMs);
+            case GroupCommand.Request<?> request -> withLosses(decide(request, nowMs), nowMs);
             case GroupCommand.TransactionalCommit commit -> commit(commit, nowMs);
             case GroupCommand.ClusterChanged change -> clusterChanged(change, nowMs);
             case GroupCommand.OfPart own -> groups.use(own.type()).decide(own, nowMs);
@@ -178,9 +183,12 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         if (refusal != ErrorCode.NONE) {
             return CoordinatorDecision.reject(refusal);
         }
-        return CoordinatorDecision.reply(new OffsetFetchResponse()
-                .groups(List.of(new OffsetFetchDecider(offsets, surroundings.topics(), nowMs)
-                        .answer(group, request.requireStable()))));
+        var answer =
+                new OffsetFetchDecider(offsets, surroundings.topics(), nowMs).answer(group, request.requireStable());
+        if (group.topics() == null && group.unknownTaggedFields().equals(Losses.WANTED)) {
+            losses.addTo(answer, surroundings.topics(), nowMs);
+        }
+        return CoordinatorDecision.reply(new OffsetFetchResponse().groups(List.of(answer)));
     }
 
     /**
@@ -271,7 +279,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         for (GroupPart part : groups.parts()) {
             Optional<CoordinatorDecision<GroupEvent, ApiMessage>> decision = part.dueIfOwn(timer, nowMs);
             if (decision.isPresent()) {
-                return decision.get();
+                return withLosses(decision.get(), nowMs);
             }
         }
         return switch ((GroupTimer) timer) {
@@ -317,8 +325,34 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
 
     // Events.
 
+    /** Adds an event for each member that a decision removes. These are not logged, so a replay counts no losses. */
+    private CoordinatorDecision<GroupEvent, ApiMessage> withLosses(
+            CoordinatorDecision<GroupEvent, ApiMessage> decision, long nowMs) {
+        List<GroupEvent> events = new ArrayList<>();
+        for (GroupEvent event : decision.events()) {
+            for (GroupPart part : groups.parts()) {
+                part.lossBy(event, nowMs).ifPresent(events::add);
+            }
+        }
+        if (events.isEmpty()) {
+            return decision;
+        }
+        events.addAll(decision.events());
+        return new CoordinatorDecision<>(
+                events,
+                decision.outcome(),
+                decision.wakes(),
+                decision.timers(),
+                decision.effects(),
+                decision.isDivisible());
+    }
+
     @Override
     public void apply(GroupEvent event) {
+        if (event instanceof MemberLost lost) {
+            losses.apply(lost, surroundings.topics());
+            return;
+        }
         if (event instanceof GroupEvent.Stored(CoordinatorRecord stored)) {
             if (stored.key() instanceof OffsetCommitKey key) {
                 offsets.apply(key, offset(stored));

@@ -281,6 +281,7 @@ final class Census implements AutoCloseable {
 
     @Override
     public void close() {
+        groups.close();
         client.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.coordinator.group.offset.Losses;
 import io.ottla.broker.observe.lag.AskedLeaders;
 import io.ottla.broker.observe.lag.LagAges;
 import io.ottla.broker.observe.lag.Position;
@@ -9,8 +10,6 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
-import io.ottla.wire.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
@@ -30,7 +29,7 @@ import java.util.TreeMap;
  * Collects the members, committed offsets and lags of groups, which the console shows. Each broker answers for the
  * groups that it coordinates. For use by one thread.
  */
-final class GroupCensus {
+final class GroupCensus implements AutoCloseable {
     /** A request about more groups would keep other clients of their coordinators waiting. */
     private static final int GROUPS_OF_REQUEST = 500;
 
@@ -48,7 +47,8 @@ final class GroupCensus {
     private final LagAges ages;
     private final RateWindow<String> lags = new RateWindow<>();
     private final Memberships memberships = new Memberships();
-    private final Obstacles obstacles = new Obstacles();
+    private final Obstacles obstacles;
+    private final Map<Integer, ShareInquiry> shares = new HashMap<>();
 
     /** The groups that the user may list, but not describe. */
     private final Set<String> refused = new HashSet<>();
@@ -64,6 +64,7 @@ final class GroupCensus {
      */
     GroupCensus(ClusterClient client, int agesOfRound) {
         this.client = client;
+        this.obstacles = new Obstacles(client);
         this.ages = new LagAges(new AskedLeaders(client), agesOfRound);
     }
 
@@ -74,15 +75,21 @@ final class GroupCensus {
         Map<String, Snapshot.Group> groups = new TreeMap<>();
         String missing = "";
         ages.begin(nowMs);
+        obstacles.begin(nowMs);
         if (nowMs - refusedSinceMs >= REFUSED_MS) {
             refused.clear();
             refusedSinceMs = nowMs;
         }
         for (int broker : brokers) {
             try {
+                Map<String, Snapshot.Group> sharing = new TreeMap<>();
                 for (List<ListGroupsResponse.ListedGroup> some : list(broker)) {
-                    describe(broker, some, names, topics).forEach(group -> groups.put(group.name(), group));
+                    for (Snapshot.Group group : describe(broker, some, names, topics)) {
+                        (group.isShare() && !refused.contains(group.name()) ? sharing : groups)
+                                .put(group.name(), group);
+                    }
                 }
+                withBacklogs(broker, sharing, topics).forEach(group -> groups.put(group.name(), group));
             } catch (IOException e) {
                 missing = "broker " + broker + " does not describe its groups: " + e.getMessage();
             }
@@ -95,8 +102,11 @@ final class GroupCensus {
         ListGroupsResponse answer =
                 client.ask(broker, ApiKey.LIST_GROUPS, new ListGroupsRequest(), ListGroupsResponse::read);
         checkAvailable(answer.errorCode());
-        List<ListGroupsResponse.ListedGroup> all = answer.groups();
-        List<List<ListGroupsResponse.ListedGroup>> portions = new ArrayList<>();
+        return portions(answer.groups());
+    }
+
+    private static <T> List<List<T>> portions(List<T> all) {
+        List<List<T>> portions = new ArrayList<>();
         for (int from = 0; from < all.size(); from += GROUPS_OF_REQUEST) {
             portions.add(all.subList(from, Math.min(all.size(), from + GROUPS_OF_REQUEST)));
         }
@@ -117,23 +127,15 @@ final class GroupCensus {
             Map<String, Snapshot.Topic> topics)
             throws IOException {
         Map<String, List<Snapshot.Member>> members = members(broker, listed);
-        List<String> sharing = new ArrayList<>();
-        List<String> committing = new ArrayList<>();
-        for (ListGroupsResponse.ListedGroup group : listed) {
-            if (!refused.contains(group.groupId())) {
-                (group.groupType().equalsIgnoreCase(Snapshot.Group.SHARE) ? sharing : committing).add(group.groupId());
-            }
-        }
+        List<String> committing = listed.stream()
+                .filter(group -> !group.groupType().equalsIgnoreCase(Snapshot.Group.SHARE))
+                .map(ListGroupsResponse.ListedGroup::groupId)
+                .filter(group -> !refused.contains(group))
+                .toList();
         Map<String, List<Position>> positions = new HashMap<>();
         if (!committing.isEmpty()) {
-            committed(broker, committing, names)
+            committed(broker, committing, names, topics)
                     .forEach((group, offsets) -> positions.put(group, positions(group, offsets, topics)));
-        }
-        if (!sharing.isEmpty()) {
-            for (var group : shareOffsets(broker, sharing).groups()) {
-                checkAvailable(group.errorCode());
-                positions.put(group.groupId(), backlogs(group, topics));
-            }
         }
         List<Snapshot.Group> groups = new ArrayList<>();
         for (ListGroupsResponse.ListedGroup group : listed) {
@@ -177,14 +179,31 @@ final class GroupCensus {
         return members;
     }
 
-    private DescribeShareGroupOffsetsResponse shareOffsets(int broker, List<String> groups) throws IOException {
-        var wanted = groups.stream()
-                .map(group -> new DescribeShareGroupOffsetsRequestGroup()
-                        .groupId(group)
-                        .topics(null));
-        var request = new DescribeShareGroupOffsetsRequest().groups(wanted.toList());
-        return client.ask(
-                broker, ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, request, DescribeShareGroupOffsetsResponse::read);
+    /** Adds the positions to the share groups of a broker. */
+    private List<Snapshot.Group> withBacklogs(
+            int broker, Map<String, Snapshot.Group> sharing, Map<String, Snapshot.Topic> topics) throws IOException {
+        if (sharing.isEmpty()) {
+            return List.of();
+        }
+        ShareInquiry inquiry = shares.computeIfAbsent(broker, id -> new ShareInquiry(client.home(), id));
+        List<Snapshot.Group> groups = new ArrayList<>();
+        for (var offsets : inquiry.offsets(portions(List.copyOf(sharing.keySet())))) {
+            checkAvailable(offsets.errorCode());
+            Snapshot.Group group = sharing.get(offsets.groupId());
+            if (group != null) {
+                groups.add(new Snapshot.Group(
+                        group.name(),
+                        group.type(),
+                        group.state(),
+                        broker,
+                        group.members(),
+                        backlogs(offsets, topics),
+                        0,
+                        "",
+                        List.of()));
+            }
+        }
+        return groups;
     }
 
     /** Returns a share group's start offset in each partition. Its lag counts only the records that are not done. */
@@ -209,18 +228,20 @@ final class GroupCensus {
     }
 
     /**
-     * The offsets that each group has committed.
+     * The offsets that each group has committed. Passes the losses in the same answer to {@link #obstacles}.
      *
      * @param broker coordinates all of {@code groups}
      * @param names maps the ids of topics to their names
      */
-    private Map<String, Map<TopicPartition, Long>> committed(int broker, List<String> groups, Map<Uuid, String> names)
+    private Map<String, Map<TopicPartition, Long>> committed(
+            int broker, List<String> groups, Map<Uuid, String> names, Map<String, Snapshot.Topic> topics)
             throws IOException {
         OffsetFetchRequest request = new OffsetFetchRequest()
                 .groups(groups.stream()
                         .map(group -> new OffsetFetchRequest.OffsetFetchRequestGroup()
                                 .groupId(group)
                                 .memberEpoch(-1)
+                                .unknownTaggedFields(Losses.WANTED)
                                 .topics(null))
                         .toList());
         OffsetFetchResponse answer = client.ask(broker, ApiKey.OFFSET_FETCH, request, OffsetFetchResponse::read);
@@ -232,8 +253,15 @@ final class GroupCensus {
                 // Newer versions name topics by id alone.
                 String name = topic.name().isEmpty() ? names.get(topic.topicId()) : topic.name();
                 for (OffsetFetchResponse.OffsetFetchResponsePartitions partition : topic.partitions()) {
-                    if (name != null && partition.errorCode() == ErrorCode.NONE.code()) {
+                    if (name != null && topics.containsKey(name) && partition.errorCode() == ErrorCode.NONE.code()) {
                         offsets.put(new TopicPartition(name, partition.partitionIndex()), partition.committedOffset());
+                        Losses.in(partition.unknownTaggedFields())
+                                .ifPresent(losses -> obstacles.check(
+                                        group.groupId(),
+                                        topics.get(name),
+                                        partition.partitionIndex(),
+                                        partition.committedOffset(),
+                                        losses));
                     }
                 }
             }
@@ -265,7 +293,6 @@ final class GroupCensus {
         groups.forEach((name, group) -> group.lag().ifPresent(lag -> now.put(name, lag)));
         lags.add(nowMs, now);
         memberships.compare(nowMs, groups.values());
-        obstacles.compare(nowMs, groups.values(), memberships::hasJustLostMember);
         Map<String, Snapshot.Group> complete = new TreeMap<>();
         groups.forEach((name, group) -> complete.put(
                 name,
@@ -280,5 +307,10 @@ final class GroupCensus {
                         memberships.lastChange(name),
                         obstacles.of(name))));
         return complete;
+    }
+
+    @Override
+    public void close() {
+        shares.values().forEach(ShareInquiry::close);
     }
 }

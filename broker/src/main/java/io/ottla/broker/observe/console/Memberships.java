@@ -5,10 +5,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -21,12 +19,10 @@ final class Memberships {
 
     private Map<String, Map<String, String>> before = Map.of();
     private final Map<String, String> changes = new HashMap<>();
-    private final Set<String> losing = new HashSet<>();
 
     /** Notes which members have changed since the last call. Forgets the changes of groups that are not given. */
     void compare(long nowMs, Collection<Snapshot.Group> groups) {
         Map<String, Map<String, String>> now = new HashMap<>();
-        losing.clear();
         for (Snapshot.Group group : groups) {
             if (group.members() == null) {
                 continue;
@@ -37,18 +33,10 @@ final class Memberships {
             Map<String, String> earlier = before.get(group.name());
             if (earlier != null && !earlier.keySet().equals(members.keySet())) {
                 changes.put(group.name(), change(earlier, members) + " at " + time(nowMs));
-                if (!members.keySet().containsAll(earlier.keySet())) {
-                    losing.add(group.name());
-                }
             }
         }
         changes.keySet().retainAll(now.keySet());
         before = now;
-    }
-
-    /** Tells if a member has left between the last two comparisons. */
-    boolean hasJustLostMember(String group) {
-        return losing.contains(group);
     }
 
     /** The last change, such as {@code billing-2 left at 2026-03-01T12:00:00Z}; empty if none is known. */

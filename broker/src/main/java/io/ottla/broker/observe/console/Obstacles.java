@@ -1,65 +1,90 @@
 package io.ottla.broker.observe.console;
 
-import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.coordinator.group.offset.Losses;
+import io.ottla.broker.observe.lag.AskedLeaders;
+import io.ottla.broker.observe.lag.LagAges;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.storage.TopicPartition;
-import java.util.Collection;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Finds the offsets at which a group keeps losing members. A record that crashes its consumer looks like this: records
- * wait, members leave again and again, and the committed offset stays. Share groups get past such a record by
- * themselves. For use by one thread.
+ * Finds the records at which groups keep losing members. The coordinators count the {@link Losses}. This class checks
+ * that a record was waiting at the time, since an idle group's offset also stays when its members restart. For use by
+ * one thread.
  */
 final class Obstacles {
-    /** Longer than the default of {@code max.poll.interval.ms}, after which a consumer that hangs leaves its group. */
-    static final long FORGOTTEN_MS = 900_000;
+    /** Each look-up may read a megabyte, but is not repeated while the offset stays. */
+    private static final int AGES_OF_ROUND = 32;
 
-    private static final int LOSSES_MIN = 3;
-
-    private Map<String, Map<TopicPartition, Obstacle>> byGroup = Map.of();
+    private final BrokerCalls brokers;
+    private final LagAges ages;
+    private final Map<String, List<Obstacle>> byGroup = new HashMap<>();
+    private final Set<Integer> silent = new HashSet<>();
+    private long nowMs;
 
     /** @param losses how often members have left while the group stood at this offset */
-    record Obstacle(TopicPartition partition, long offset, int losses, long lastLossMs) {}
+    record Obstacle(TopicPartition partition, long offset, int losses) {}
 
-    /** Counts the losses since the last call. Forgets the groups that are not given. */
-    void compare(long nowMs, Collection<Snapshot.Group> groups, Predicate<String> hasLostMember) {
-        Map<String, Map<TopicPartition, Obstacle>> next = new HashMap<>();
-        for (Snapshot.Group group : groups) {
-            Map<TopicPartition, Obstacle> before = byGroup.getOrDefault(group.name(), Map.of());
-            boolean isLoss = !group.isShare() && hasLostMember.test(group.name());
-            Map<TopicPartition, Obstacle> now = new TreeMap<>();
-            for (Position at : group.positions()) {
-                Obstacle known = before.get(at.partition());
-                boolean isSame =
-                        known != null && known.offset() == at.committed() && nowMs - known.lastLossMs() < FORGOTTEN_MS;
-                if (isLoss && hasWaitingRecords(at)) {
-                    int losses = isSame ? known.losses() + 1 : 1;
-                    now.put(at.partition(), new Obstacle(at.partition(), at.committed(), losses, nowMs));
-                } else if (isSame) {
-                    now.put(at.partition(), known);
-                }
-            }
-            next.put(group.name(), now);
-        }
-        byGroup = next;
+    Obstacles(BrokerCalls brokers) {
+        this.brokers = brokers;
+        this.ages = new LagAges(new AskedLeaders(brokers), AGES_OF_ROUND);
     }
 
-    /** A lag of the age 0 consists of the markers of transactions. */
-    private static boolean hasWaitingRecords(Position at) {
-        return at.lag().orElse(0) > 0 && !at.lagMs().equals(OptionalLong.of(0));
+    /** Begins a round, and forgets the obstacles of the last one. */
+    void begin(long atMs) {
+        nowMs = atMs;
+        ages.begin(atMs);
+        byGroup.clear();
+        silent.clear();
+    }
+
+    /** Notes an obstacle if a record has waited during the losses. Without an offset, that is the log's first record. */
+    void check(String group, Snapshot.Topic topic, int index, long committed, Losses losses) {
+        if (index >= topic.partitions().size()) {
+            return;
+        }
+        Snapshot.Partition read = topic.partitions().get(index);
+        var source = new LedPartition(topic.id(), new TopicPartition(topic.name(), index), read.leader());
+        long ageMs = ages.position(group, source, Math.max(0, committed), read.endOffset())
+                .lagMs()
+                .orElse(0);
+        if (ageMs > 0 && nowMs - ageMs <= losses.sinceMs()) {
+            logStart(source)
+                    .map(start -> Math.max(start, committed))
+                    .filter(offset -> offset < read.endOffset())
+                    .ifPresent(offset -> byGroup.computeIfAbsent(group, unused -> new ArrayList<>())
+                            .add(new Obstacle(source.partition(), offset, losses.count())));
+        }
+    }
+
+    private Optional<Long> logStart(LedPartition source) {
+        if (silent.contains(source.leader())) {
+            return Optional.empty();
+        }
+        try {
+            var led = Map.of(source.leader(), List.of(source.partition()));
+            return Optional.ofNullable(PartitionReads.offsets(brokers, led, PartitionReads.EARLIEST)
+                    .get(source.partition()));
+        } catch (IOException e) {
+            silent.add(source.leader());
+            return Optional.empty();
+        }
     }
 
     /** The obstacles of a group. The one with the most losses comes first. */
     List<Obstacle> of(String group) {
-        return byGroup.getOrDefault(group, Map.of()).values().stream()
-                .filter(obstacle -> obstacle.losses() >= LOSSES_MIN)
-                .sorted(Comparator.comparingInt(Obstacle::losses).reversed())
+        return byGroup.getOrDefault(group, List.of()).stream()
+                .sorted(Comparator.comparingInt(Obstacle::losses).reversed().thenComparing(Obstacle::partition))
                 .toList();
     }
 }

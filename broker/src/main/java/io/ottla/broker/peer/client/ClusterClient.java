@@ -79,6 +79,11 @@ public final class ClusterClient implements BrokerCalls, AutoCloseable {
         return learn(new MetadataRequest().topics(null));
     }
 
+    /** Asks for all brokers, and for no topic. */
+    public void learnBrokers() throws IOException {
+        learn(new MetadataRequest().topics(List.of()));
+    }
+
     /** Asks for all brokers and one topic, without creating it. The result may have an error code. */
     public MetadataResponse.MetadataResponseTopic learn(String topic) throws IOException {
         MetadataRequest request =

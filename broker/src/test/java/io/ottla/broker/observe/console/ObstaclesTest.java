@@ -2,66 +2,90 @@ package io.ottla.broker.observe.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.Ottla;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.node.Traffic;
 import io.ottla.storage.TopicPartition;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
-import org.junit.jupiter.api.Test;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests when the console says that a group keeps losing members at an offset. */
+/** Tests what the console's first look says about a group that has lost members. */
+@Tag("full")
+@Timeout(120)
 class ObstaclesTest {
-    private static final TopicPartition PARTITION = new TopicPartition("t", 0);
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void threeLossesNameARecordThatWasWaiting(String protocol) throws Exception {
+        Settings settings = Settings.builder()
+                .listen("localhost", 0)
+                .temporaryData()
+                .set("offsets.topic.num.partitions", "1")
+                .set("group.initial.rebalance.delay.ms", "0")
+                .set("group.consumer.assignment.interval.ms", "0")
+                .build();
+        try (Ottla broker = Ottla.start(settings)) {
+            produce(broker);
+            lose(broker, protocol, 2);
+            assertThat(firstLook(broker)).isEmpty();
+            lose(broker, protocol, 1);
+            assertThat(firstLook(broker)).containsExactly(new Obstacles.Obstacle(new TopicPartition("t", 0), 0, 3));
 
-    private final Memberships memberships = new Memberships();
-    private final Obstacles obstacles = new Obstacles();
-    private String type = "classic";
-    private long committed = 7;
-    private long lag = 1;
-    private long nowMs;
-
-    /** Each text is one look at the group, and each of its letters a member. */
-    private List<Obstacles.Obstacle> after(String... looks) {
-        for (String look : looks) {
-            var members = look.chars()
-                    .mapToObj(id -> new Snapshot.Member(Character.toString(id), "", ""))
-                    .toList();
-            var at = new Position(PARTITION, committed, OptionalLong.of(lag), OptionalLong.empty());
-            var groups = List.of(new Snapshot.Group("g", type, "Stable", 1, members, List.of(at), 0, "", List.of()));
-            memberships.compare(nowMs, groups);
-            obstacles.compare(nowMs, groups, memberships::hasJustLostMember);
+            Traffic.commit(broker, "g", 1);
+            assertThat(firstLook(broker)).as("after progress").isEmpty();
+            lose(broker, protocol, 3);
+            assertThat(firstLook(broker)).as("without lag").isEmpty();
+            produce(broker);
+            assertThat(firstLook(broker))
+                    .as("with a record from after the losses")
+                    .isEmpty();
+            lose(broker, protocol, 3);
+            assertThat(firstLook(broker)).extracting(Obstacles.Obstacle::offset).containsExactly(1L);
         }
-        return obstacles.of("g");
     }
 
-    @Test
-    void theThirdLossNamesTheOffsetUntilTheGroupGetsPastIt() {
-        assertThat(after("a", "", "b", "c", "c")).isEmpty();
-        assertThat(after("", "")).containsExactly(new Obstacles.Obstacle(PARTITION, 7, 3, 0));
-        committed++;
-        assertThat(after("d")).isEmpty();
+    private static void produce(Ottla broker) throws Exception {
+        Map<String, Object> settings = Map.of("bootstrap.servers", broker.bootstrapServers());
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("t", "poison")).get();
+        }
     }
 
-    @Test
-    void oldLossesAreForgotten() {
-        assertThat(after("a", "b", "c", "d")).hasSize(1);
-        nowMs += Obstacles.FORGOTTEN_MS;
-        assertThat(after("d")).isEmpty();
+    private static void lose(Ottla broker, String protocol, int members) {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                broker.bootstrapServers(),
+                "group.id",
+                "g",
+                "group.protocol",
+                protocol,
+                "enable.auto.commit",
+                false,
+                "fetch.max.wait.ms",
+                10);
+        for (int lost = 0; lost < members; lost++) {
+            try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(List.of("t"));
+                while (consumer.assignment().isEmpty()) {
+                    consumer.poll(Duration.ofMillis(10));
+                }
+            }
+        }
     }
 
-    @Test
-    void joinsAreNoLosses() {
-        assertThat(after("a", "ab", "abc", "abcd")).isEmpty();
-    }
-
-    @Test
-    void aGroupThatHasReadEverythingHasNoObstacle() {
-        lag = 0;
-        assertThat(after("a", "b", "c", "d")).isEmpty();
-    }
-
-    @Test
-    void aShareGroupHasNoObstacle() {
-        type = "share";
-        assertThat(after("a", "b", "c", "d")).isEmpty();
+    private static List<Obstacles.Obstacle> firstLook(Ottla broker) throws IOException {
+        try (Census census = new Census(CensusTest.home(broker))) {
+            return census.take(System.currentTimeMillis()).groups().get("g").obstacles();
+        }
     }
 }

@@ -1,8 +1,10 @@
 package io.ottla.broker.coordinator.group.classic;
 
+import io.ottla.broker.coordinator.group.classic.state.ClassicEvent;
 import io.ottla.broker.coordinator.group.classic.state.ClassicGroup;
 import io.ottla.broker.coordinator.group.classic.state.ClassicGroups;
 import io.ottla.broker.coordinator.group.classic.state.ClassicState;
+import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.coordinator.group.part.ClassicRequests;
 import io.ottla.broker.coordinator.group.part.CommitClaim;
 import io.ottla.broker.coordinator.group.part.CommitPermission;
@@ -11,8 +13,10 @@ import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.GroupFacts;
 import io.ottla.broker.coordinator.group.part.GroupPart;
 import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.coordinator.group.part.MemberLost;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.coordinator.runtime.TimerCommand;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.DescribeGroupsRequest;
@@ -123,6 +127,30 @@ public final class ClassicPart implements GroupPart, ClassicRequests {
     @Override
     public CoordinatorDecision<GroupEvent, ApiMessage> loaded(long nowMs) {
         return timeouts.loaded(groups, nowMs);
+    }
+
+    @Override
+    public Optional<MemberLost> lossBy(GroupEvent event, long nowMs) {
+        return switch (event) {
+            case ClassicEvent.MemberRemoved gone -> loss(gone.groupId(), gone.memberId(), nowMs);
+            case ClassicEvent.StaticMemberReplaced gone -> loss(gone.groupId(), gone.oldMemberId(), nowMs);
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<MemberLost> loss(String groupId, String memberId, long nowMs) {
+        return groups.find(groupId)
+                .filter(group ->
+                        group.generation().isConsumers() && group.roster().contains(memberId))
+                .flatMap(group ->
+                        ConsumerMetadata.assignment(group.member(memberId).assignment()))
+                .map(assignment -> assignment.assignedPartitions().stream()
+                        .flatMap(topic -> topic.partitions().stream()
+                                .filter(index -> index >= 0)
+                                .map(index -> new TopicPartition(topic.topic(), index)))
+                        .distinct()
+                        .toList())
+                .map(partitions -> new MemberLost(groupId, partitions, nowMs));
     }
 
     @Override

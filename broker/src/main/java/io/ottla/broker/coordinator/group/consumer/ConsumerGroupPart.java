@@ -22,12 +22,14 @@ import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.GroupFacts;
 import io.ottla.broker.coordinator.group.part.GroupPart;
 import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.coordinator.group.part.MemberLost;
 import io.ottla.broker.coordinator.group.part.OffsetExpiry;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.runtime.TimerCommand;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ConfigsImage;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.ConsumerGroupDescribeRequest;
@@ -37,6 +39,7 @@ import io.ottla.wire.message.HeartbeatRequest;
 import io.ottla.wire.message.JoinGroupRequest;
 import io.ottla.wire.message.LeaveGroupRequest;
 import io.ottla.wire.message.SyncGroupRequest;
+import io.ottla.wire.record.group.ConsumerGroupCurrentMemberAssignmentKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -214,6 +217,26 @@ public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
         }
 
         return new CoordinatorDecision<>(events, new Outcome.Nothing<>(), List.of(), List.of());
+    }
+
+    @Override
+    public Optional<MemberLost> lossBy(GroupEvent event, long nowMs) {
+        if (event instanceof GroupEvent.Stored(var stored)
+                && stored.value().isEmpty()
+                && stored.key() instanceof ConsumerGroupCurrentMemberAssignmentKey key) {
+            return groups.find(key.groupId())
+                    .flatMap(group -> group.member(key.memberId()))
+                    .map(member -> {
+                        List<TopicPartition> held = new ArrayList<>();
+                        member.current()
+                                .all()
+                                .forEach((id, index, epoch) -> groups.topics()
+                                        .byId(id)
+                                        .ifPresent(topic -> held.add(new TopicPartition(topic.name(), index))));
+                        return new MemberLost(key.groupId(), held, nowMs);
+                    });
+        }
+        return Optional.empty();
     }
 
     @Override

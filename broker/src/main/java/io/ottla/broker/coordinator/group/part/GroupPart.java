@@ -37,6 +37,11 @@ public interface GroupPart {
         return CoordinatorDecision.nothing();
     }
 
+    /** The member that an event will remove from one of this part's groups, if any. Call it before {@link #apply}. */
+    default Optional<MemberLost> lossBy(GroupEvent event, long nowMs) {
+        return Optional.empty();
+    }
+
     /** Applies an event if it concerns this part, and ignores it otherwise. */
     void apply(GroupEvent event);
 
