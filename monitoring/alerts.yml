@@ -304,6 +304,19 @@ groups:
             The letters in the group's dead-letter topic name the records. Mend the cause, and send them back. See "Dead
             letters" in docs/console.md.
 
+      - alert: OttlaDeadLettersDropped
+        expr: >-
+          sum by (job, group, topic) (
+            increase(ottla_share_dropped_letters_total[15m]) > 0
+            or (ottla_share_dropped_letters_total > 0 unless last_over_time(ottla_share_dropped_letters_total[1h] offset 15m))
+              and on (job, instance) up offset 15m)
+        labels:
+          severity: critical
+        annotations:
+          summary: "The share group {{ $labels.group }} has given up records of {{ $labels.topic }} without a letter"
+          description: >-
+            Settings forbid its dead letters, and the broker's log names them. See "Dead letters" in docs/groups.md.
+
       - alert: OttlaRequestsWait
         expr: max by (job, instance) (ottla_shard_queued_messages) > 1000
         for: 5m

@@ -28,3 +28,16 @@ tests:
             value: 1
       - expr: count by (group) (ALERTS{alertname="OttlaDeadLetters"})
         eval_time: 40m
+
+  - interval: 1m
+    input_series:
+      - series: ottla_share_dropped_letters_total{job="ottla", instance="a", group="unheard", topic="jobs"}
+        values: 0x20 1x40
+    promql_expr_test:
+      - expr: count by (group) (ALERTS{alertname="OttlaDeadLettersDropped"})
+        eval_time: 5m
+      - expr: count by (group) (ALERTS{alertname="OttlaDeadLettersDropped"})
+        eval_time: 25m
+        exp_samples:
+          - labels: '{group="unheard"}'
+            value: 1
