@@ -1,6 +1,7 @@
 package io.ottla.broker.node.simulation;
 
 import io.ottla.wire.batch.RecordBatch;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -86,10 +87,18 @@ final class DiskFaults {
                 .toList();
         if (!files.isEmpty()) {
             Path file = cluster.anyOf(files);
-            if (!file.endsWith("ottla-ledger") || !hasHadHoles(host)) {
+            if (file.endsWith("ottla-ledger") ? !hasHadHoles(host) : !isIdOfDeletedTopic(host, file)) {
                 delete(host, file);
             }
         }
+    }
+
+    /** Deleting that file is the operator's way to give a log to a new topic of the same name. */
+    private boolean isIdOfDeletedTopic(SimulatedHost host, Path file) {
+        String text = new String(host.files().copyOf(file), StandardCharsets.US_ASCII);
+        return file.endsWith("partition.metadata")
+                && cluster.metadata().partitions().stream()
+                        .noneMatch(id -> text.contains(id.topicId().toString()));
     }
 
     /** Deleting the ledger is the operator's way to make a node forget damage. Only the ledger knows of a hole. */
