@@ -353,7 +353,8 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             losses.apply(lost, surroundings.topics());
             return;
         }
-        if (event instanceof GroupEvent.Stored(CoordinatorRecord stored)) {
+        if (event instanceof GroupEvent.Stored written) {
+            CoordinatorRecord stored = written.stored();
             if (stored.key() instanceof OffsetCommitKey key) {
                 offsets.apply(key, offset(stored));
                 return;

@@ -156,12 +156,16 @@ final class Outbox {
 
     private void send(Destination.Found to, LetterBatch batch, ShardTurn turn) {
         switch (batch.admission()) {
-            case Admission.Refused refused when canShrink(refused.error()) -> shrink(batch.count());
-            case Admission.Refused refused ->
-                drop(
-                        batch.count(),
-                        "the settings of " + to.partition().topic() + " refuse them: " + refused.reason(),
-                        turn);
+            case Admission.Refused refused -> {
+                if (canShrink(refused.error())) {
+                    shrink(batch.count());
+                } else {
+                    drop(
+                            batch.count(),
+                            "the settings of " + to.partition().topic() + " refuse them: " + refused.reason(),
+                            turn);
+                }
+            }
             case Admission.Admitted admitted ->
                 sender.send(to, admitted.batch().bytes(), error -> later(next -> sent(to, batch.count(), error, next)));
         }

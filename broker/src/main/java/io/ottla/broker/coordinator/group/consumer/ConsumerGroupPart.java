@@ -221,9 +221,9 @@ public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
 
     @Override
     public Optional<MemberLost> lossBy(GroupEvent event, long nowMs) {
-        if (event instanceof GroupEvent.Stored(var stored)
-                && stored.value().isEmpty()
-                && stored.key() instanceof ConsumerGroupCurrentMemberAssignmentKey key) {
+        if (event instanceof GroupEvent.Stored written
+                && written.stored().value().isEmpty()
+                && written.stored().key() instanceof ConsumerGroupCurrentMemberAssignmentKey key) {
             return groups.find(key.groupId())
                     .flatMap(group -> group.member(key.memberId()))
                     .map(member -> {

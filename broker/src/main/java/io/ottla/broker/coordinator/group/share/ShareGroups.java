@@ -47,7 +47,8 @@ final class ShareGroups {
 
     /** Applies an event if it concerns share groups, and ignores it otherwise. */
     void apply(GroupEvent event) {
-        if (event instanceof GroupEvent.Stored(CoordinatorRecord stored)) {
+        if (event instanceof GroupEvent.Stored written) {
+            CoordinatorRecord stored = written.stored();
             stored.value().ifPresentOrElse(value -> put(stored.key(), value.message()), () -> remove(stored.key()));
         } else if (event instanceof JobChanged changed) {
             groups.get(changed.groupId()).setJob(changed.job());

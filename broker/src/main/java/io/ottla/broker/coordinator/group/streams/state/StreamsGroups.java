@@ -42,7 +42,8 @@ public final class StreamsGroups {
 
     /** Applies an event if it concerns streams groups, and ignores it otherwise. */
     public void apply(GroupEvent event) {
-        if (event instanceof GroupEvent.Stored(CoordinatorRecord stored)) {
+        if (event instanceof GroupEvent.Stored written) {
+            CoordinatorRecord stored = written.stored();
             stored.value().ifPresentOrElse(value -> put(stored.key(), value.message()), () -> remove(stored.key()));
         } else if (event instanceof StreamsEvent own) {
             find(own.groupId()).ifPresent(group -> group.apply(own));
