@@ -33,6 +33,6 @@ public record ControllerAnswer<C, R>(Responder<R> responder, Function<C, R> done
             responder.fail(e);
             return;
         }
-        responder.send(response);
+        responder.relay(response);
     }
 }

@@ -20,8 +20,6 @@ final class KeysWithoutEffect {
             "controlled.shutdown.enable",
             "controller.performance.always.log.threshold.ms",
             "controller.performance.sample.period.ms",
-            "controller.quota.window.num",
-            "controller.quota.window.size.seconds",
             "delete.records.purgatory.purge.interval.requests",
             "early.start.listeners",
             "fetch.purgatory.purge.interval.requests",

@@ -1,5 +1,7 @@
 package io.ottla.broker.dispatch;
 
+import io.ottla.wire.io.ThrottledResponse;
+
 /**
  * Answers one request. The request's handler must call a method that sends, closes or fails. It can do so later, and on
  * any thread. Only the first of these calls counts. A connection sends its answers in the order of the requests.
@@ -39,6 +41,15 @@ public interface Responder<R> {
      * must contain the same time.
      */
     void sendThrottled(R response, int throttleTimeMs);
+
+    /** Sends a response of the active controller, and throttles the client for the time that the response names. */
+    default void relay(R response) {
+        if (response instanceof ThrottledResponse throttled && throttled.throttleTimeMs() > 0) {
+            sendThrottled(response, throttled.throttleTimeMs());
+        } else {
+            send(response);
+        }
+    }
 
     /**
      * Ends a request that has no response in the protocol (Produce with acks=0), and then reads nothing from the

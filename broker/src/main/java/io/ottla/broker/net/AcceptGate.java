@@ -5,13 +5,16 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the connections to one listener. Closes a new connection if its IP address has too many. Pauses when the
+ * Limits the connections to one listener. Closes a new connection if its IP address has too many, or is over its
+ * {@link AddressQuota}. Pauses when the
  * listener or the broker is full, or when clients connect too fast. During a pause, new clients queue in the kernel.
  * Owned by the listener's I/O loop.
  */
@@ -23,6 +26,12 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
 
     /** The shortest time between two warnings about a full gate. */
     private static final long FULL_LOG_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Each held connection takes a file. Those beyond this number are closed at once. */
+    private static final int HELD_MAX = 64;
+
+    /** Connections over their quota. They are closed late, so that their clients do not return at once. */
+    private final Set<Channel> held = new HashSet<>();
 
     private final String listenerName;
     private final boolean isForBrokers;
@@ -51,6 +60,12 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
             return;
         }
         InetAddress address = remote.getAddress();
+        long throttleMs = places.quota().charge(address);
+        if (throttleMs > 0) {
+            LOG.debug("Refused a connection from {}: its address is over its connection_creation_rate", remote);
+            closeLater(context.channel(), child, throttleMs);
+            return;
+        }
         if (!places.take(address)) {
             LOG.info(
                     "Refused a connection from {} to {}: its address has reached its limit of {} connections",
@@ -67,6 +82,26 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
         });
         context.fireChannelRead(child);
         pauseIfNeeded(context.channel());
+    }
+
+    private void closeLater(Channel server, Channel child, long delayMs) {
+        if (held.size() >= HELD_MAX) {
+            child.unsafe().closeForcibly();
+            return;
+        }
+        held.add(child);
+        LoopTimers.after(server.eventLoop(), delayMs, TimeUnit.MILLISECONDS, () -> {
+            if (held.remove(child)) {
+                child.unsafe().closeForcibly();
+            }
+        });
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        held.forEach(child -> child.unsafe().closeForcibly());
+        held.clear();
+        context.fireChannelInactive();
     }
 
     private void pauseIfNeeded(Channel server) {

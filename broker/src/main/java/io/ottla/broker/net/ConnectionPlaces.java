@@ -21,6 +21,7 @@ final class ConnectionPlaces {
     private static final int MORE_FOR_BROKERS_MIN = 64;
 
     private volatile Limits limits;
+    private volatile AddressQuota quota = AddressQuota.NONE;
     private final AtomicInteger taken = new AtomicInteger();
     private final ConcurrentMap<InetAddress, Integer> takenByAddress = new ConcurrentHashMap<>();
 
@@ -51,6 +52,14 @@ final class ConnectionPlaces {
         }
         taken.incrementAndGet();
         return true;
+    }
+
+    void enforce(AddressQuota given) {
+        quota = given;
+    }
+
+    AddressQuota quota() {
+        return quota;
     }
 
     void giveBack(InetAddress address) {

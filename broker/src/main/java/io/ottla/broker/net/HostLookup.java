@@ -8,9 +8,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Finds host names that do not exist, so that quotas for them can be refused. */
+/** Looks up the hosts that quotas name. */
 public final class HostLookup {
+    private static final Logger LOG = LoggerFactory.getLogger(HostLookup.class);
+
     private HostLookup() {}
 
     /**
@@ -25,6 +29,22 @@ public final class HostLookup {
             then.accept(Set.of());
         } else {
             Thread.ofVirtual().name("ottla-host-lookup").start(() -> then.accept(unknown(hosts)));
+        }
+    }
+
+    /** Calls {@code then} at once for an IP address, on another thread for a host name, and never for an unknown host. */
+    public static void addressOf(String name, Consumer<InetAddress> then) {
+        Runnable lookup = () -> {
+            try {
+                then.accept(InetAddress.getByName(name));
+            } catch (UnknownHostException e) {
+                LOG.warn("Ignored the quota of the unknown host {}; set it for an IP address instead", name);
+            }
+        };
+        if (isAddress(name)) {
+            lookup.run();
+        } else {
+            Thread.ofVirtual().name("ottla-host-lookup").start(lookup);
         }
     }
 

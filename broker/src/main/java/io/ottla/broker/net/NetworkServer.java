@@ -170,6 +170,11 @@ public final class NetworkServer implements AutoCloseable {
         places.limit(connections);
     }
 
+    /** Limits how often each address may connect. */
+    public void enforce(AddressQuota quota) {
+        places.enforce(quota);
+    }
+
     /** Begins to accept connections. */
     public void accept() {
         accept(LOGIN_PATIENCE_MS);

@@ -109,7 +109,12 @@ final class BrokerRole {
 
     private HandlerTable handlers(ControllerAccess cluster, Optional<QuorumEndpoint> quorum) {
         Handlers handlers = new Handlers(
-                node.settings(), cluster.controller(), cluster.commands(), network.nodeAddresses(), network.tls());
+                node.settings(),
+                cluster.controller(),
+                cluster.commands(),
+                network.nodeAddresses(),
+                network.tls(),
+                node.mutations());
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers).orElseGet(QuorumHandlers::forLoneVoter));
         return handlers.table(cluster.link());

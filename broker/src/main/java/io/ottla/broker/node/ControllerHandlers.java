@@ -11,6 +11,7 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.controller.Controller;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +20,12 @@ import java.util.List;
 final class ControllerHandlers {
     private ControllerHandlers() {}
 
-    static HandlerTable table(Settings settings, Controller controller, InboundRequests quorum) {
+    static HandlerTable table(
+            Settings settings, Controller controller, InboundRequests quorum, MutationQuotas mutations) {
         ConfigOfThisBroker ownConfig =
                 new ConfigOfThisBroker(settings.node().nodeId(), settings.configs(), controller::image);
-        List<ApiHandler<?, ?>> offered = new ArrayList<>(Handlers.ofEveryNode(settings, controller, ownConfig));
+        List<ApiHandler<?, ?>> offered =
+                new ArrayList<>(Handlers.ofEveryNode(settings, controller, ownConfig, mutations));
         offered.addAll(QuorumHandlers.forMembers(quorum));
         offered.addAll(forVoters(settings, quorum));
         offered.addAll(ControlHandlers.forNodes(controller));

@@ -21,6 +21,7 @@ import io.ottla.broker.coordinator.group.GroupCoordinatorSettings;
 import io.ottla.broker.coordinator.share.ShareCoordinatorSettings;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsException;
 import io.ottla.broker.net.tls.TlsSettings;
@@ -55,7 +56,8 @@ final class Handlers {
             Controller controller,
             BrokerCommands commands,
             NodeAddresses addresses,
-            Optional<TlsEndpoints> tls) {
+            Optional<TlsEndpoints> tls,
+            MutationQuotas mutations) {
         this.tls = tls;
         this.settings = settings;
         this.controller = controller;
@@ -63,15 +65,16 @@ final class Handlers {
         ConfigOfThisBroker ownConfig = new ConfigOfThisBroker(
                 settings.node().nodeId(), settings.configs(), controller::image, this::refusalOfTls);
         all.addAll(discovery(addresses));
-        all.addAll(ofEveryNode(settings, controller, ownConfig));
+        all.addAll(ofEveryNode(settings, controller, ownConfig, mutations));
         all.addAll(ConfigHandlers.ofBroker(controller, ownConfig));
     }
 
     /** The handlers that brokers and controllers have in common. */
-    static List<ApiHandler<?, ?>> ofEveryNode(Settings settings, Controller controller, ConfigOfThisBroker ownConfig) {
+    static List<ApiHandler<?, ?>> ofEveryNode(
+            Settings settings, Controller controller, ConfigOfThisBroker ownConfig, MutationQuotas mutations) {
         List<ApiHandler<?, ?>> handlers = new ArrayList<>();
-        handlers.addAll(
-                TopicHandlers.of(controller, ownConfig::now, settings.broker().deleteTopics()));
+        handlers.addAll(TopicHandlers.of(
+                controller, mutations, ownConfig::now, settings.broker().deleteTopics()));
         handlers.addAll(SecurityHandlers.of(controller, settings.configs()));
         handlers.addAll(ControlHandlers.forAdministrators(controller));
         handlers.addAll(QuorumHandlers.forReaders(controller));

@@ -6,6 +6,8 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.RequestQuota;
+import io.ottla.broker.dispatch.address.ConnectionQuotas;
+import io.ottla.broker.dispatch.quota.QuotaWindow;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.node.machine.Server;
 import io.ottla.broker.peer.PeerCalls;
@@ -68,6 +70,9 @@ final class NetworkWiring implements BrokerPart {
     @Override
     public void follow(ControllerAccess cluster) {
         controller = cluster.controller();
+        var quotas = new ConnectionQuotas(QuotaWindow.of(settings.configs().values()), node.machine()::steadyMs);
+        controller.addListener(quotas);
+        server.enforce(quotas);
         cluster.whenConfigured(node, configs -> server.limit(ConnectionLimits.of(configs)));
     }
 

@@ -2,6 +2,7 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.node.machine.Threads;
@@ -23,7 +24,8 @@ record Node(
         Consumer<Throwable> onFatal,
         MetricsRegistry metrics,
         StartedParts parts,
-        StartProgress progress) {
+        StartProgress progress,
+        MutationQuotas mutations) {
 
     Disk disk() {
         return machine.disk();

@@ -6,6 +6,7 @@ import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.Security;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.membership.Membership;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSettings;
@@ -76,7 +77,8 @@ public final class NodeStart {
                 onFatal,
                 new MetricsRegistry(),
                 new StartedParts(machine.threads()),
-                new StartProgress(machine.threads()));
+                new StartProgress(machine.threads()),
+                new MutationQuotas(settings.configs()));
         this.settings = settings;
     }
 

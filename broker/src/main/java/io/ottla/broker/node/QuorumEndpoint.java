@@ -11,6 +11,7 @@ import io.ottla.broker.control.quorum.QuorumConnections;
 import io.ottla.broker.control.quorum.QuorumRoute;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.RequestQuota;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.ServerSettings;
@@ -67,6 +68,7 @@ final class QuorumEndpoint implements AutoCloseable {
             new QuorumInfo(OptionalInt.empty(), 0, OptionalLong.empty(), List.of(), List.of());
 
     private final Settings settings;
+    private final MutationQuotas mutations;
     private final Server server;
     private final PeerLoop loop;
     private final PeerCalls peers;
@@ -94,6 +96,7 @@ final class QuorumEndpoint implements AutoCloseable {
     /** Binds the controller listener, without accepting connections yet. */
     QuorumEndpoint(Node node, Optional<TlsEndpoints> tls) throws IOException {
         this.settings = node.settings();
+        this.mutations = node.mutations();
         Metrics metrics = new ControllerMetrics(node.metrics());
         this.server = node.machine()
                 .bind(
@@ -191,7 +194,7 @@ final class QuorumEndpoint implements AutoCloseable {
     void serve(Controller opened) {
         controller = opened;
         server.serve(
-                ControllerHandlers.table(settings, opened, inbound),
+                ControllerHandlers.table(settings, opened, inbound, mutations),
                 Authorizers.of(settings, opened),
                 RequestQuota.NONE);
         server.accept();

@@ -26,6 +26,7 @@ import io.ottla.broker.dispatch.FullRequest;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.WideRequest;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.dispatch.quota.QuotaWindow;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.quorum.KnownQuorum;
@@ -67,7 +68,12 @@ class RefusedVersionsTest {
         TransactionParts transactions =
                 new TransactionParts(new GuardedPartitions(broker.service.partitions(), null), null, null, null);
         Handlers handlers = new Handlers(
-                settings, controller, BrokerCommands.to(controller), new NodeAddresses(1, Set.of()), Optional.empty());
+                settings,
+                controller,
+                BrokerCommands.to(controller),
+                new NodeAddresses(1, Set.of()),
+                Optional.empty(),
+                new MutationQuotas(settings.configs()));
         ClientQuotas quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000));
         GroupRequests groups = new GroupRequests(null);
         handlers.add(DataHandlers.of(broker.service, null, quotas, settings, new Random(1)));
@@ -89,7 +95,8 @@ class RefusedVersionsTest {
 
     @Test
     void aControllerCanRefuseEveryVersion() throws Exception {
-        assertThat(unanswerable(ControllerHandlers.table(settings, controller, quorum)))
+        assertThat(unanswerable(
+                        ControllerHandlers.table(settings, controller, quorum, new MutationQuotas(settings.configs()))))
                 .isEmpty();
     }
 

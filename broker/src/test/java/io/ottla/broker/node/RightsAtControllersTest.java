@@ -10,6 +10,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.dispatch.FullRequest;
 import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
@@ -70,7 +71,8 @@ class RightsAtControllersTest {
         InboundRequests quorum = new InboundRequests(Runnable::run, listener -> null);
 
         Set<ApiKey> unasked = EnumSet.noneOf(ApiKey.class);
-        for (ApiHandler<?, ?> handler : Calls.handlers(ControllerHandlers.table(settings, controller, quorum))) {
+        for (ApiHandler<?, ?> handler : Calls.handlers(
+                ControllerHandlers.table(settings, controller, quorum, new MutationQuotas(settings.configs())))) {
             if (isOpen(handler)) {
                 unasked.add(handler.key());
             }

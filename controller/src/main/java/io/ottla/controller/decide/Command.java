@@ -8,7 +8,7 @@ package io.ottla.controller.decide;
  */
 public interface Command<R> {
 
-    /** Returns the records to write and the reply, or an error. Must not change any state. */
+    /** Returns the records to write and the reply, or an error. Must not change the controller's state. */
     Decision<R> decide(DecisionInput input);
 
     /** The name for log lines. */

@@ -19,7 +19,7 @@ import java.util.OptionalInt;
  * @param validateOnly checks the request and writes nothing
  */
 public record CreatePartitions(List<Growth> topics, boolean validateOnly)
-        implements Command<List<CreatePartitions.Outcome>> {
+        implements Mutation<List<CreatePartitions.Outcome>> {
 
     /**
      * The partitions to add to one topic.
@@ -38,11 +38,11 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly)
 
     /** The reply holds the outcomes in the order of the topics. */
     @Override
-    public Decision<List<Outcome>> decide(DecisionInput input) {
+    public Decision<List<Outcome>> decide(DecisionInput input, Allowance allowance) {
         List<VersionedRecord> records = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>();
         for (Growth growth : topics) {
-            outcomes.add(new Outcome(growth.topic(), grow(growth, input, records)));
+            outcomes.add(new Outcome(growth.topic(), grow(growth, input, allowance, records)));
             if (records.size() > Decision.ATOMIC_RECORDS_MAX) {
                 // An early refusal saves placing the remaining topics. With validateOnly, this is the only check of the
                 // limit, since no records are written.
@@ -52,7 +52,8 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly)
         return Decision.atomic(validateOnly ? List.of() : records, outcomes);
     }
 
-    private static Optional<ApiError> grow(Growth growth, DecisionInput input, List<VersionedRecord> records) {
+    private static Optional<ApiError> grow(
+            Growth growth, DecisionInput input, Allowance allowance, List<VersionedRecord> records) {
         TopicImage topic = input.image().topics().topic(growth.topic());
         if (topic == null) {
             return Optional.of(new ApiError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
@@ -67,6 +68,9 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly)
         return switch (layout) {
             case TopicLayout.Refused refused -> Optional.of(refused.error());
             case TopicLayout.Planned planned -> {
+                if (!allowance.take(planned.partitions().size())) {
+                    yield Optional.of(THROTTLED);
+                }
                 MetadataVersion version = input.version();
                 int id = topic.partitions().size();
                 for (PartitionRegistration partition : planned.partitions()) {

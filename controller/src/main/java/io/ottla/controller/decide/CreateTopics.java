@@ -18,7 +18,8 @@ import java.util.Optional;
  * @param topics with different names
  * @param validateOnly checks the request and writes nothing
  */
-public record CreateTopics(List<NewTopic> topics, boolean validateOnly) implements Command<List<CreateTopics.Outcome>> {
+public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
+        implements Mutation<List<CreateTopics.Outcome>> {
     /**
      * The highest number of partitions that one request may ask for. A request for more is refused as a whole, before
      * any of its topics is checked.
@@ -74,14 +75,14 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) implemen
 
     /** The reply holds the outcomes in the order of the topics. */
     @Override
-    public Decision<List<Outcome>> decide(DecisionInput input) {
+    public Decision<List<Outcome>> decide(DecisionInput input, Allowance allowance) {
         if (partitionsAskedFor(input) > PARTITIONS_MAX) {
             return Decision.reject(ErrorCode.POLICY_VIOLATION, "Excessively large number of partitions per request.");
         }
         List<VersionedRecord> records = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>();
         for (NewTopic topic : topics) {
-            outcomes.add(create(topic, input, records));
+            outcomes.add(create(topic, input, allowance, records));
         }
         return Decision.atomic(validateOnly ? List.of() : records, outcomes);
     }
@@ -100,7 +101,8 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) implemen
         return total;
     }
 
-    private static Outcome create(NewTopic topic, DecisionInput input, List<VersionedRecord> records) {
+    private static Outcome create(
+            NewTopic topic, DecisionInput input, Allowance allowance, List<VersionedRecord> records) {
         Optional<ApiError> badName = TopicNames.validateNew(topic.name(), input.image());
         if (badName.isPresent()) {
             return new Failed(topic.name(), badName.get());
@@ -123,6 +125,9 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) implemen
         return switch (TopicLayout.of(topic, input)) {
             case TopicLayout.Refused refused -> new Failed(topic.name(), refused.error());
             case TopicLayout.Planned planned -> {
+                if (!allowance.take(planned.partitions().size())) {
+                    yield new Failed(topic.name(), THROTTLED);
+                }
                 Uuid id = Ids.random(input.random());
                 records.addAll(planned.records(topic.name(), id, configs.records(), input));
                 yield new Created(

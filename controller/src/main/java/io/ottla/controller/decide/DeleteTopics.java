@@ -17,7 +17,7 @@ import java.util.Set;
  *
  * @param topics each name and each id at most once
  */
-public record DeleteTopics(List<Target> topics) implements Command<List<DeleteTopics.Outcome>> {
+public record DeleteTopics(List<Target> topics) implements Mutation<List<DeleteTopics.Outcome>> {
 
     /** A topic, given by name or by id. */
     public sealed interface Target {}
@@ -41,7 +41,7 @@ public record DeleteTopics(List<Target> topics) implements Command<List<DeleteTo
 
     /** The reply holds the outcomes in the order of the targets. */
     @Override
-    public Decision<List<Outcome>> decide(DecisionInput input) {
+    public Decision<List<Outcome>> decide(DecisionInput input, Allowance allowance) {
         List<VersionedRecord> records = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>();
         Set<Uuid> deleted = new HashSet<>();
@@ -59,6 +59,8 @@ public record DeleteTopics(List<Target> topics) implements Command<List<DeleteTo
                         Optional.of(new ApiError(
                                 ErrorCode.INVALID_REQUEST,
                                 "The provided topic name maps to an ID that was already supplied."))));
+            } else if (!allowance.take(topic.partitions().size())) {
+                outcomes.add(new Outcome(Optional.of(topic.name()), topic.id(), Optional.of(THROTTLED)));
             } else {
                 records.add(new VersionedRecord(new RemoveTopicRecord().topicId(topic.id()), 0));
                 outcomes.add(new Outcome(Optional.of(topic.name()), topic.id(), Optional.empty()));

@@ -58,7 +58,7 @@ final class Fetch {
 
     private final List<FetchWatch> watches = new ArrayList<>();
     /** The end of the wait for records, in {@link ShardTurn#steadyMs} of the home shard. */
-    private final long deadlineMs;
+    private long deadlineMs;
 
     /** The number of the current round, from 0 on. A round is one read and the wait after it. */
     private int round;
@@ -191,6 +191,9 @@ final class Fetch {
             bytes += partition.recordsSizeInBytes();
             partitionsFound += partition.recordsSizeInBytes() > 0 ? 1 : 0;
             urgent |= partition.exhausted();
+            if (partition.isWithheld()) {
+                deadlineMs = Math.min(deadlineMs, home.turn().steadyMs() + LeaderThrottle.RETRY_MS);
+            }
         }
         if (urgent || partitionsFound >= FetchBudget.PARTITIONS_MAX || bytes >= terms.minBytes()) {
             charge(FetchBudget.fit(fetched, terms.maxBytes()));
@@ -271,6 +274,10 @@ final class Fetch {
     }
 
     private void charge(List<FetchedRecords> fetched) {
+        if (terms.fromFollower()) {
+            fetched.replaceAll(
+                    partition -> terms.throttle().charge(partition, home.turn().nowMs()));
+        }
         long bytes = 0;
         for (FetchedRecords partition : fetched) {
             bytes += partition.recordsSizeInBytes();

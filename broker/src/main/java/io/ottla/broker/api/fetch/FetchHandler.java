@@ -59,6 +59,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
     private final ClusterViews views;
     private final int maxBytes;
     private final ClientQuotas quotas;
+    private final LeaderThrottle throttle;
     private final List<FetchSessionCache> sessions;
     /** True if consumers are sent to replicas in their own rack. */
     private final boolean isRackAware;
@@ -77,6 +78,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         this.partitions = partitions;
         this.views = views;
         this.quotas = quotas;
+        this.throttle = new LeaderThrottle(views);
         this.maxBytes = maxBytes;
         this.isRackAware = RackAwareSelector.CLASS_NAME.equals(
                 views.current().fileConfigs().get("replica.selector.class"));
@@ -106,7 +108,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         return Isolation.isLevel(request.isolationLevel()) ? ErrorCode.NONE : ErrorCode.UNKNOWN_SERVER_ERROR;
     }
 
-    /** Followers are never throttled, because producers with acks=all wait for them. */
+    /** Followers have no request quota, because producers with acks=all wait for them. */
     @Override
     public boolean isThrottled(RequestContext context, FetchRequest request) {
         return Math.max(request.replicaId(), request.replicaState().replicaId()) < 0
@@ -135,7 +137,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
     }
 
     /** Quotas and {@code fetch.max.bytes} do not apply to followers, since producers wait for them. */
-    private static FetchTerms termsOfFollower(RequestContext context, FetchRequest request, FollowerId follower) {
+    private FetchTerms termsOfFollower(RequestContext context, FetchRequest request, FollowerId follower) {
         return new FetchTerms(
                 follower,
                 null,
@@ -144,6 +146,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 request.minBytes(),
                 request.maxWaitMs(),
                 FetchQuota.NONE,
+                throttle,
                 context.access());
     }
 
@@ -160,6 +163,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 Math.min(request.minBytes(), responseBytesMax),
                 request.maxWaitMs(),
                 quotaOf(context, account),
+                throttle,
                 context.access());
     }
 

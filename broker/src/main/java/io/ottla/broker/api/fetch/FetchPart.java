@@ -16,7 +16,7 @@ record FetchPart(ShardFetch shard, FetchPartition asked, Gather.Part<FetchedReco
         implements PartitionReader {
     @Override
     public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
-        FetchedRecords fetched = shard.read(partition, asked, startOffset, maxBytes);
+        FetchedRecords fetched = shard.read(partition, asked, startOffset, maxBytes, turn.nowMs());
         if (fetched.recordsSizeInBytes() > 0 && partition.leadership().replicated()) {
             partition.log().coldReads().noteSent(shard.readerId(), startOffset, turn.steadyMs());
         }

@@ -15,6 +15,7 @@ import io.ottla.controller.access.ResourceKind;
  * @param minBytes how many bytes of records the client waits for
  * @param maxWaitMs the longest time that the client waits
  * @param quota the byte quota that the records are charged to
+ * @param throttle limits the records for followers
  * @param access the rights of the client
  */
 record FetchTerms(
@@ -25,6 +26,7 @@ record FetchTerms(
         int minBytes,
         int maxWaitMs,
         FetchQuota quota,
+        LeaderThrottle throttle,
         Access access) {
     boolean fromFollower() {
         return follower != null;

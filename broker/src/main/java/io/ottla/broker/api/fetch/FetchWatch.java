@@ -150,7 +150,8 @@ final class FetchWatch implements ProgressWaits.Waiter {
                     .guardedRead(
                             partition,
                             turn,
-                            () -> reader.read(partition, wanted, wanted.fetchOffset(), reader.wantedBytes(wanted)),
+                            () -> reader.read(
+                                    partition, wanted, wanted.fetchOffset(), reader.wantedBytes(wanted), turn.nowMs()),
                             error -> FetchedRecords.failed(wanted.target(), error));
             found.release();
             if (found.exhausted()) {

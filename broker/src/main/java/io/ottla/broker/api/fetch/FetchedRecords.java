@@ -27,7 +27,8 @@ record FetchedRecords(
         List<AbortedTransaction> aborted,
         Optional<EpochEndOffset> divergingEpoch,
         OptionalInt readReplica,
-        boolean exhausted)
+        boolean exhausted,
+        Throttling throttling)
         implements FetchedPartition {
 
     /** The offsets that the client gets with the records. */
@@ -37,17 +38,34 @@ record FetchedRecords(
 
     static FetchedRecords failed(FetchTarget target, ErrorCode error) {
         return new FetchedRecords(
-                target, error, Offsets.UNKNOWN, null, null, Optional.empty(), OptionalInt.empty(), true);
+                target,
+                error,
+                Offsets.UNKNOWN,
+                null,
+                null,
+                Optional.empty(),
+                OptionalInt.empty(),
+                true,
+                Throttling.NONE);
     }
 
     /** Sends the client to the replica {@code follower}. */
     static FetchedRecords elsewhere(FetchTarget target, Offsets offsets, OptionalInt follower) {
-        return new FetchedRecords(target, ErrorCode.NONE, offsets, null, null, Optional.empty(), follower, true);
+        return new FetchedRecords(
+                target, ErrorCode.NONE, offsets, null, null, Optional.empty(), follower, true, Throttling.NONE);
     }
 
     static FetchedRecords diverging(FetchTarget target, Offsets offsets, EpochEndOffset epoch) {
         return new FetchedRecords(
-                target, ErrorCode.NONE, offsets, null, null, Optional.of(epoch), OptionalInt.empty(), true);
+                target,
+                ErrorCode.NONE,
+                offsets,
+                null,
+                null,
+                Optional.of(epoch),
+                OptionalInt.empty(),
+                true,
+                Throttling.NONE);
     }
 
     /** Returns this result without its records, which are released. */
@@ -61,11 +79,37 @@ record FetchedRecords(
                 aborted == null ? null : List.of(),
                 divergingEpoch,
                 readReplica,
-                exhausted);
+                exhausted,
+                throttling);
+    }
+
+    /** Like {@link #withoutRecords}, for a follower that is throttled. */
+    FetchedRecords asWithheld() {
+        release();
+        return withheld(target, offsets, exhausted);
+    }
+
+    static FetchedRecords withheld(FetchTarget target, Offsets offsets, boolean exhausted) {
+        return new FetchedRecords(
+                target,
+                ErrorCode.NONE,
+                offsets,
+                null,
+                null,
+                Optional.empty(),
+                OptionalInt.empty(),
+                exhausted,
+                Throttling.WITHHELD);
+    }
+
+    @Override
+    public boolean isWithheld() {
+        return throttling == Throttling.WITHHELD;
     }
 
     FetchedRecords asExhausted() {
-        return new FetchedRecords(target, error, offsets, records, aborted, divergingEpoch, readReplica, true);
+        return new FetchedRecords(
+                target, error, offsets, records, aborted, divergingEpoch, readReplica, true, throttling);
     }
 
     @Override

@@ -16,7 +16,7 @@ import java.util.OptionalInt;
 /** Reads one partition for a fetch. Runs on the partition's shard. */
 record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms, ShardFetch.FollowerNews news) {
 
-    FetchedRecords read(long startOffset, int maxBytes, AtLeast atLeast) {
+    FetchedRecords read(long startOffset, int maxBytes, AtLeast atLeast, long nowMs) {
         Optional<FetchedRecords> other = insteadOfRecords();
         if (other.isPresent()) {
             return other.get();
@@ -31,6 +31,13 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
             slice.release();
             return FetchedRecords.failed(asked.target(), ErrorCode.KAFKA_STORAGE_ERROR);
         }
+        Throttling throttling = terms.fromFollower() && !slice.isEmpty()
+                ? terms.throttle().of(partition, terms.follower(), nowMs)
+                : Throttling.NONE;
+        if (throttling == Throttling.WITHHELD) {
+            slice.release();
+            return FetchedRecords.withheld(asked.target(), offsets, lacksHighWatermark(offsets));
+        }
         return new FetchedRecords(
                 asked.target(),
                 ErrorCode.NONE,
@@ -39,7 +46,8 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 aborted(slice),
                 Optional.empty(),
                 OptionalInt.empty(),
-                slice.isFollowed() || lacksHighWatermark(offsets));
+                slice.isFollowed() || lacksHighWatermark(offsets),
+                throttling);
     }
 
     /** True if the reader must wait for another replica where this one cannot tell how a transaction has ended. */
@@ -57,7 +65,15 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
         }
         List<AbortedTransaction> aborted = terms.isolation() == Isolation.LAST_STABLE ? List.of() : null;
         return new FetchedRecords(
-                asked.target(), ErrorCode.NONE, offsets(), null, aborted, Optional.empty(), OptionalInt.empty(), false);
+                asked.target(),
+                ErrorCode.NONE,
+                offsets(),
+                null,
+                aborted,
+                Optional.empty(),
+                OptionalInt.empty(),
+                false,
+                Throttling.NONE);
     }
 
     /**

@@ -39,16 +39,16 @@ final class ShardFetch {
     }
 
     /** @param maxBytes the result of {@link #wantedBytes}, or less, so that the read ends before damaged records */
-    FetchedRecords read(Partition partition, FetchPartition asked, long startOffset, int maxBytes) {
+    FetchedRecords read(Partition partition, FetchPartition asked, long startOffset, int maxBytes, long nowMs) {
         if (budget.hasEnoughPartitions()) {
             // A full response is sent at once. The next fetch begins with the partitions that were left out.
             return passOver(partition, asked).asExhausted();
         }
         int allowed = Math.min(maxBytes, budget.bytesLeft());
         FetchedRecords fetched =
-                new ReadPartition(partition, asked, terms, news).read(startOffset, allowed, budget.atLeast());
+                new ReadPartition(partition, asked, terms, news).read(startOffset, allowed, budget.atLeast(), nowMs);
         budget.spend(fetched.recordsSizeInBytes());
-        return maxBytes < wantedBytes(asked) ? fetched.asExhausted() : fetched;
+        return maxBytes < wantedBytes(asked) && !fetched.isWithheld() ? fetched.asExhausted() : fetched;
     }
 
     /**

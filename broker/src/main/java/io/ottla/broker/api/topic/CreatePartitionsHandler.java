@@ -1,12 +1,12 @@
 package io.ottla.broker.api.topic;
 
-import io.ottla.broker.api.ControllerAnswer;
 import io.ottla.broker.api.DuplicateNames;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
@@ -25,10 +25,15 @@ import java.util.Optional;
 
 /** CreatePartitions, versions 0 to 3: adds partitions to topics. */
 final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsRequest, CreatePartitionsResponse> {
-    private final Controller controller;
+    /** The first version whose clients know the error THROTTLING_QUOTA_EXCEEDED. */
+    private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 3;
 
-    CreatePartitionsHandler(Controller controller) {
+    private final Controller controller;
+    private final MutationQuotas quotas;
+
+    CreatePartitionsHandler(Controller controller, MutationQuotas quotas) {
         this.controller = controller;
+        this.quotas = quotas;
     }
 
     @Override
@@ -66,9 +71,12 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
                 .filter(topic -> !names.isRepeated(topic.name()))
                 .map(CreatePartitionsHandler::growth)
                 .toList();
-        controller.submit(
+        var metered = new MeteredMutation<>(
                 new CreatePartitions(wanted, request.validateOnly()),
-                new ControllerAnswer<>(
+                quotas.of(context, FIRST_VERSION_WITH_QUOTA_ERROR));
+        controller.submit(
+                metered,
+                metered.answer(
                         responder,
                         outcomes -> response(refused, outcomes),
                         error -> response(refused, allRefused(wanted, error))));

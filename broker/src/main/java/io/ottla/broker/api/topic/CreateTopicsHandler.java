@@ -1,12 +1,12 @@
 package io.ottla.broker.api.topic;
 
-import io.ottla.broker.api.ControllerAnswer;
 import io.ottla.broker.api.DuplicateNames;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
@@ -37,12 +37,17 @@ import java.util.function.Supplier;
  * Other brokers may learn of the topics later.
  */
 public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest, CreateTopicsResponse> {
+    /** The first version whose clients know the error THROTTLING_QUOTA_EXCEEDED. */
+    private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 6;
+
     private final Controller controller;
+    private final MutationQuotas quotas;
     private final Supplier<BrokerConfigs> configs;
 
     /** @param configs returns this broker's present configuration, which has the defaults for topics */
-    public CreateTopicsHandler(Controller controller, Supplier<BrokerConfigs> configs) {
+    public CreateTopicsHandler(Controller controller, MutationQuotas quotas, Supplier<BrokerConfigs> configs) {
         this.controller = controller;
+        this.quotas = quotas;
         this.configs = configs;
     }
 
@@ -112,9 +117,10 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
                 .forEach(name ->
                         refused.add(failed(name, new ApiError(ErrorCode.INVALID_REQUEST, "Duplicate topic name."))));
         CreateTopics command = new CreateTopics(wanted, request.validateOnly());
+        var metered = new MeteredMutation<>(command, quotas.of(context, FIRST_VERSION_WITH_QUOTA_ERROR));
         controller.submit(
-                command,
-                new ControllerAnswer<>(
+                metered,
+                metered.answer(
                         responder,
                         outcomes -> response(refused, outcomes),
                         error -> allRefused(refused, wanted, error)));

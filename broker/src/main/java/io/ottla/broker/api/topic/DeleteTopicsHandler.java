@@ -1,11 +1,11 @@
 package io.ottla.broker.api.topic;
 
-import io.ottla.broker.api.ControllerAnswer;
 import io.ottla.broker.api.DuplicateNames;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.controller.Controller;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
@@ -33,12 +33,17 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     /** The first version whose clients know the error TOPIC_DELETION_DISABLED. */
     private static final int FIRST_VERSION_WITH_DELETION_DISABLED = 3;
 
+    /** The first version whose clients know the error THROTTLING_QUOTA_EXCEEDED. */
+    private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 5;
+
     private final Controller controller;
+    private final MutationQuotas quotas;
     private final boolean deletionEnabled;
 
     /** @param deletionEnabled {@code delete.topic.enable} */
-    public DeleteTopicsHandler(Controller controller, boolean deletionEnabled) {
+    public DeleteTopicsHandler(Controller controller, MutationQuotas quotas, boolean deletionEnabled) {
         this.controller = controller;
+        this.quotas = quotas;
         this.deletionEnabled = deletionEnabled;
     }
 
@@ -70,9 +75,11 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
             return;
         }
         Targets targets = Targets.of(request);
+        var metered = new MeteredMutation<>(
+                new DeleteTopics(targets.valid()), quotas.of(context, FIRST_VERSION_WITH_QUOTA_ERROR));
         controller.submit(
-                new DeleteTopics(targets.valid()),
-                new ControllerAnswer<>(
+                metered,
+                metered.answer(
                         responder,
                         outcomes -> response(targets.refused(), outcomes),
                         error -> allFailed(request, error)));

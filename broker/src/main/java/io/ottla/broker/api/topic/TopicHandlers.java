@@ -1,6 +1,7 @@
 package io.ottla.broker.api.topic;
 
 import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.controller.Controller;
 import io.ottla.controller.configdef.BrokerConfigs;
 import java.util.List;
@@ -11,11 +12,12 @@ public final class TopicHandlers {
     private TopicHandlers() {}
 
     /** @param mayDelete the value of {@code delete.topic.enable} */
-    public static List<ApiHandler<?, ?>> of(Controller controller, Supplier<BrokerConfigs> configs, boolean mayDelete) {
+    public static List<ApiHandler<?, ?>> of(
+            Controller controller, MutationQuotas quotas, Supplier<BrokerConfigs> configs, boolean mayDelete) {
         return List.of(
-                new CreateTopicsHandler(controller, configs),
-                new DeleteTopicsHandler(controller, mayDelete),
-                new CreatePartitionsHandler(controller),
+                new CreateTopicsHandler(controller, quotas, configs),
+                new DeleteTopicsHandler(controller, quotas, mayDelete),
+                new CreatePartitionsHandler(controller, quotas),
                 new ElectLeadersHandler(controller),
                 new AlterPartitionReassignmentsHandler(controller),
                 new ListPartitionReassignmentsHandler(controller::image));

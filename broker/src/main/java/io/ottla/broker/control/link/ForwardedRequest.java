@@ -126,7 +126,7 @@ final class ForwardedRequest<Q extends ApiMessage, R extends ApiMessage> impleme
             responder.fail(e);
             return;
         }
-        responder.send(response);
+        responder.relay(response);
     }
 
     /** The cast is right, since each API has one type of response. */

@@ -190,7 +190,10 @@ final class FetchSession {
     void noteRead(List<? extends FetchedPartition> read, boolean isFirst) {
         for (FetchedPartition partition : read) {
             Tracked tracked = partitions.get(partition.target());
-            reads.read(partition.target(), tracked == null || isNews(tracked, partition), isFirst);
+            reads.read(
+                    partition.target(),
+                    tracked == null || partition.isWithheld() || isNews(tracked, partition),
+                    isFirst);
         }
     }
 
@@ -210,7 +213,10 @@ final class FetchSession {
             if (partition.recordsSizeInBytes() > 0) {
                 reads.moveToEnd(partition.target());
             }
-            reads.read(partition.target(), hasRecords || partition.failed() || partition.redirects(), isFirst);
+            reads.read(
+                    partition.target(),
+                    hasRecords || partition.isWithheld() || partition.failed() || partition.redirects(),
+                    isFirst);
         }
     }
 

@@ -14,4 +14,9 @@ public interface FetchedPartition {
 
     /** True if the client is told where its log diverges, or which replica it should read from. */
     boolean redirects();
+
+    /** True if a throttle has kept records back. They are due even if the partition stays unchanged. */
+    default boolean isWithheld() {
+        return false;
+    }
 }

@@ -110,6 +110,15 @@ public record ClusterView(
         return given == null ? Long.MAX_VALUE : Double.parseDouble(given);
     }
 
+    /** {@code leader.replication.throttled.rate}, which can only be set while the broker runs. */
+    public double feedBytesPerSecond() {
+        String key = "leader.replication.throttled.rate";
+        String given = image.configs()
+                .ofBroker(nodeId)
+                .getOrDefault(key, image.configs().ofCluster().get(key));
+        return given == null ? Long.MAX_VALUE : Double.parseDouble(given);
+    }
+
     /** True if {@code cordoned.log.dirs} bars a data folder from getting new replicas. */
     public boolean cordons(LogDir dir) {
         List<?> cordoned = (List<?>) brokerConfigs().get("cordoned.log.dirs");

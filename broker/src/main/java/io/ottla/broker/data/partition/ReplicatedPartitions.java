@@ -199,4 +199,10 @@ public final class ReplicatedPartitions {
     Map<Integer, Long> lags() {
         return lags;
     }
+
+    /** True if the follower is in sync, or the controller has been asked to add it. */
+    public static boolean countsAsInSync(Partition partition, FollowerId follower) {
+        Replication replication = partition.replication();
+        return replication != null && replication.counted().contains(follower.brokerId());
+    }
 }

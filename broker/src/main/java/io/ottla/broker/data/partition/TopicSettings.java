@@ -13,6 +13,7 @@ import io.ottla.wire.batch.BatchRules;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.batch.TimestampType;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A topic's configuration in the form that its partitions use. Immutable.
@@ -25,6 +26,7 @@ import java.util.Optional;
  *     replicas of such a topic offline. As a leader, it would take its first local record for the log's start. Kafka's
  *     brokers would adopt that start, and delete the older records from the remote storage
  * @param deliveryDelayMs {@code ottla.delivery.delay.ms}; 0 for a topic that delivers at once
+ * @param throttledLeaders {@code leader.replication.throttled.replicas}: each is {@code partition:broker} or {@code *}
  */
 public record TopicSettings(
         LogConfig log,
@@ -32,7 +34,8 @@ public record TopicSettings(
         int minInSyncReplicas,
         boolean acceptsLoss,
         boolean isTiered,
-        long deliveryDelayMs) {
+        long deliveryDelayMs,
+        Set<String> throttledLeaders) {
     /** The reason why a replica of a tiered topic is offline, and the remedy. For the broker's log. */
     public static final String WHY_TIERED_IS_OFFLINE = "its topic has remote.storage.enable=true, and Ottla has no"
             + " tiered storage. Reassign the partition to brokers of Kafka, or turn the setting off and then restart"
@@ -56,7 +59,8 @@ public record TopicSettings(
                 values.intValue("min.insync.replicas"),
                 values.booleanValue("unclean.leader.election.enable"),
                 values.booleanValue("remote.storage.enable"),
-                values.longValue(OttlaConfigKeys.DELIVERY_DELAY_MS));
+                values.longValue(OttlaConfigKeys.DELIVERY_DELAY_MS),
+                Set.copyOf(values.list("leader.replication.throttled.replicas")));
     }
 
     private static LogConfig log(ConfigValues values) {

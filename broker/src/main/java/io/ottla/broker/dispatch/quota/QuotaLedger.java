@@ -43,13 +43,7 @@ final class QuotaLedger {
      * must wait, in milliseconds.
      */
     long chargeIfWithin(Kind kind, Limit limit, double amount, long nowMs) {
-        WindowedRate rate = rateOf(kind, limit.holder(), nowMs);
-        rate.note(amount, nowMs);
-        long excessMs = rate.excessMs(limit.perSecond(), nowMs);
-        if (excessMs > 0) {
-            rate.note(-amount, nowMs);
-        }
-        return excessMs;
+        return rateOf(kind, limit.holder(), nowMs).noteIfWithin(amount, limit.perSecond(), nowMs);
     }
 
     /** The number of rates in memory. Only for tests. */

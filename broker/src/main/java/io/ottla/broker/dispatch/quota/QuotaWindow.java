@@ -18,7 +18,7 @@ public record QuotaWindow(int samples, long sampleMs) {
     }
 
     /** Usage that is older than this does not count. */
-    long totalMs() {
+    public long totalMs() {
         return samples * sampleMs;
     }
 

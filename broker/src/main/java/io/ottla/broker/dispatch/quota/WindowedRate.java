@@ -2,7 +2,7 @@ package io.ottla.broker.dispatch.quota;
 
 /**
  * Measures how much of a quota was used per second lately, in the same way as Kafka. The used amounts are added up in
- * samples. After the end of a sample, the next use begins a new sample. Owned by a {@link QuotaLedger}.
+ * samples. After the end of a sample, the next use begins a new sample. For one thread at a time.
  *
  * <pre>
  *   samples    ├──full──┼──full──┼─ … ─┼──full──┼─current─┤ now
@@ -14,7 +14,7 @@ package io.ottla.broker.dispatch.quota;
  * <p>A sample counts as a whole until its last use is older than the window. So a sample that began before the window
  * can still count. The measured time can then include one more sample than {@code quota.window.num}.
  */
-final class WindowedRate {
+public final class WindowedRate {
     private static final double MS_PER_SECOND = 1000;
 
     private final QuotaWindow window;
@@ -24,7 +24,7 @@ final class WindowedRate {
     private int current;
     private int size;
 
-    WindowedRate(QuotaWindow window) {
+    public WindowedRate(QuotaWindow window) {
         this.window = window;
         this.amounts = new double[window.samples() + 1];
         this.begunMs = new long[window.samples() + 1];
@@ -45,8 +45,18 @@ final class WindowedRate {
         notedMs[current] = nowMs;
     }
 
+    /** Records a use and returns 0, unless it exceeds the limit. Then returns the {@link #excessMs} that it would cause. */
+    public long noteIfWithin(double amount, double limit, long nowMs) {
+        note(amount, nowMs);
+        long excessMs = excessMs(limit, nowMs);
+        if (excessMs > 0) {
+            note(-amount, nowMs);
+        }
+        return excessMs;
+    }
+
     /** True if no recorded use counts any more. */
-    boolean isIdle(long nowMs) {
+    public boolean isIdle(long nowMs) {
         return size == 0 || nowMs - notedMs[current] >= window.totalMs();
     }
 

@@ -3,6 +3,7 @@ package io.ottla.broker.node.machine;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.RequestQuota;
+import io.ottla.broker.net.AddressQuota;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.peer.PeerLoop;
@@ -20,6 +21,9 @@ public interface Server extends AutoCloseable {
 
     /** Sets the handlers of all requests. Called before {@link #accept}. */
     void serve(HandlerTable handlers, Authorizer authorizer, RequestQuota quota);
+
+    /** Limits how often each address may connect. */
+    void enforce(AddressQuota quota);
 
     /** Begins to accept connections. */
     void accept();

@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.Dispatcher;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.net.AddressQuota;
 import io.ottla.broker.net.Answer;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.Exchange;
@@ -81,6 +82,11 @@ final class SocketServer implements Server, RequestHandler {
     @Override
     public void refuseRequests(Optional<String> reason) {
         handler = reason.isEmpty() ? dispatcher : exchange -> exchange.answer(new Answer.Close(reason.get()));
+    }
+
+    @Override
+    public void enforce(AddressQuota quota) {
+        server.enforce(quota);
     }
 
     @Override

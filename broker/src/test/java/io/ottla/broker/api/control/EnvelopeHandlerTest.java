@@ -13,6 +13,7 @@ import io.ottla.broker.dispatch.ElementCost;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -180,8 +181,8 @@ class EnvelopeHandlerTest {
 
     /** Handles CreateTopics, and keeps the context of each request. */
     private final class NotingHandler implements ApiHandler<CreateTopicsRequest, CreateTopicsResponse> {
-        private final CreateTopicsHandler topics =
-                new CreateTopicsHandler(controller, () -> BrokerConfigs.of(Map.of()));
+        private final CreateTopicsHandler topics = new CreateTopicsHandler(
+                controller, new MutationQuotas(BrokerConfigs.of(Map.of())), () -> BrokerConfigs.of(Map.of()));
 
         @Override
         public ApiKey key() {

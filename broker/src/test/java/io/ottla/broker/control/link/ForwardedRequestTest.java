@@ -6,6 +6,7 @@ import io.ottla.broker.api.DecidingController;
 import io.ottla.broker.api.topic.DeleteTopicsHandler;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.dispatch.Calls;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.security.acl.GivenRights;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -48,7 +49,11 @@ class ForwardedRequestTest {
                         .toList())
                 .timeoutMs(1_000);
         return new ForwardedRequest<>(
-                null, new DeleteTopicsHandler(controller, true), Calls.context(VERSION, rights), request, answer);
+                null,
+                new DeleteTopicsHandler(controller, new MutationQuotas(BrokerConfigs.of(Map.of())), true),
+                Calls.context(VERSION, rights),
+                request,
+                answer);
     }
 
     /**

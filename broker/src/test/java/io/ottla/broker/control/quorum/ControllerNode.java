@@ -16,6 +16,7 @@ import io.ottla.broker.control.link.ControllerLink;
 import io.ottla.broker.control.link.ControllerRegistrar;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.DispatchServer;
+import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
@@ -118,7 +119,8 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     private ApiHandler<?, ?> createTopics() {
-        return new CreateTopicsHandler(controller, () -> BrokerConfigs.of(Map.of()));
+        return new CreateTopicsHandler(
+                controller, new MutationQuotas(BrokerConfigs.of(Map.of())), () -> BrokerConfigs.of(Map.of()));
     }
 
     private List<ApiHandler<?, ?>> forNodes(InboundRequests inbound) {

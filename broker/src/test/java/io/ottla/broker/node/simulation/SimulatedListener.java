@@ -8,6 +8,7 @@ import io.ottla.broker.dispatch.PermittedCall;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.net.AddressQuota;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.ListenAddress;
@@ -108,6 +109,11 @@ final class SimulatedListener implements Server {
     @Override
     public void accept() {
         port.accept(this);
+    }
+
+    @Override
+    public void enforce(AddressQuota quota) {
+        // The simulation sets no quotas.
     }
 
     @Override

@@ -1,0 +1,13 @@
+package io.ottla.broker.api.fetch;
+
+/** How the {@link LeaderThrottle} treats the records that a fetch has read from one partition. */
+enum Throttling {
+    /** The throttle does not apply. */
+    NONE,
+    /** The follower is in sync. The records count, and are always sent. */
+    COUNTED,
+    /** The records count, and are sent only within the rate. */
+    LIMITED,
+    /** The records were left out, so the next fetch must read the partition again. */
+    WITHHELD
+}

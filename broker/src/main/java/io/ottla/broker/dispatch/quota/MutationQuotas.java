@@ -1,0 +1,90 @@
+package io.ottla.broker.dispatch.quota;
+
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.decide.Mutation;
+import io.ottla.controller.image.ClientQuotaKey;
+import io.ottla.controller.image.ClientQuotasImage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Enforces {@code controller_mutation_rate} (KIP-599). All listeners of a node share one instance, so that forwarded
+ * requests and direct ones use the same credit. Its state is owned by the controller's thread.
+ */
+public final class MutationQuotas {
+    private final long windowMs;
+    private final Map<Holder, Credit> credits = new HashMap<>();
+    private ClientQuotasImage image = ClientQuotasImage.EMPTY;
+    private Limits limits = Limits.of(image, ClientQuotaKey.CONTROLLER_MUTATION_RATE);
+    private long sweptMs;
+
+    /** @param fullAtMs from this time on, the bucket is like a new one */
+    private record Credit(TokenBucket bucket, long fullAtMs) {}
+
+    public MutationQuotas(BrokerConfigs configs) {
+        this.windowMs = (Integer) configs.get("controller.quota.window.num")
+                * TimeUnit.SECONDS.toMillis((Integer) configs.get("controller.quota.window.size.seconds"));
+    }
+
+    /**
+     * Makes the meter for a request. Called on any thread.
+     *
+     * @param firstVersionWithError requests of earlier versions are carried out even over the quota
+     */
+    public Meter of(RequestContext client, int firstVersionWithError) {
+        return new Meter(client, client.apiVersion() >= firstVersionWithError);
+    }
+
+    private Optional<Limit> limitOf(RequestContext client, ClientQuotasImage quotas) {
+        if (!quotas.equals(image)) {
+            image = quotas;
+            limits = Limits.of(quotas, ClientQuotaKey.CONTROLLER_MUTATION_RATE);
+        }
+        return limits.of(client.principal().name(), client.clientId());
+    }
+
+    private TokenBucket bucketOf(Limit limit, long nowMs) {
+        if (Math.abs(nowMs - sweptMs) >= windowMs) {
+            sweptMs = nowMs;
+            credits.values().removeIf(credit -> credit.fullAtMs() <= nowMs);
+        }
+        Credit credit = credits.get(limit.holder());
+        return (credit == null ? TokenBucket.FULL : credit.bucket()).refilled(limit.perSecond(), windowMs, nowMs);
+    }
+
+    /** Charges the topics of one request. */
+    public final class Meter {
+        private final RequestContext client;
+        private final boolean refuses;
+        private int throttleTimeMs;
+
+        private Meter(RequestContext client, boolean refuses) {
+            this.client = client;
+            this.refuses = refuses;
+        }
+
+        public Mutation.Allowance allowance(ClientQuotasImage quotas, long nowMs) {
+            Optional<Limit> limit = limitOf(client, quotas);
+            return partitions -> limit.isEmpty() || take(limit.get(), partitions, nowMs);
+        }
+
+        public int throttleTimeMs() {
+            return throttleTimeMs;
+        }
+
+        private boolean take(Limit limit, int partitions, long nowMs) {
+            TokenBucket before = bucketOf(limit, nowMs);
+            boolean isRefused = refuses && before.isOverdrawn();
+            TokenBucket after = isRefused ? before : before.minus(partitions);
+            int debtMs = after.debtMs(limit.perSecond());
+            credits.put(limit.holder(), new Credit(after, nowMs + debtMs + windowMs));
+            if (isRefused || !refuses) {
+                throttleTimeMs = debtMs;
+            }
+            return !isRefused;
+        }
+    }
+}
