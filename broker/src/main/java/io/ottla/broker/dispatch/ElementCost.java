@@ -30,7 +30,7 @@ public final class ElementCost {
             Map.entry(ApiKey.SHARE_GROUP_DESCRIBE, Map.of("groupIds", 2_000)),
             Map.entry(ApiKey.INITIALIZE_SHARE_GROUP_STATE, Map.of("partitions", 2_500)),
             Map.entry(ApiKey.READ_SHARE_GROUP_STATE, Map.of("partitions", 2_500)),
-            Map.entry(ApiKey.WRITE_SHARE_GROUP_STATE, Map.of("partitions", 2_500)),
+            Map.entry(ApiKey.WRITE_SHARE_GROUP_STATE, Map.of("partitions", 3_000)),
             Map.entry(ApiKey.DELETE_SHARE_GROUP_STATE, Map.of("partitions", 2_500)),
             Map.entry(ApiKey.READ_SHARE_GROUP_STATE_SUMMARY, Map.of("partitions", 2_500)),
             Map.entry(ApiKey.ALTER_REPLICA_LOG_DIRS, Map.of("partitions", 3_000))));
