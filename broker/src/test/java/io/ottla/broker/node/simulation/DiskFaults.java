@@ -1,7 +1,6 @@
 package io.ottla.broker.node.simulation;
 
 import io.ottla.wire.batch.RecordBatch;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -87,18 +86,17 @@ final class DiskFaults {
                 .toList();
         if (!files.isEmpty()) {
             Path file = cluster.anyOf(files);
-            if (file.endsWith("ottla-ledger") ? !hasHadHoles(host) : !isIdOfDeletedTopic(host, file)) {
+            if (file.endsWith("ottla-ledger") ? !hasHadHoles(host) : !isIdOfReplaceableTopic(file)) {
                 delete(host, file);
             }
         }
     }
 
-    /** Deleting that file is the operator's way to give a log to a new topic of the same name. */
-    private boolean isIdOfDeletedTopic(SimulatedHost host, Path file) {
-        String text = new String(host.files().copyOf(file), StandardCharsets.US_ASCII);
+    /** Deleting a log's id is the operator's way to give the log to a new topic of the same name, as storms create. */
+    private boolean isIdOfReplaceableTopic(Path file) {
         return file.endsWith("partition.metadata")
-                && cluster.metadata().partitions().stream()
-                        .noneMatch(id -> text.contains(id.topicId().toString()));
+                && cluster.plan().pace() == Pace.HURRIED
+                && file.getParent().getFileName().toString().startsWith(ClusterClients.PLAIN);
     }
 
     /** Deleting the ledger is the operator's way to make a node forget damage. Only the ledger knows of a hole. */
@@ -129,7 +127,8 @@ final class DiskFaults {
                 RecordBatch batch = cluster.anyOf(batches);
                 int bit = random.nextInt(Byte.SIZE * (random.nextBoolean() ? BEFORE_CRC_BYTES : batch.sizeInBytes()));
                 if (givesPossibleEpoch(records, batch, bit)
-                        || (bit < Long.SIZE && hasGap(host.files().batches(segment)))) {
+                        || (bit < Byte.SIZE * BEFORE_CRC_BYTES
+                                && hasFlippedHeader(host.files().batches(segment)))) {
                     return;
                 }
                 records.spoil(host);
@@ -152,10 +151,12 @@ final class DiskFaults {
                 && epoch <= cluster.metadata().of(records.id).leaderEpoch() + 1;
     }
 
-    /** True if an offset has flipped already. Two such offsets in a row look like the gaps of a compaction. */
-    private static boolean hasGap(List<RecordBatch> batches) {
+    /** True if an offset or an epoch has flipped already. Two of them in a row can confirm each other. */
+    private static boolean hasFlippedHeader(List<RecordBatch> batches) {
         return IntStream.range(1, batches.size())
-                .anyMatch(i -> batches.get(i).baseOffset() != batches.get(i - 1).nextOffset());
+                .anyMatch(i -> batches.get(i).baseOffset() != batches.get(i - 1).nextOffset()
+                        || batches.get(i).partitionLeaderEpoch()
+                                < batches.get(i - 1).partitionLeaderEpoch());
     }
 
     /** The number of other voters that have all committed metadata. */
