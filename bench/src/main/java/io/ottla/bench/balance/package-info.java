@@ -1,0 +1,2 @@
+/** Measures the planner of {@code ottla balance}. */
+package io.ottla.bench.balance;

@@ -1,0 +1,125 @@
+package io.ottla.controller.balance;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Plans moves. No plan lowers a partition's number of replicas or its spread over racks, or copies more to a broker
+ * than it has room for. The same layout gives the same plan.
+ */
+public final class Planner {
+    private final List<BrokerDraft> brokers;
+    private final List<PartitionDraft> partitions = new ArrayList<>();
+
+    private Planner(Layout layout) {
+        var racks = layout.brokers().stream().map(Layout.Broker::rack).toList();
+        Map<Integer, BrokerDraft> byId = new TreeMap<>();
+        layout.brokers()
+                .forEach(broker -> byId.put(broker.id(), new BrokerDraft(broker, racks.indexOf(broker.rack()))));
+        brokers = List.copyOf(byId.values());
+        List<Layout.Partition> mixed = new ArrayList<>(layout.partitions());
+        // Mixes the topics, so that neighbouring partitions are a fair sample of all.
+        mixed.sort(Comparator.comparingInt(each -> Integer.reverse(each.name().hashCode())));
+        for (Layout.Partition partition : mixed) {
+            PartitionDraft draft = new PartitionDraft(partition);
+            partition.replicas().forEach(id -> draft.add(byId.get(id)));
+            partitions.add(draft);
+        }
+    }
+
+    /** Evens out replicas, bytes and preferred leaders, as far as racks and room allow. */
+    public static List<Move> balance(Layout layout) {
+        Planner planner = new Planner(layout);
+        new ReplicaSpread(planner.brokers).even();
+        return planner.finish(planner.partitions);
+    }
+
+    /**
+     * Moves all replicas of a broker, and no others.
+     *
+     * @throws BalanceException when the broker is unknown, or a replica has no other place
+     */
+    public static List<Move> drain(Layout layout, int brokerId) {
+        Planner planner = new Planner(layout);
+        BrokerDraft drained = planner.brokers.stream()
+                .filter(broker -> broker.id() == brokerId)
+                .findAny()
+                .orElseThrow(() -> new BalanceException(
+                        "broker " + brokerId + " is not running and has no replicas; the brokers are "
+                                + planner.brokers.stream().map(BrokerDraft::id).toList()));
+        List<PartitionDraft> led = drained.partitions()
+                .filter(each -> each.leader().equals(drained))
+                .toList();
+        for (PartitionDraft partition : largestFirst(drained.partitions())) {
+            List<BrokerDraft> takers = planner
+                    .takers(partition, partition.replicas().size())
+                    .stream()
+                    .filter(taker -> partition.keepsSpread(drained, taker))
+                    .toList();
+            if (takers.isEmpty()) {
+                throw new BalanceException(
+                        partition.name() + " would be spread less well over the racks; first add a broker to rack "
+                                + drained.rack().orElseThrow());
+            }
+            partition.move(drained, best(partition, takers));
+        }
+        return planner.finish(led);
+    }
+
+    /**
+     * Adds replicas to the partitions of these topics that have fewer than {@code replicas}, and moves no others.
+     *
+     * @throws BalanceException when a replica has no place
+     */
+    public static List<Move> raise(Layout layout, Set<String> topics, int replicas) {
+        Planner planner = new Planner(layout);
+        List<PartitionDraft> raised = largestFirst(planner.partitions.stream()
+                .filter(each -> topics.contains(each.topic()) && each.replicas().size() < replicas));
+        for (PartitionDraft partition : raised) {
+            while (partition.replicas().size() < replicas) {
+                partition.add(best(partition, planner.takers(partition, replicas)));
+            }
+        }
+        return planner.finish(raised);
+    }
+
+    private static List<PartitionDraft> largestFirst(Stream<PartitionDraft> partitions) {
+        return partitions
+                .sorted(Comparator.comparingLong(PartitionDraft::bytes).reversed())
+                .toList();
+    }
+
+    private List<BrokerDraft> takers(PartitionDraft partition, int replicas) {
+        List<BrokerDraft> takers = brokers.stream()
+                .filter(broker -> broker.isOpen() && !partition.replicas().contains(broker))
+                .toList();
+        if (takers.isEmpty()) {
+            throw new BalanceException("too few brokers: " + partition.name() + " needs " + replicas
+                    + " that run and are not cordoned; add a broker first");
+        }
+        return takers;
+    }
+
+    private static BrokerDraft best(PartitionDraft partition, List<BrokerDraft> takers) {
+        return takers.stream()
+                .filter(taker -> taker.hasRoomFor(partition))
+                .min(Comparator.comparingInt(partition::replicasInRackOf)
+                        .thenComparingInt(BrokerDraft::replicas)
+                        .thenComparingLong(BrokerDraft::bytes))
+                .orElseThrow(() -> new BalanceException("no broker that may take " + partition.name()
+                        + " has room for its " + partition.bytes() + " bytes; free some disk space, or add a broker"));
+    }
+
+    private List<Move> finish(List<PartitionDraft> mayChangeLeader) {
+        new LeaderSpread(brokers, partitions, mayChangeLeader).even();
+        return partitions.stream()
+                .flatMap(partition -> partition.change().stream())
+                .sorted(Comparator.comparing(Move::partition))
+                .toList();
+    }
+}

@@ -1,0 +1,108 @@
+package io.ottla.controller.balance;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.ToLongFunction;
+
+/** Evens out the brokers' numbers of replicas by moves, and then their bytes by swaps. */
+final class ReplicaSpread {
+    /** Swaps begin at a wider gap than they end, so that growing logs do not call for new ones at once. */
+    private static final double GAP_SHARE_TO_BEGIN = 0.2;
+
+    private static final double GAP_SHARE_TO_END = 0.1;
+    /** The gap between small brokers is measured against this size. */
+    private static final long BROKER_BYTES_MIN = 5_000_000_000L;
+
+    private static final long SWAP_GAIN_BYTES_MIN = 100_000_000;
+
+    private final List<BrokerDraft> brokers;
+
+    ReplicaSpread(List<BrokerDraft> brokers) {
+        this.brokers = brokers;
+    }
+
+    void even() {
+        boolean hasChanged;
+        do {
+            hasChanged = pass(BrokerDraft::replicas, ReplicaSpread::move) || evenBytes();
+        } while (hasChanged);
+    }
+
+    private boolean evenBytes() {
+        boolean hasBegun = pass(BrokerDraft::bytes, (from, to) -> swap(from, to, GAP_SHARE_TO_BEGIN));
+        if (hasBegun) {
+            pass(BrokerDraft::bytes, (from, to) -> swap(from, to, GAP_SHARE_TO_END));
+        }
+        return hasBegun;
+    }
+
+    /** Lets the fullest broker give to the emptiest, until each pair has failed once. Returns true after any change. */
+    private boolean pass(ToLongFunction<BrokerDraft> load, BiPredicate<BrokerDraft, BrokerDraft> give) {
+        Comparator<BrokerDraft> byLoad = Comparator.comparingLong(load);
+        Map<BrokerDraft, List<BrokerDraft>> takers = new LinkedHashMap<>();
+        brokers.forEach(broker -> takers.put(broker, new ArrayList<>(brokers)));
+        boolean hasChanged = false;
+        while (!takers.isEmpty()) {
+            BrokerDraft from = Collections.max(takers.keySet(), byLoad);
+            BrokerDraft to = Collections.min(takers.get(from), byLoad);
+            if (byLoad.compare(from, to) == 0) {
+                takers.remove(from);
+            } else if (give.test(from, to)) {
+                hasChanged = true;
+            } else {
+                takers.get(from).remove(to);
+            }
+        }
+        return hasChanged;
+    }
+
+    /** Prefers a replica that moves anyway, then a topic that the taker lacks, then a size that evens out the bytes. */
+    private static boolean move(BrokerDraft from, BrokerDraft to) {
+        int gap = from.replicas() - to.replicas();
+        if (gap < 2) {
+            return false;
+        }
+        long idealBytes = (from.bytes() - to.bytes()) / gap;
+        Optional<PartitionDraft> best = from.candidates(each -> each.mayMove(from, to))
+                .min(Comparator.comparing((PartitionDraft each) -> each.wasOn(from) && !each.wasOn(to))
+                        .thenComparingInt(
+                                each -> Math.max(-2, to.replicasOf(each.topic()) - from.replicasOf(each.topic())))
+                        .thenComparingLong(each -> Math.abs(each.bytes() - idealBytes)));
+        best.ifPresent(partition -> partition.move(from, to));
+        return best.isPresent();
+    }
+
+    /** Exchanges a large replica for the taker's smallest. */
+    private static boolean swap(BrokerDraft from, BrokerDraft to, double gapShare) {
+        long gap = from.bytes() - to.bytes();
+        if (gap <= gapShare * Math.max(from.bytes(), BROKER_BYTES_MIN)) {
+            return false;
+        }
+        Optional<PartitionDraft> small = smallestMovable(to, from);
+        if (small.isEmpty()) {
+            return false;
+        }
+        ToLongFunction<PartitionDraft> gapAfter =
+                each -> Math.abs(gap - 2 * (each.bytes() - small.get().bytes()));
+        Optional<PartitionDraft> large = from.candidates(
+                        each -> gapAfter.applyAsLong(each) <= gap - SWAP_GAIN_BYTES_MIN && each.mayMove(from, to))
+                .min(Comparator.comparingLong(gapAfter));
+        large.ifPresent(partition -> {
+            partition.move(from, to);
+            small.get().move(/* from= */ to, /* to= */ from);
+        });
+        return large.isPresent();
+    }
+
+    private static Optional<PartitionDraft> smallestMovable(BrokerDraft giver, BrokerDraft taker) {
+        return giver.partitions()
+                .filter(each -> each.mayMove(giver, taker))
+                .min(Comparator.comparingLong(PartitionDraft::bytes));
+    }
+}

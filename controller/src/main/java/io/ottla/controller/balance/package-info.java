@@ -1,0 +1,9 @@
+/**
+ * Plans moves of replicas. Pure arithmetic, which knows neither the protocol nor the cluster's image.
+ *
+ * <pre>
+ *   Layout ──► Planner ──► moves ──► Steps
+ *                 │ ReplicaSpread and LeaderSpread change a draft: BrokerDraft, PartitionDraft
+ * </pre>
+ */
+package io.ottla.controller.balance;
