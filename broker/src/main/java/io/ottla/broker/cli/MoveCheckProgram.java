@@ -2,8 +2,6 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.move.ClusterSurvey;
 import io.ottla.broker.cli.move.MoveReport;
-import io.ottla.broker.config.ClientSecurity;
-import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.SettingsException;
@@ -11,7 +9,6 @@ import io.ottla.broker.config.TrialStart;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,9 +17,7 @@ import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla move-check}: tells if Ottla can take the place of a running cluster of Kafka. */
 public final class MoveCheckProgram {
-    private static final String SERVERS = "--bootstrap-server";
     private static final String CONFIG = "--config";
-    private static final String COMMAND_CONFIG = "--command-config";
 
     private final PrintStream out;
     private final PrintStream err;
@@ -42,18 +37,8 @@ public final class MoveCheckProgram {
         check.usageMessage()
                 .description("Asks a running cluster of Kafka, and tells if Ottla can take its place. Changes nothing.")
                 .footer("%nExit codes: 0 no obstacle, 1 obstacles, 2 the check could not be made.");
-        check.addOption(CommandLineModel.option(SERVERS, "HOST:PORT", "Brokers of the cluster, separated by commas.")
-                .required(true)
-                .type(List.class)
-                .auxiliaryTypes(Endpoint.class)
-                .splitRegex(",")
-                .converters(text -> CommandLineModel.endpoint(text.strip().replaceFirst("^\\w+://", "")))
-                .build());
+        ClientCommand.addOptions(check);
         check.addOption(CommandLineModel.option(CONFIG, "FILE", "The server.properties of the node on this machine.")
-                .type(Path.class)
-                .build());
-        check.addOption(CommandLineModel.option(
-                        COMMAND_CONFIG, "FILE", "A client's settings for TLS and the login, as for Kafka's tools.")
                 .type(Path.class)
                 .build());
         check.addOption(CommandLineModel.helpOption());
@@ -81,13 +66,10 @@ public final class MoveCheckProgram {
     private int check(ParseResult parsed) throws IOException {
         Optional<TrialStart> file =
                 CommandLineModel.value(parsed, CONFIG, Path.class).map(MoveCheckProgram::tryFile);
-        ClientSecurity security = CommandLineModel.value(parsed, COMMAND_CONFIG, Path.class)
-                .map(ClientSecurity::read)
-                .orElse(ClientSecurity.NONE);
-        MoveReport report = new MoveReport(
-                new ClusterSurvey(security).of(parsed.matchedOption(SERVERS).getValue()));
+        MoveReport report =
+                new MoveReport(new ClusterSurvey(ClientCommand.security(parsed)).of(ClientCommand.servers(parsed)));
         file.ifPresent(report::addFile);
-        report.lines().forEach(line -> out.println(printable(line)));
+        report.lines().forEach(line -> out.println(ClientCommand.printable(line)));
         return report.hasObstacles() ? ExitCode.FAILED : ExitCode.OK;
     }
 
@@ -100,12 +82,7 @@ public final class MoveCheckProgram {
     }
 
     private int fail(String message) {
-        err.println("ottla: " + printable(message));
+        err.println("ottla: " + ClientCommand.printable(message));
         return ExitCode.WRONG_USE;
-    }
-
-    /** Keeps the cluster's texts from controlling the terminal. */
-    private static String printable(String line) {
-        return line.replaceAll("\\p{Cc}", "?");
     }
 }

@@ -1,17 +1,13 @@
 package io.ottla.broker.cli.move;
 
+import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Endpoint;
-import io.ottla.broker.net.tls.HttpsSockets;
-import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.peer.client.BrokerConnection;
-import io.ottla.broker.security.sasl.ClientLogin;
-import io.ottla.broker.security.sasl.SaslClient.LoginException;
 import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.DescribeConfigsRequest;
@@ -22,31 +18,20 @@ import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 
 /** Asks each broker of a running cluster. It sends only ApiVersions, Metadata and DescribeConfigs. */
 public final class ClusterSurvey {
-    private static final int ANSWER_TIMEOUT_MS = 30_000;
     private static final int TOPICS_A_REQUEST = 500;
 
-    private final ClientSecurity security;
+    private final Connector connector;
 
     public ClusterSurvey(ClientSecurity security) {
-        this.security = security;
-    }
-
-    private interface Question<R> {
-        R ask(BrokerConnection broker) throws IOException;
+        this.connector = new Connector(security);
     }
 
     private record Overview(
@@ -54,7 +39,7 @@ public final class ClusterSurvey {
 
     /** @throws IOException when a part of the facts is missing; the message is for the user */
     public ClusterFacts of(List<Endpoint> bootstrapServers) throws IOException {
-        Overview overview = askAny(bootstrapServers, broker -> {
+        Overview overview = connector.askAny(bootstrapServers, broker -> {
             if (broker.offered(ApiKey.METADATA).isEmpty()) {
                 throw new IOException("this is a controller's port, and the check needs a broker's");
             }
@@ -66,46 +51,11 @@ public final class ClusterSurvey {
         for (var node : overview.metadata().brokers()) {
             brokers.put(
                     node.nodeId(),
-                    askAny(List.of(new Endpoint(node.host(), node.port())), broker -> describe(broker, node.nodeId())));
+                    connector.askAny(
+                            List.of(new Endpoint(node.host(), node.port())),
+                            broker -> describe(broker, node.nodeId())));
         }
         return new ClusterFacts(overview.levels(), List.copyOf(brokers.values()), overview.topics());
-    }
-
-    private <R> R askAny(List<Endpoint> addresses, Question<R> question) throws IOException {
-        List<String> problems = new ArrayList<>();
-        for (Endpoint address : addresses) {
-            try (BrokerConnection broker = connect(address)) {
-                return question.ask(broker);
-            } catch (UnknownHostException e) {
-                problems.add(address + ": the host is unknown");
-            } catch (IOException | LoginException | MalformedMessage e) {
-                problems.add(address + ": " + e.getMessage());
-            }
-        }
-        throw new IOException("cannot ask " + String.join("; ", problems)
-                + ". Check the address, and the TLS and the login in --command-config");
-    }
-
-    private BrokerConnection connect(Endpoint address) throws IOException, LoginException {
-        Optional<ClientLogin> login = security.login().map(own -> own.at(address.host()));
-        if (login.isPresent()) {
-            login.get().prepare();
-        }
-        return BrokerConnection.to(
-                new InetSocketAddress(address.host(), address.port()),
-                socket -> security.tls().isEmpty()
-                        ? socket
-                        : encrypt(socket, address, security.tls().get()),
-                login,
-                ANSWER_TIMEOUT_MS);
-    }
-
-    private static Socket encrypt(Socket plain, Endpoint address, TlsSettings tls) throws IOException {
-        SSLSocket socket = (SSLSocket) new HttpsSockets(tls).createSocket(plain, address.host(), address.port(), true);
-        SSLParameters parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm(tls.endpointIdentification());
-        socket.setSSLParameters(parameters);
-        return socket;
     }
 
     private static SortedMap<String, Short> levels(BrokerConnection broker) throws IOException {

@@ -1,0 +1,45 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.config.ClientSecurity;
+import io.ottla.broker.config.Endpoint;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** The common parts of the commands that ask a running cluster. */
+final class ClientCommand {
+    private static final String SERVERS = "--bootstrap-server";
+    private static final String COMMAND_CONFIG = "--command-config";
+
+    private ClientCommand() {}
+
+    static void addOptions(CommandSpec command) {
+        command.addOption(CommandLineModel.option(SERVERS, "HOST:PORT", "Brokers of the cluster, separated by commas.")
+                .required(true)
+                .type(List.class)
+                .auxiliaryTypes(Endpoint.class)
+                .splitRegex(",")
+                .converters(text -> CommandLineModel.endpoint(text.strip().replaceFirst("^\\w+://", "")))
+                .build());
+        command.addOption(CommandLineModel.option(
+                        COMMAND_CONFIG, "FILE", "A client's settings for TLS and the login, as for Kafka's tools.")
+                .type(Path.class)
+                .build());
+    }
+
+    static List<Endpoint> servers(ParseResult parsed) {
+        return parsed.matchedOption(SERVERS).getValue();
+    }
+
+    static ClientSecurity security(ParseResult parsed) {
+        return CommandLineModel.value(parsed, COMMAND_CONFIG, Path.class)
+                .map(ClientSecurity::read)
+                .orElse(ClientSecurity.NONE);
+    }
+
+    /** Keeps the cluster's texts from controlling the terminal. */
+    static String printable(String line) {
+        return line.replaceAll("\\p{Cc}", "?");
+    }
+}

@@ -1,0 +1,113 @@
+package io.ottla.broker.cli.balance;
+
+import io.ottla.controller.balance.BalanceException;
+import io.ottla.controller.balance.Layout;
+import io.ottla.controller.balance.Move;
+import io.ottla.controller.balance.Planner;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Plans the moves to a goal, and shows or makes them. */
+public final class Balancer {
+    private final ClusterAdmin cluster;
+    private final Consumer<String> out;
+
+    public Balancer(ClusterAdmin cluster, Consumer<String> out) {
+        this.cluster = cluster;
+        this.out = out;
+    }
+
+    /** Changes nothing. */
+    public void show(Goal goal) throws IOException {
+        Snapshot now = Snapshot.of(cluster);
+        if (!now.moving().isEmpty()) {
+            PlanReport.lines(now, now.moving()).forEach(out);
+            out.accept("These moves are under way. With --apply, the command waits for them, and plans the rest.");
+        } else if (!plan(goal, now).isEmpty()) {
+            out.accept("Nothing was changed. Add --apply to make these moves.");
+        }
+    }
+
+    /** Waits for the moves that are under way, and then plans and makes the rest. */
+    public void apply(Goal goal, Optional<Long> bytesPerSecond) throws IOException, InterruptedException {
+        Snapshot now = Snapshot.of(cluster);
+        Mover mover = new Mover(cluster, Throttle.takeOver(cluster, now.topics(), bytesPerSecond), out);
+        while (!now.moving().isEmpty()) {
+            out.accept("Going on with the moves that are under way: "
+                    + now.moving().size() + ".");
+            mover.resume(now.moving());
+            now = Snapshot.of(cluster);
+        }
+        mover.removeThrottle();
+        List<Move> moves = plan(goal, now);
+        mover.make(moves);
+        if (goal instanceof Goal.Drain drain) {
+            confirmEmpty(drain.brokerId());
+        } else if (!moves.isEmpty()) {
+            out.accept("Done.");
+        }
+    }
+
+    private List<Move> plan(Goal goal, Snapshot now) {
+        List<Move> moves = switch (goal) {
+            case Goal.Even even -> even(now);
+            case Goal.Drain drain -> Planner.drain(now.layout(), drain.brokerId());
+            case Goal.Raise raise ->
+                Planner.raise(now.layout(), chosen(raise.topics(), now.topics()), raise.replicas());
+        };
+        for (Move move : moves) {
+            if (now.states().get(move.partition()).leaderId() < 0) {
+                throw new BalanceException(
+                        move.partition() + " has no leader to copy from; first start its brokers " + move.from());
+            }
+        }
+        PlanReport.lines(now, moves).forEach(out);
+        return moves;
+    }
+
+    private static List<Move> even(Snapshot now) {
+        if (!now.absent().isEmpty()) {
+            throw new BalanceException("the brokers " + now.absent()
+                    + " have replicas and are not running; start them, or empty them by 'ottla drain'");
+        }
+        Map<TopicPartition, Move> moves = new TreeMap<>();
+        Planner.balance(now.layout()).forEach(move -> moves.put(move.partition(), move));
+        for (Layout.Partition each : now.layout().partitions()) {
+            if (Snapshot.awaitsElection(now.states().get(each.name()))) {
+                moves.putIfAbsent(each.name(), new Move(each.name(), each.replicas(), each.replicas(), each.bytes()));
+            }
+        }
+        return List.copyOf(moves.values());
+    }
+
+    private static Set<String> chosen(List<String> named, Set<String> all) {
+        for (String topic : named) {
+            if (!all.contains(topic)) {
+                throw new BalanceException("there is no topic '" + topic + "'; 'ottla topics --list' shows the names");
+            }
+        }
+        return named.isEmpty() ? all : Set.copyOf(named);
+    }
+
+    private void confirmEmpty(int brokerId) throws IOException {
+        Map<TopicPartition, MetadataResponsePartition> states = cluster.partitions();
+        if (states.values().stream().anyMatch(state -> state.replicaNodes().contains(brokerId))) {
+            throw new BalanceException("broker " + brokerId + " got new partitions meanwhile; run the command again");
+        }
+        // Metadata hides the topics that the user may not describe, but the folders show them.
+        if (cluster.running().containsKey(brokerId)
+                && !states.keySet().containsAll(cluster.disks(brokerId).sizes().keySet())) {
+            throw new BalanceException(
+                    "broker " + brokerId
+                            + " still has logs of topics that the cluster does not list; run the command as a user who may describe all topics");
+        }
+        out.accept("Broker " + brokerId + " has no replicas. Stop it before new topics are placed on it.");
+    }
+}

@@ -1,0 +1,307 @@
+package io.ottla.broker.cli.balance;
+
+import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.peer.PeerCall;
+import io.ottla.controller.balance.BalanceException;
+import io.ottla.controller.balance.Layout;
+import io.ottla.controller.balance.Move;
+import io.ottla.controller.configdef.ConfigSource;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.Message;
+import io.ottla.wire.message.AlterPartitionReassignmentsRequest;
+import io.ottla.wire.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
+import io.ottla.wire.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
+import io.ottla.wire.message.AlterPartitionReassignmentsResponse;
+import io.ottla.wire.message.DescribeConfigsRequest;
+import io.ottla.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
+import io.ottla.wire.message.DescribeConfigsResponse;
+import io.ottla.wire.message.DescribeLogDirsRequest;
+import io.ottla.wire.message.DescribeLogDirsResponse;
+import io.ottla.wire.message.ElectLeadersRequest;
+import io.ottla.wire.message.ElectLeadersResponse;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.ottla.wire.message.IncrementalAlterConfigsResponse;
+import io.ottla.wire.message.ListPartitionReassignmentsRequest;
+import io.ottla.wire.message.ListPartitionReassignmentsResponse;
+import io.ottla.wire.message.MetadataRequest;
+import io.ottla.wire.message.MetadataRequest.MetadataRequestTopic;
+import io.ottla.wire.message.MetadataResponse;
+import io.ottla.wire.message.MetadataResponse.MetadataResponseBroker;
+import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * The requests that balancing needs. Each may be repeated after an {@link IOException}. A lasting refusal is a
+ * {@link BalanceException}.
+ */
+public final class ClusterAdmin {
+    private static final int TIMEOUT_MS = 20_000;
+    private static final int RESOURCES_A_REQUEST = 500;
+    private static final byte SET = 0;
+    private static final byte DELETE = 1;
+    /** A topic may be deleted at any time, and the metadata shows the outcome of an election. */
+    private static final Set<ErrorCode> HARMLESS = Set.of(
+            ErrorCode.NONE,
+            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+            ErrorCode.ELECTION_NOT_NEEDED,
+            ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE);
+
+    private final Connector connector;
+    private final Set<Endpoint> addresses;
+    private final long keepFreePercent;
+    private final Map<Integer, MetadataResponseBroker> running = new TreeMap<>();
+
+    /** @param roomBytes as in {@link Layout.Broker} */
+    record Disks(long roomBytes, Map<TopicPartition, Long> sizes) {}
+
+    public ClusterAdmin(Connector connector, List<Endpoint> bootstrapServers, long keepFreePercent) {
+        this.connector = connector;
+        this.addresses = new LinkedHashSet<>(bootstrapServers);
+        this.keepFreePercent = keepFreePercent;
+    }
+
+    /** The brokers that ran when partitions were last asked for. */
+    Map<Integer, MetadataResponseBroker> running() {
+        return Collections.unmodifiableMap(running);
+    }
+
+    Map<TopicPartition, MetadataResponsePartition> partitions() throws IOException {
+        return learn(new MetadataRequest().topics(null));
+    }
+
+    /** Returns the partitions of the moves' topics. */
+    Map<TopicPartition, MetadataResponsePartition> partitions(List<Move> moves) throws IOException {
+        return learn(new MetadataRequest()
+                .topics(byTopic(moves).keySet().stream()
+                        .map(name -> new MetadataRequestTopic().name(name))
+                        .toList()));
+    }
+
+    private Map<TopicPartition, MetadataResponsePartition> learn(MetadataRequest request) throws IOException {
+        MetadataResponse answer =
+                ask(addresses, ApiKey.METADATA, request.allowAutoTopicCreation(false), MetadataResponse::read);
+        running.clear();
+        for (var broker : answer.brokers()) {
+            running.put(broker.nodeId(), broker);
+            addresses.addAll(addressOf(broker.nodeId()));
+        }
+        Map<TopicPartition, MetadataResponsePartition> partitions = new TreeMap<>();
+        for (var topic : answer.topics()) {
+            check("describe " + topic.name(), topic.errorCode(), null);
+            topic.partitions()
+                    .forEach(each -> partitions.put(new TopicPartition(topic.name(), each.partitionIndex()), each));
+        }
+        return partitions;
+    }
+
+    /** The broker chooses the folder of a new replica, so its room is that of its fullest folder. */
+    Disks disks(int brokerId) throws IOException {
+        var answer = ask(
+                addressOf(brokerId),
+                ApiKey.DESCRIBE_LOG_DIRS,
+                new DescribeLogDirsRequest().topics(null),
+                DescribeLogDirsResponse::read);
+        check("describe the folders of broker " + brokerId, answer.errorCode(), null);
+        Map<TopicPartition, Long> sizes = new HashMap<>();
+        for (var folder : answer.results()) {
+            for (var topic : folder.topics()) {
+                topic.partitions()
+                        .forEach(each -> sizes.merge(
+                                new TopicPartition(topic.name(), each.partitionIndex()),
+                                each.partitionSize(),
+                                Math::max));
+            }
+        }
+        long roomBytes = answer.results().stream()
+                .filter(folder -> folder.errorCode() == ErrorCode.NONE.code() && !folder.isCordoned())
+                .mapToLong(folder -> Math.max(0, folder.usableBytes() - folder.totalBytes() / 100 * keepFreePercent))
+                .min()
+                .orElse(Layout.Broker.CLOSED);
+        return new Disks(roomBytes, sizes);
+    }
+
+    /** Returns the reassignments in progress, with the sizes that {@code bytes} gives. */
+    List<Move> moving(ToLongFunction<TopicPartition> bytes) throws IOException {
+        var request =
+                new ListPartitionReassignmentsRequest().timeoutMs(TIMEOUT_MS).topics(null);
+        var answer =
+                ask(addresses, ApiKey.LIST_PARTITION_REASSIGNMENTS, request, ListPartitionReassignmentsResponse::read);
+        check("list the moves", answer.errorCode(), answer.errorMessage());
+        List<Move> moves = new ArrayList<>();
+        for (var topic : answer.topics()) {
+            for (var each : topic.partitions()) {
+                TopicPartition name = new TopicPartition(topic.name(), each.partitionIndex());
+                moves.add(new Move(
+                        name,
+                        without(each.replicas(), each.addingReplicas()),
+                        without(each.replicas(), each.removingReplicas()),
+                        bytes.applyAsLong(name)));
+            }
+        }
+        return moves;
+    }
+
+    private static List<Integer> without(List<Integer> all, List<Integer> some) {
+        return all.stream().filter(id -> !some.contains(id)).toList();
+    }
+
+    void begin(List<Move> moves) throws IOException {
+        List<ReassignableTopic> topics = new ArrayList<>();
+        byTopic(moves)
+                .forEach((name, own) -> topics.add(new ReassignableTopic()
+                        .name(name)
+                        .partitions(own.stream()
+                                .map(move -> new ReassignablePartition()
+                                        .partitionIndex(move.partition().partition())
+                                        .replicas(move.to()))
+                                .toList())));
+        var request =
+                new AlterPartitionReassignmentsRequest().timeoutMs(TIMEOUT_MS).topics(topics);
+        var answer = ask(
+                addresses, ApiKey.ALTER_PARTITION_REASSIGNMENTS, request, AlterPartitionReassignmentsResponse::read);
+        check("move partitions", answer.errorCode(), answer.errorMessage());
+        for (var topic : answer.responses()) {
+            for (var each : topic.partitions()) {
+                check("move " + topic.name() + "-" + each.partitionIndex(), each.errorCode(), each.errorMessage());
+            }
+        }
+    }
+
+    void electPreferred(List<Move> moves) throws IOException {
+        List<ElectLeadersRequest.TopicPartitions> topics = new ArrayList<>();
+        byTopic(moves)
+                .forEach((name, own) -> topics.add(new ElectLeadersRequest.TopicPartitions()
+                        .topic(name)
+                        .partitions(own.stream()
+                                .map(move -> move.partition().partition())
+                                .toList())));
+        var request = new ElectLeadersRequest().timeoutMs(TIMEOUT_MS).topicPartitions(topics);
+        var answer = ask(addresses, ApiKey.ELECT_LEADERS, request, ElectLeadersResponse::read);
+        check("elect leaders", answer.errorCode(), null);
+        for (var topic : answer.replicaElectionResults()) {
+            for (var each : topic.partitionResult()) {
+                check("elect a leader of " + topic.topic(), each.errorCode(), each.errorMessage());
+            }
+        }
+    }
+
+    /**
+     * Returns the values of the keys that are set for the resources themselves. A hidden value is "?".
+     *
+     * @param resources topics, or a single broker
+     */
+    Map<ConfigResource, List<String>> ownValues(List<ConfigResource> resources, List<String> keys) throws IOException {
+        Map<ConfigResource, List<String>> values = new TreeMap<>();
+        for (int from = 0; from < resources.size(); from += RESOURCES_A_REQUEST) {
+            var request = new DescribeConfigsRequest()
+                    .resources(resources.stream()
+                            .skip(from)
+                            .limit(RESOURCES_A_REQUEST)
+                            .map(each -> new DescribeConfigsResource()
+                                    .resourceType(each.type().id())
+                                    .resourceName(each.name())
+                                    .configurationKeys(keys))
+                            .toList());
+            var answer = ask(
+                    addressesFor(resources.getFirst()),
+                    ApiKey.DESCRIBE_CONFIGS,
+                    request,
+                    DescribeConfigsResponse::read);
+            for (var result : answer.results()) {
+                var resource = new ConfigResource(ConfigResource.Type.of(result.resourceType()), result.resourceName());
+                check("read the settings of " + label(resource), result.errorCode(), result.errorMessage());
+                result.configs().stream()
+                        .filter(each -> each.configSource() == ConfigSource.TOPIC.id()
+                                || each.configSource() == ConfigSource.DYNAMIC_BROKER.id())
+                        .map(each -> each.value() == null ? "?" : each.value())
+                        .filter(value -> !value.isEmpty())
+                        .forEach(value -> values.computeIfAbsent(resource, unused -> new ArrayList<>())
+                                .add(value));
+            }
+        }
+        return values;
+    }
+
+    /** Gives all keys the same value, or deletes them if it is empty. */
+    void configure(ConfigResource resource, List<String> keys, Optional<String> value) throws IOException {
+        List<AlterableConfig> changes = keys.stream()
+                .map(key -> new AlterableConfig()
+                        .name(key)
+                        .configOperation(value.isPresent() ? SET : DELETE)
+                        .value(value.orElse(null)))
+                .toList();
+        var request = new IncrementalAlterConfigsRequest()
+                .resources(List.of(new AlterConfigsResource()
+                        .resourceType(resource.type().id())
+                        .resourceName(resource.name())
+                        .configs(changes)));
+        var answer = ask(
+                addressesFor(resource),
+                ApiKey.INCREMENTAL_ALTER_CONFIGS,
+                request,
+                IncrementalAlterConfigsResponse::read);
+        for (var result : answer.responses()) {
+            check("change the settings of " + label(resource), result.errorCode(), result.errorMessage());
+        }
+    }
+
+    static String label(ConfigResource resource) {
+        return resource.type().name().toLowerCase(Locale.ROOT) + " " + resource.name();
+    }
+
+    static Map<String, List<Move>> byTopic(List<Move> moves) {
+        return moves.stream()
+                .collect(Collectors.groupingBy(move -> move.partition().topic(), TreeMap::new, Collectors.toList()));
+    }
+
+    private Collection<Endpoint> addressesFor(ConfigResource resource) throws IOException {
+        return resource.type() == ConfigResource.Type.BROKER ? addressOf(Integer.parseInt(resource.name())) : addresses;
+    }
+
+    private List<Endpoint> addressOf(int brokerId) throws IOException {
+        MetadataResponseBroker broker = running.get(brokerId);
+        if (broker == null) {
+            throw new IOException("broker " + brokerId + " is not running; start it");
+        }
+        return List.of(new Endpoint(broker.host(), broker.port()));
+    }
+
+    private <R> R ask(Collection<Endpoint> anyOf, ApiKey api, Message request, PeerCall.ResponseReader<R> body)
+            throws IOException {
+        return connector.askAny(List.copyOf(anyOf), broker -> broker.ask(api, request, body));
+    }
+
+    private static void check(String action, short code, String detail) throws IOException {
+        ErrorCode error = ErrorCode.forCode(code);
+        if (HARMLESS.contains(error)) {
+            return;
+        }
+        String message = "cannot " + action + ": " + (detail == null || detail.isEmpty() ? error.text() : detail);
+        if (error.isRetriable()) {
+            throw new IOException(message);
+        }
+        boolean lacksRight =
+                error == ErrorCode.CLUSTER_AUTHORIZATION_FAILED || error == ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+        throw new BalanceException(
+                lacksRight ? "no right to " + action + "; name an administrator in --command-config" : message);
+    }
+}

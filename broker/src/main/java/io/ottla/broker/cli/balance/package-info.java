@@ -1,0 +1,10 @@
+/**
+ * Balances and drains brokers through the admin protocol. All state is in the cluster, so a command can go on after a
+ * kill, even from another machine.
+ *
+ * <pre>
+ *   Balancer: Snapshot ──► Goal ──► moves ──► PlanReport
+ *                                     └─────► Mover, with Throttle and Progress ──► ClusterAdmin
+ * </pre>
+ */
+package io.ottla.broker.cli.balance;

@@ -1,0 +1,77 @@
+package io.ottla.broker.cli.connect;
+
+import io.ottla.broker.config.ClientSecurity;
+import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.net.tls.HttpsSockets;
+import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.peer.client.BrokerConnection;
+import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.SaslClient.LoginException;
+import io.ottla.wire.io.MalformedMessage;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/** Asks brokers, with a new connection for each question. */
+public final class Connector {
+    private static final int ANSWER_TIMEOUT_MS = 30_000;
+
+    private final ClientSecurity security;
+
+    public Connector(ClientSecurity security) {
+        this.security = security;
+    }
+
+    /** One or more requests to the same broker. */
+    public interface Question<R> {
+        R ask(BrokerConnection broker) throws IOException;
+    }
+
+    /**
+     * Returns the answer of the first broker that gives one.
+     *
+     * @throws IOException when none does; the message is for the user
+     */
+    public <R> R askAny(List<Endpoint> addresses, Question<R> question) throws IOException {
+        List<String> problems = new ArrayList<>();
+        for (Endpoint address : addresses) {
+            try (BrokerConnection broker = connect(address)) {
+                return question.ask(broker);
+            } catch (UnknownHostException e) {
+                problems.add(address + ": the host is unknown");
+            } catch (IOException | LoginException | MalformedMessage e) {
+                problems.add(address + ": " + e.getMessage());
+            }
+        }
+        throw new IOException("cannot ask " + String.join("; ", problems)
+                + ". Check the address, and the TLS and the login in --command-config");
+    }
+
+    private BrokerConnection connect(Endpoint address) throws IOException, LoginException {
+        Optional<ClientLogin> login = security.login().map(own -> own.at(address.host()));
+        if (login.isPresent()) {
+            login.get().prepare();
+        }
+        return BrokerConnection.to(
+                new InetSocketAddress(address.host(), address.port()),
+                socket -> security.tls().isEmpty()
+                        ? socket
+                        : encrypt(socket, address, security.tls().get()),
+                login,
+                ANSWER_TIMEOUT_MS);
+    }
+
+    private static Socket encrypt(Socket plain, Endpoint address, TlsSettings tls) throws IOException {
+        SSLSocket socket = (SSLSocket) new HttpsSockets(tls).createSocket(plain, address.host(), address.port(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm(tls.endpointIdentification());
+        socket.setSSLParameters(parameters);
+        return socket;
+    }
+}
