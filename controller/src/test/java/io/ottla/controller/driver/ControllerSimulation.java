@@ -187,11 +187,17 @@ final class ControllerSimulation {
 
     private boolean haveCaughtUpExcept(int id) throws IOException {
         for (SimulatedController node : nodes) {
-            if (node.id() != id && node.disk().exists(SimulatedFolders.METADATA.catchingUp())) {
+            if (node.id() != id && mayAbstain(node)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** A first leader that crashes before its first record starts as an empty voter again. */
+    private static boolean mayAbstain(SimulatedController node) throws IOException {
+        return node.disk().exists(SimulatedFolders.METADATA.catchingUp())
+                || (!node.isUp() && !node.disk().exists(SimulatedFolders.METADATA.highWatermark()));
     }
 
     /** Keeps {@link #step} from giving a voter another address or directory id. */
