@@ -229,8 +229,9 @@ final class Quorum {
                 && applied.offset() + 1 >= leaderCommitted.offset();
     }
 
+    /** The broker of this node follows without fetching. */
     boolean isFollowedBy(int nodeId, long nowMs) {
-        return core.isFollowedBy(nodeId, clock.at(nowMs));
+        return nodeId == core.self().id() || core.isFollowedBy(nodeId, clock.at(nowMs));
     }
 
     /** The silence of the leader before this node. Called once in each epoch that this node leads. */
