@@ -39,8 +39,8 @@ public final class ElementCost {
     private static final int REFUSED_BYTES = 500;
 
     /** The APIs whose refusals take more than that. */
-    private static final Set<ApiKey> COSTLY_REFUSALS =
-            Set.of(ApiKey.WRITE_TXN_MARKERS, ApiKey.ELECT_LEADERS, ApiKey.ALTER_CLIENT_QUOTAS);
+    private static final Set<ApiKey> COSTLY_REFUSALS = Set.of(
+            ApiKey.WRITE_TXN_MARKERS, ApiKey.ELECT_LEADERS, ApiKey.ALTER_CLIENT_QUOTAS, ApiKey.WRITE_SHARE_GROUP_STATE);
 
     private ElementCost() {}
 
