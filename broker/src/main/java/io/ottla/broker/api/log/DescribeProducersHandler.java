@@ -3,11 +3,13 @@ package io.ottla.broker.api.log;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.traffic.ClientTraffic;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.access.Operation;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.producer.ProducerView;
@@ -28,13 +30,18 @@ import java.util.Optional;
  * DescribeProducers, version 0 (KIP-664): lists the producers that a partition remembers, to find transactions that
  * never end. Each replica of a partition answers, since {@code kafka-transactions find-hanging} asks one broker about
  * all of its replicas.
+ *
+ * <p>With a tagged field of Ottla's own, a request asks for the {@link ClientTraffic} instead. It must name a single
+ * partition, which bounds the size of the answer.
  */
 public final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequest, DescribeProducersResponse> {
     private static final long NO_TRANSACTION = -1;
 
+    private final Partitions partitions;
     private final PartitionQuery<TopicPartition, PartitionResponse> query;
 
     public DescribeProducersHandler(Partitions partitions) {
+        this.partitions = partitions;
         this.query = new PartitionQuery<>(
                 partitions,
                 name -> name,
@@ -54,6 +61,12 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
                     .currentTxnStartOffset(producer.transactionFirstOffset().orElse(NO_TRANSACTION)));
         }
         return new PartitionResponse().activeProducers(producers);
+    }
+
+    private PartitionResponse watchClients(Partition partition, TopicPartition name, ShardTurn turn) {
+        Optional<ClientTraffic> traffic = partitions.tableOf(name).clients().watch(name, turn);
+        return new PartitionResponse()
+                .unknownTaggedFields(traffic.map(ClientTraffic::toFields).orElse(List.of()));
     }
 
     private static PartitionResponse failed(ErrorCode error) {
@@ -85,7 +98,12 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
         for (TopicRequest topic : request.topics()) {
             topic.partitionIndexes().forEach(partition -> items.add(new TopicPartition(topic.name(), partition)));
         }
-        query.start(items, answers -> responder.send(response(request, answers)), responder::fail);
+        boolean wantsClients =
+                items.size() == 1 && request.unknownTaggedFields().equals(ClientTraffic.WANTED);
+        PartitionQuery<TopicPartition, PartitionResponse> asked = wantsClients
+                ? new PartitionQuery<>(partitions, name -> name, this::watchClients, DescribeProducersHandler::failed)
+                : query;
+        asked.start(items, answers -> responder.send(response(request, answers)), responder::fail);
     }
 
     private static DescribeProducersResponse response(

@@ -137,6 +137,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                     for (int i = 0; i < part.size(); i++) {
                         int item = part.place(i);
                         BatchReply reply = new BatchReply(part, item, turn, wait);
+                        countClient(table, batches.get(item), context);
                         append(table, batches.get(item), request.acks(), turn, reply);
                     }
                 },
@@ -152,6 +153,12 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                         },
                         place -> AppendReply.refused(ErrorCode.UNKNOWN_SERVER_ERROR),
                         responder::fail));
+    }
+
+    private static void countClient(PartitionTable table, IncomingBatch batch, RequestContext context) {
+        if (table.countsClientsOf(batch.partition()) && batch.admission() instanceof Admission.Admitted admitted) {
+            table.clients().count(batch.partition(), context, admitted.batch());
+        }
     }
 
     /** True if the request may have to wait for followers. A cluster with a single broker has none. */

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.broker.data.traffic.ClientCounts;
 import io.ottla.broker.data.wait.EarlyRequests;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
@@ -57,6 +58,9 @@ public final class PartitionTable {
     private final PartitionLifecycle lifecycle = new TableLifecycle(this, hosted);
     /** Null until a topic has a delay. */
     private DelayedPartitions delayed;
+
+    /** Null until a user asks for the clients of a partition. */
+    private ClientCounts clients;
 
     private boolean burstEndDue;
     private boolean closing;
@@ -132,6 +136,18 @@ public final class PartitionTable {
     /** The requests that came before this broker knew that it leads their partition. */
     public EarlyRequests early() {
         return early;
+    }
+
+    public ClientCounts clients() {
+        if (clients == null) {
+            clients = new ClientCounts();
+        }
+        return clients;
+    }
+
+    /** True while a user asks who writes to this partition. */
+    public boolean countsClientsOf(TopicPartition name) {
+        return clients != null && clients.isWatched(name);
     }
 
     /** The partition, or null when it is missing, offline or not open yet. */
