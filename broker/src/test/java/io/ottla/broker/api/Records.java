@@ -65,7 +65,8 @@ public final class Records {
         return values;
     }
 
-    private static ByteBuffer content(io.ottla.wire.io.Records records) {
+    /** The bytes of the records. Releases the records. */
+    public static ByteBuffer content(io.ottla.wire.io.Records records) {
         if (records instanceof BufferRecords memory) {
             return memory.buffer();
         }

@@ -74,6 +74,14 @@ final class RecordFrame {
         return valueSize >= 0;
     }
 
+    int keySize() {
+        return keySize;
+    }
+
+    int valueSize() {
+        return valueSize;
+    }
+
     /** The key as a slice, or null. */
     ByteBuffer key() {
         return slice(keyAt, keySize);

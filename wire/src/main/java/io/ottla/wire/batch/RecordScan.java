@@ -94,6 +94,16 @@ public final class RecordScan implements TimedRecords {
         return frame.key();
     }
 
+    /** The size of the key in bytes, even if it was too large to keep; negative if the record has none. */
+    public int keySize() {
+        return frame.keySize();
+    }
+
+    /** The size of the value in bytes; negative if the record has none. */
+    public int valueSize() {
+        return frame.valueSize();
+    }
+
     public boolean hasValue() {
         return frame.hasValue();
     }

@@ -53,7 +53,7 @@ public final class Connector {
                 + ". Check the address, and the TLS and the login in --command-config");
     }
 
-    private BrokerConnection connect(Endpoint address) throws IOException, LoginException {
+    BrokerConnection connect(Endpoint address) throws IOException, LoginException {
         Optional<ClientLogin> login = security.login().map(own -> own.at(address.host()));
         if (login.isPresent()) {
             login.get().prepare();

@@ -1,0 +1,112 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.cli.connect.KeptConnections;
+import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.observe.hot.HotFinder;
+import io.ottla.broker.observe.hot.HotReport;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.MetadataRequest;
+import io.ottla.wire.message.MetadataResponse;
+import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** The command {@code ottla hot}: names the hot partitions, with their keys and clients. */
+public final class HotProgram {
+    private static final String TOPIC = "--topic";
+
+    private final PrintStream out;
+    private final PrintStream err;
+
+    HotProgram(PrintStream out, PrintStream err) {
+        this.out = out;
+        this.err = err;
+    }
+
+    public static void main(String[] args) throws InterruptedException {
+        StandardOutputLogging.use();
+        System.exit(new HotProgram(System.out, System.err).run(args));
+    }
+
+    private static CommandSpec spec() {
+        CommandSpec hot = CommandSpec.create();
+        hot.usageMessage()
+                .description(
+                        "Names the hot partitions, their keys and clients, and what helps.",
+                        "Takes about 5 s, and changes nothing. On Kafka, it names no clients.")
+                .footer("%nExit codes: 0 success, 1 refused or failed, 2 wrong option or setting.");
+        ClientCommand.addOptions(hot);
+        hot.addOption(CommandLineModel.option(TOPIC, "NAME", "Looks only at this topic.")
+                        .type(String.class)
+                        .build())
+                .addOption(CommandLineModel.helpOption());
+        return CommandSpec.create().name("ottla").addSubcommand("hot", hot);
+    }
+
+    /** Returns the exit code. */
+    int run(String... args) throws InterruptedException {
+        try {
+            ParseResult parsed = new CommandLine(spec()).parseArgs(args).subcommand();
+            if (parsed.isUsageHelpRequested()) {
+                out.print(parsed.commandSpec().commandLine().getUsageMessage());
+                return ExitCode.OK;
+            }
+            return print(find(parsed));
+        } catch (ParameterException e) {
+            return fail(ExitCode.WRONG_USE, CommandLineModel.reason(e) + "; see 'ottla hot --help'");
+        } catch (SettingsException e) {
+            return fail(ExitCode.WRONG_USE, e.getMessage());
+        } catch (IOException e) {
+            return fail(ExitCode.FAILED, e.getMessage());
+        }
+    }
+
+    private static HotReport find(ParseResult parsed) throws IOException, InterruptedException {
+        Optional<String> topic = CommandLineModel.value(parsed, TOPIC, String.class);
+        MetadataRequest request = new MetadataRequest()
+                .allowAutoTopicCreation(false)
+                .topics(topic.map(name -> List.of(new MetadataRequest.MetadataRequestTopic().name(name)))
+                        .orElse(null));
+        Connector connector = new Connector(ClientCommand.security(parsed));
+        MetadataResponse cluster = connector.askAny(
+                ClientCommand.servers(parsed), broker -> broker.ask(ApiKey.METADATA, request, MetadataResponse::read));
+        try (KeptConnections brokers = new KeptConnections(connector, cluster)) {
+            HotFinder finder = new HotFinder(brokers);
+            return topic.isPresent() ? finder.inTopic(onlyTopic(cluster)) : finder.inCluster(cluster);
+        }
+    }
+
+    private static MetadataResponseTopic onlyTopic(MetadataResponse cluster) throws IOException {
+        MetadataResponseTopic topic = cluster.topics().getFirst();
+        if (topic.errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
+            throw new IOException("you may not see the topic '" + topic.name() + "'; ask for the right Read on it");
+        }
+        if (topic.partitions().isEmpty()) {
+            throw new IOException("there is no topic '" + topic.name() + "'; 'ottla topics --list' shows the topics");
+        }
+        return topic;
+    }
+
+    private int print(HotReport report) {
+        if (report.topics().isEmpty() && !report.notes().isEmpty()) {
+            return fail(
+                    ExitCode.FAILED,
+                    "found no traffic, but could not ask all partitions. " + String.join(" ", report.notes()));
+        }
+        HotText.lines(report).forEach(line -> out.println(ClientCommand.printable(line)));
+        return ExitCode.OK;
+    }
+
+    private int fail(int exitCode, String message) {
+        err.println("ottla: " + ClientCommand.printable(message));
+        return exitCode;
+    }
+}

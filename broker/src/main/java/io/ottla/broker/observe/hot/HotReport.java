@@ -1,0 +1,51 @@
+package io.ottla.broker.observe.hot;
+
+import java.util.List;
+
+/**
+ * The busiest topics and partitions. It holds keys, so it is only for the user who asked, and never for a log. Keys and
+ * names have no control characters, but may look like markup.
+ *
+ * @param topics those with a hot partition first, and then by their rate of records. Empty without recent traffic
+ * @param notes sentences on what could not be seen
+ */
+public record HotReport(List<Topic> topics, List<String> notes) {
+    /**
+     * @param spanMs the time up to now that the numbers cover. It is longer for a topic with little traffic
+     * @param bytes of keys and values, uncompressed; 0 if no record could be read
+     * @param busiest at least one partition, the largest share first
+     * @param advice sentences on what helps; empty if nothing is wrong
+     */
+    public record Topic(
+            String name,
+            int partitionCount,
+            long spanMs,
+            long records,
+            long bytes,
+            List<Partition> busiest,
+            List<String> advice) {
+        public boolean isHot() {
+            return busiest.stream().anyMatch(Partition::isHot);
+        }
+    }
+
+    /**
+     * @param isHot true if it gets far more than the topic's other partitions
+     * @param sampledRecords the number of records whose keys were read
+     * @param keys the largest first. Empty if no key stands out, or none was read
+     * @param clients the largest first. Empty if none was seen
+     */
+    public record Partition(
+            int index,
+            int leader,
+            boolean isHot,
+            Share ofTopic,
+            long sampledRecords,
+            List<Key> keys,
+            List<Client> clients) {}
+
+    /** @param text ready to be shown: {@code "text"} in quotes, {@code 0x00ff}, or {@code (no key)} */
+    public record Key(String text, Share ofPartition, Share ofTopic) {}
+
+    public record Client(String clientId, String user, Share ofPartition) {}
+}

@@ -1,0 +1,49 @@
+package io.ottla.broker.observe.hot;
+
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.storage.TopicPartition;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The offsets that a topic has gained in the last {@code spanMs}.
+ *
+ * @param ranges for each partition whose leader has answered
+ */
+record TopicWrites(String name, int partitionCount, long spanMs, Map<LedPartition, OffsetRange> ranges) {
+    private static final double HOT_FACTOR = 1.5;
+    private static final double DEVIATIONS_BY_CHANCE = 4;
+    private static final double RECORDS_BY_CHANCE = 5;
+
+    long offsets() {
+        return ranges.values().stream().mapToLong(OffsetRange::size).sum();
+    }
+
+    double offsetsPerMs() {
+        return (double) offsets() / spanMs;
+    }
+
+    /** Tells if a partition with this share gets far more than the others on average, and more than chance explains. */
+    boolean isHot(double share) {
+        if (ranges.size() < 2) {
+            return false;
+        }
+        double own = share * offsets();
+        double usual = (offsets() - own) / (ranges.size() - 1);
+        return own >= HOT_FACTOR * usual && own - usual > DEVIATIONS_BY_CHANCE * Math.sqrt(usual) + RECORDS_BY_CHANCE;
+    }
+
+    /** Tells if the offsets alone show a hot partition. */
+    boolean isSkewed() {
+        long most = ranges.values().stream().mapToLong(OffsetRange::size).max().orElse(0);
+        return isHot((double) most / offsets());
+    }
+
+    /** The same topic over a longer time, in which some partitions have earlier offsets. */
+    TopicWrites since(long longerSpanMs, Map<TopicPartition, Long> starts) {
+        Map<LedPartition, OffsetRange> longer = new LinkedHashMap<>(ranges);
+        longer.replaceAll((source, range) -> new OffsetRange(
+                Math.min(range.start(), starts.getOrDefault(source.partition(), range.start())), range.end()));
+        return new TopicWrites(name, partitionCount, longerSpanMs, longer);
+    }
+}
