@@ -17,6 +17,8 @@ import org.slf4j.LoggerFactory;
  * lambdas are in an archive. For any other lambda here, the JVM would generate a class at each start.
  */
 public final class Main {
+    /** Set by {@code kafka-server-start.sh}. */
+    private static final String IN_PLACE_OF_KAFKA = "ottla.server";
 
     private Main() {}
 
@@ -35,6 +37,10 @@ public final class Main {
     /** Stops the broker cleanly on a signal. The process then exits with 0 instead of the signal's number. */
     private static void serveUntilSignal(Program.Running broker) throws InterruptedException {
         Runtime.getRuntime().addShutdownHook(new StopThread(broker));
+        if (System.getProperty(IN_PLACE_OF_KAFKA) != null) {
+            // Scripts that start Kafka wait for the last three words.
+            System.out.println("Ottla serves in place of Kafka: Kafka Server started");
+        }
         new CountDownLatch(1).await();
     }
 

@@ -6,7 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.ConsoleAppender;
-import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import java.nio.file.Path;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
 import org.slf4j.LoggerFactory;
@@ -22,6 +22,12 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * <p>SLF4J uses this class only after {@link #use()}, and not if {@code -Dlogback.configurationFile=...} names a file.
  */
 public final class StandardOutputLogging implements SLF4JServiceProvider {
+    /** The audit log of refused requests. It has the same name as in Kafka. */
+    static final String AUDIT_LOGGER = "kafka.authorizer.logger";
+
+    /** Names a folder for {@link LogFiles}. Set by {@code bin/ottla}. */
+    private static final String FOLDER_PROPERTY = "ottla.logging.dir";
+
     private static final String API_VERSION = "2.0";
 
     private final LoggerContext context = new LoggerContext();
@@ -34,6 +40,10 @@ public final class StandardOutputLogging implements SLF4JServiceProvider {
             System.setProperty(LoggerFactory.PROVIDER_PROPERTY_KEY, StandardOutputLogging.class.getName());
             // Keeps SLF4J from printing the name of the provider.
             System.setProperty(Reporter.SLF4J_INTERNAL_VERBOSITY_KEY, "WARN");
+            String folder = System.getProperty(FOLDER_PROPERTY);
+            if (folder != null) {
+                LogFiles.use(Path.of(folder));
+            }
         }
     }
 
@@ -41,17 +51,10 @@ public final class StandardOutputLogging implements SLF4JServiceProvider {
     public void initialize() {
         context.setName("ottla");
         context.setMDCAdapter(diagnosticContext);
-        LineLayout layout = new LineLayout();
-        layout.setContext(context);
-        layout.start();
-        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
-        encoder.setContext(context);
-        encoder.setLayout(layout);
-        encoder.start();
         ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
         appender.setContext(context);
         appender.setName("stdout");
-        appender.setEncoder(encoder);
+        appender.setEncoder(LineLayout.encoder(context));
         appender.start();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.WARN);
@@ -60,8 +63,7 @@ public final class StandardOutputLogging implements SLF4JServiceProvider {
         context.getLogger("io.netty.util.internal.MacAddressUtil").setLevel(Level.ERROR);
         // For example: OTTLA_LOG_LEVEL=DEBUG bin/ottla start
         context.getLogger("io.ottla").setLevel(Level.toLevel(System.getenv("OTTLA_LOG_LEVEL"), Level.INFO));
-        // The audit log of refused requests. It has the same name as in Kafka.
-        context.getLogger("kafka.authorizer.logger").setLevel(Level.INFO);
+        context.getLogger(AUDIT_LOGGER).setLevel(Level.INFO);
         context.start();
     }
 

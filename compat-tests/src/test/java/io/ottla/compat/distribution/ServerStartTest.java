@@ -1,0 +1,133 @@
+package io.ottla.compat.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.compat.Await;
+import io.ottla.compat.tool.ToolResult;
+import io.ottla.testkit.FreePorts;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.rmi.registry.LocateRegistry;
+import java.util.Map;
+import javax.management.ObjectName;
+import javax.management.remote.JMXConnector;
+import javax.management.remote.rmi.RMIConnector;
+import javax.management.remote.rmi.RMIServer;
+import org.assertj.core.util.Files;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code kafka-server-start.sh} with the arguments and variables of service units for Kafka. */
+class ServerStartTest {
+    private static final String PRINT_ARGUMENTS = "printf '%s\\n' \"$@\"";
+    private static final String JMX = "-Dcom.sun.management.jmxremote";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aUnitForKafkaRunsTheBroker() throws Exception {
+        int jmxPort = FreePorts.pick();
+        String address = "127.0.0.1:" + FreePorts.pick();
+        Path logs = folder.resolve("log/kafka");
+        Map<String, String> unit = Map.of(
+                "LOG_DIR", logs.toString(),
+                "JMX_PORT", Integer.toString(jmxPort),
+                "KAFKA_OPTS", JMX + ".host=127.0.0.1 -Djava.rmi.server.hostname=127.0.0.1",
+                "KAFKA_HEAP_OPTS", "-Xmx128M -Xms128M",
+                "KAFKA_JVM_PERFORMANCE_OPTS", "-server -XX:+UseG1GC -XX:-UseBiasedLocking -XX:TieredStopAtLevel=1",
+                "KAFKA_LOG4J_OPTS", "-Dlog4j2.configurationFile=log4j2.yaml",
+                "EXTRA_ARGS", "-name first -loggc");
+        try (ServerScripts scripts = ServerScripts.withJava(folder.resolve("my ottla"))) {
+            String settings = scripts.settings("listeners=wrong\nlog.dirs=" + folder.resolve("data"));
+
+            ToolResult start =
+                    scripts.start(unit, "-daemon", settings, "--override", "listeners=PLAINTEXT://" + address);
+
+            assertThat(start.errors()).hasLineCount(1).contains("log4j2.yaml is not read");
+            awaitStart(logs.resolve("first.out").toFile());
+            RMIServer server =
+                    (RMIServer) LocateRegistry.getRegistry("127.0.0.1", jmxPort).lookup("jmxrmi");
+            try (JMXConnector jmx = new RMIConnector(server, Map.of())) {
+                jmx.connect();
+                assertThat(jmx.getMBeanServerConnection().queryNames(new ObjectName("java.lang:name=G1*,*"), null))
+                        .isNotEmpty();
+            }
+            assertThat(scripts.stop(settings).exitCode()).isZero();
+            assertThat(logs.resolve("server.log"))
+                    .content()
+                    .containsOnlyOnce("ready at " + address)
+                    .contains("Ottla stopped");
+            assertThat(logs.resolve("first-gc.log")).content().contains("Heap Max Capacity: 128M");
+        }
+    }
+
+    private static void awaitStart(File output) {
+        Await.until(
+                ServerScripts.AT_MOST,
+                () -> "the start: " + Files.contentOf(output, StandardCharsets.UTF_8),
+                () -> Files.contentOf(output, StandardCharsets.UTF_8).contains("Kafka Server started"));
+    }
+
+    @Test
+    void theCauseOfAFailedStartIsInTheLogFile() throws IOException {
+        ServerScripts scripts = ServerScripts.withJava(folder);
+
+        ToolResult start = scripts.start(Map.of(), scripts.settings("num.partitions=many"));
+
+        assertThat(start.exitCode()).isEqualTo(2);
+        assertThat(folder.resolve("logs/server.log")).content().contains("ERROR", "num.partitions");
+    }
+
+    @Test
+    void optionsAndOverridesReachJavaInKafkasOrder() throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+        Map<String, String> unit = Map.of(
+                "KAFKA_HEAP_OPTS", "\t-Xms2g",
+                "KAFKA_GC_LOG_OPTS", "-Xlog:gc*",
+                "KAFKA_OPTS", "-Da=1",
+                "EXTRA_ARGS", "-loggc -javaagent:a.jar");
+
+        ToolResult start = scripts.start(unit, scripts.settings(""), "--override=a=b \"c\"", "--override", "empty");
+
+        assertThat(start.text().lines())
+                .containsSequence("-Xms2g", "-Xlog:gc*", "-Da=1", "-javaagent:a.jar")
+                .endsWith("--set", "a=b \"c\"", "--set", "empty=")
+                .noneMatch(option -> option.startsWith("-Xmx") || option.startsWith(JMX));
+    }
+
+    @Test
+    void ownOptionsForJmxKeepItsLoginsOn() throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+
+        ToolResult start = scripts.start(
+                Map.of("JMX_PORT", "9999", "KAFKA_JMX_OPTS", JMX + ".password.file=users"), scripts.settings(""));
+
+        assertThat(start.text())
+                .contains(JMX + ".port=9999", "password.file=users")
+                .doesNotContain("authenticate=false", "ssl=false");
+    }
+
+    @Test
+    void aDaemonThatCannotBeLaunchedTellsTheCaller() throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+
+        ToolResult start = scripts.start(Map.of("OTTLA_HEAP", "lots"), "-daemon", scripts.settings(""));
+
+        assertThat(start.exitCode()).isEqualTo(2);
+        assertThat(start.errors()).contains("is not a size");
+    }
+
+    @Test
+    void anUnusableLogFolderStopsTheStart() throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+        String file = scripts.settings("");
+
+        ToolResult start = scripts.start(Map.of("LOG_DIR", file), file);
+
+        assertThat(start.exitCode()).isEqualTo(1);
+        assertThat(start.errors()).contains("cannot write log files to " + file);
+    }
+}
