@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.ConsoleAppender;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ public final class StandardOutputLogging implements SLF4JServiceProvider {
     /** Names a folder for {@link LogFiles}. Set by {@code bin/ottla}. */
     private static final String FOLDER_PROPERTY = "ottla.logging.dir";
 
+    private static final List<String> LIBRARIES = List.of("io.netty", "org.jose4j", "org.apache.kafka");
     private static final String API_VERSION = "2.0";
 
     private final LoggerContext context = new LoggerContext();
@@ -57,12 +59,17 @@ public final class StandardOutputLogging implements SLF4JServiceProvider {
         appender.setEncoder(LineLayout.encoder(context));
         appender.start();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-        root.setLevel(Level.WARN);
         root.addAppender(appender);
+        // For example: OTTLA_LOG_LEVEL=DEBUG bin/ottla start
+        Level own = Level.toLevel(System.getenv("OTTLA_LOG_LEVEL"), Level.INFO);
+        // The root's level is for plug-ins, whose loggers may have any name. At DEBUG, they may print secrets.
+        root.setLevel(own.isGreaterOrEqual(Level.WARN) ? Level.WARN : Level.INFO);
+        for (String library : LIBRARIES) {
+            context.getLogger(library).setLevel(Level.WARN);
+        }
         // Netty makes ids for connections from a hardware address, and warns on a machine without a network.
         context.getLogger("io.netty.util.internal.MacAddressUtil").setLevel(Level.ERROR);
-        // For example: OTTLA_LOG_LEVEL=DEBUG bin/ottla start
-        context.getLogger("io.ottla").setLevel(Level.toLevel(System.getenv("OTTLA_LOG_LEVEL"), Level.INFO));
+        context.getLogger("io.ottla").setLevel(own);
         context.getLogger(AUDIT_LOGGER).setLevel(Level.INFO);
         context.start();
     }

@@ -89,6 +89,7 @@ class LogLinesTest {
         assertThat(program.getLogger("io.netty.util.internal.MacAddressUtil").isWarnEnabled())
                 .as("Netty warns on a machine without a network")
                 .isFalse();
+        assertThat(program.getLogger("com.example.Policy").isInfoEnabled()).isTrue();
         assertThat(program.getLogger("io.ottla").isInfoEnabled()).isTrue();
         assertThat(program.getLogger("kafka.authorizer.logger").isInfoEnabled())
                 .as("refused requests are logged")
