@@ -57,7 +57,7 @@ public final class NodeStart {
     private final Settings settings;
 
     /** The topics that this node knew when it last stopped. */
-    private TopicsImage beforeStop;
+    private TopicsImage beforeStop = TopicsImage.EMPTY;
 
     /** Empty if the metrics endpoint is off. */
     private Optional<Readiness> readiness = Optional.empty();
@@ -83,7 +83,15 @@ public final class NodeStart {
     }
 
     public static RunningBroker start(Settings settings, Consumer<Throwable> onFatal) {
-        return new NodeStart(settings, new RealMachine(StallWiring.isNeeded(settings), onFatal), onFatal).start();
+        try {
+            return new NodeStart(settings, new RealMachine(StallWiring.isNeeded(settings), onFatal), onFatal).start();
+        } catch (RuntimeException | Error e) {
+            if (settings.storage().deleteOnClose()) {
+                // Another broker may use the folder, if this start failed before locking it. Then it is not empty.
+                TemporaryFolders.deleteEmpty(settings.storage().logDirs());
+            }
+            throw e;
+        }
     }
 
     /** Returns when the node serves clients. A failed start stops all that it has started. */
@@ -91,29 +99,21 @@ public final class NodeStart {
         try {
             return run();
         } catch (DataFolderException | StorageFailure | IOException | TimeoutException e) {
-            giveUp();
+            node.parts().stopAll();
             throw new BrokerStartException(e.getMessage(), e);
         } catch (InterruptedException e) {
-            giveUp();
+            node.parts().stopAll();
             Thread.currentThread().interrupt();
             throw new BrokerStartException("interrupted", e);
         } catch (RuntimeException | Error e) {
             // The usual cause: a program that embeds the broker lacks a library, or has another version of it.
-            giveUp();
+            node.parts().stopAll();
             throw e;
         }
     }
 
     Optional<BrokerRole> broker() {
         return broker;
-    }
-
-    private void giveUp() {
-        node.parts().stopAll();
-        if (settings.storage().deleteOnClose()) {
-            // The folder may be in use by another broker, if this start failed before locking it. Then it is not empty.
-            TemporaryFolders.deleteEmpty(settings.storage().logDirs());
-        }
     }
 
     private RunningBroker run() throws DataFolderException, IOException, TimeoutException, InterruptedException {
@@ -138,9 +138,6 @@ public final class NodeStart {
         if (broker.isEmpty()) {
             node.parts().add("The data folders", dirs::close);
         }
-        // A program that embeds the broker may lack the class TopicsImage. This line then fails, and start() cleans up.
-        // After a failure in the constructor, start() would not clean up.
-        beforeStop = TopicsImage.EMPTY;
         DiskWithSpare metadataDisk =
                 new DiskWithSpare(node.disk(), dirs.metadataDir().path());
         Controller controller = openController(dirs, metadataDisk, quorum);
