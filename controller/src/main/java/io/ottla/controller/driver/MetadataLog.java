@@ -83,6 +83,10 @@ final class MetadataLog implements AutoCloseable {
         PendingDeletions deletions = new PendingDeletions();
         LogEnvironment environment = new LogEnvironment(new FilePool(disk, OPEN_FILES_MAX), deletions, random);
         PartitionLog log = new PartitionLog(LogRecovery.recover(disk, request), config, environment);
+        if (log.sizeBytes() > 0) {
+            // After a kill, the last records may be in the page cache only. The first fetch reports them as stored.
+            log.flush();
+        }
         return new MetadataLog(disk, deletions, log, folder);
     }
 

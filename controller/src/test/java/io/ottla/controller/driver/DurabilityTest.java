@@ -6,11 +6,13 @@ import io.ottla.controller.CommandReply;
 import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.record.ControlRecords;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.RepeatedTest;
@@ -49,6 +51,26 @@ final class DurabilityTest {
         harness.disk = found.get(0);
         harness.open();
         assertThat(harness.image().topics().topic("t").partitions()).hasSize(3);
+    }
+
+    @RepeatedTest(10)
+    void recordsFoundAfterAKillSurviveAPowerFailure(RepetitionInfo repetition) throws IOException {
+        Harness harness = new Harness(repetition.getCurrentRepetition()).open();
+        harness.disk = harness.disk.afterKill();
+        MetadataLog log = openLog(harness);
+        ControlRecords records = new ControlRecords(log.nextOffset(), 2, harness.nowMs);
+        log.stage(records.leaderChange(1, List.of(1), List.of(1)).build(), 2, harness.nowMs);
+        log.write();
+
+        harness.disk = harness.disk.afterKill();
+        assertThat(openLog(harness).nextOffset()).isEqualTo(log.nextOffset());
+        harness.disk = harness.disk.afterPowerLoss();
+        assertThat(openLog(harness).nextOffset()).isEqualTo(log.nextOffset());
+    }
+
+    private static MetadataLog openLog(Harness harness) {
+        return MetadataLog.open(
+                harness.disk, new MetadataFolder(Harness.FOLDER), harness.log, new Random(1), harness.nowMs);
     }
 
     @RepeatedTest(20)
