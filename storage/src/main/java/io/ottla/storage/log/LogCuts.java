@@ -74,9 +74,13 @@ public final class LogCuts {
                         cutMs));
     }
 
-    /** True if the records to cut may have replaced earlier ones. The leader still has those, so all is copied again. */
+    /**
+     * True if the records to cut may have replaced earlier ones, here or in the log that they were copied from. The
+     * new leader still has the earlier ones, so all is copied again.
+     */
     private boolean isCompactedBeyond(long offset) {
-        return owner.compactor().cleanedOffset().orElse(offset) > offset;
+        return owner.compactor().cleanedOffset().orElse(offset) > offset
+                || (isCompacted() && offset < log.highWatermark);
     }
 
     /**

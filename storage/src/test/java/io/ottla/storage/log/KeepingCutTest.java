@@ -84,7 +84,8 @@ class KeepingCutTest {
     void aCrashInAnyOperationLosesNoRecord(int offset, CutFile.Reason reason, boolean losesPower) throws IOException {
         boolean hasCrashed = true;
         for (int operation = 1; hasCrashed; operation++) {
-            fill(LogTestBed.simulated(operation).with("cleanup.policy", "compact"));
+            String policy = reason == CutFile.Reason.REPAIR ? "compact" : "delete";
+            fill(LogTestBed.simulated(operation).with("cleanup.policy", policy));
             SimulatedDisk disk = bed.simulatedDisk();
             disk.crashIn(disk.operations() + operation);
             hasCrashed = crashes(() -> cut(offset, reason));
@@ -114,6 +115,14 @@ class KeepingCutTest {
         fill(LogTestBed.simulated(1).with("cleanup.policy", policy));
         bed.log.health().noteDamage(6, 7);
         assertThat(bed.log.cuts().repairOffset()).isEqualTo(offset);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delete, 8, 8", "compact, 9, 9", "compact, 8, 0"})
+    void aCompactedLogThatLosesCommittedRecordsIsCopiedWhole(String policy, long offset, long end) {
+        fill(LogTestBed.simulated(1).with("cleanup.policy", policy));
+        cut(offset, CutFile.Reason.DIVERGED);
+        assertThat(bed.log.logEndOffset()).isEqualTo(end);
     }
 
     @Test
