@@ -9,12 +9,20 @@ import io.ottla.storage.log.RecoveredLog;
 import io.ottla.storage.log.RecoveryRequest;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.producer.ProducerSettings;
+import io.ottla.storage.segment.FilePool;
+import io.ottla.storage.segment.SegmentEnd;
+import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.storage.segment.SegmentFileName.Kind;
+import io.ottla.storage.segment.SegmentFileName.Stage;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -132,7 +140,7 @@ public final class FutureReplicas {
      * Settles the copies that a stopped broker left behind. Called before {@link LogDirs#findPartitions}.
      *
      * <ul>
-     *   <li>If the log still exists, the copy is unfinished.
+     *   <li>If the log still exists, the copy is unfinished. It is set aside if it has records that the log has lost.
      *   <li>If the log is gone, the broker stopped in the middle of a {@link ReplicaSwap}. The copy becomes the log.
      *   <li>While a data folder is offline, a missing log may be in that folder. The copy then stays as it is.
      *   <li>If the log was lost with its data folder, the copy may be unfinished. It is set aside if other brokers have
@@ -155,11 +163,12 @@ public final class FutureReplicas {
         if (futures.isEmpty()) {
             return futures;
         }
-        Set<TopicPartition> current = new HashSet<>();
+        Map<TopicPartition, Path> current = new HashMap<>();
         onEach(
                 onFailure,
                 dir -> FolderContent.list(disk, dir, PartitionFolder.State.CURRENT::isOf)
-                        .forEach(name -> current.add(partitionOf(name))));
+                        .forEach(name ->
+                                current.put(partitionOf(name), dir.path().resolve(name))));
         Set<String> replaced = new HashSet<>();
         onEach(onFailure, dir -> replaced.addAll(FolderContent.list(disk, dir, PartitionFolder.State.DELETED::isOf)));
         List<FutureFolder> swapped =
@@ -169,19 +178,41 @@ public final class FutureReplicas {
             for (FutureFolder future : futures) {
                 boolean isCancelled = !swapped.contains(future)
                         && swapped.stream().anyMatch(other -> other.partition().equals(future.partition()));
-                if (future.dir() == dir && (isCancelled || current.contains(future.partition()))) {
+                Path log = current.get(future.partition());
+                if (future.dir() == dir && log != null && isAhead(future, log)) {
+                    setAside(future);
+                } else if (future.dir() == dir && (isCancelled || log != null)) {
                     unfinished.add(future);
                 } else if (future.dir() == dir && dirs.offline().isEmpty()) {
                     if (!swapped.contains(future) && isLostReplica.test(future.partition())) {
                         setAside(future);
                     } else {
                         makeCurrent(future);
-                        current.add(future.partition());
+                        current.put(future.partition(), FolderContent.folderOf(dir, future.partition()));
                     }
                 }
             }
         });
         return unfinished;
+    }
+
+    /** A power failure can spare the copy of records that it takes from the log. */
+    private boolean isAhead(FutureFolder future, Path log) {
+        try {
+            return PartitionMetadata.read(disk, log).map(id -> isOf(future, id)).orElse(true)
+                    && endOffsetIn(future.folder()) > endOffsetIn(log);
+        } catch (IOException unreadable) {
+            LOG.warn("Cannot compare {} with its log: {}", future.folder(), unreadable.getMessage());
+            return true;
+        }
+    }
+
+    private long endOffsetIn(Path folder) throws IOException {
+        Optional<SegmentFileName> last = disk.list(folder).stream()
+                .flatMap(name -> SegmentFileName.parse(name).stream())
+                .filter(name -> name.kind() == Kind.LOG && name.stage() == Stage.LIVE)
+                .max(Comparator.comparingLong(SegmentFileName::baseOffset));
+        return last.isEmpty() ? 0 : SegmentEnd.nextOffsetIn(new FilePool(disk, 1), folder, last.get());
     }
 
     private void makeCurrent(FutureFolder future) {
@@ -193,8 +224,8 @@ public final class FutureReplicas {
         String name = PartitionFolder.strayNameOf(future.partition(), dirs.newId());
         Path kept = removal.rename(future.dir(), future.folder(), name);
         LOG.warn(
-                "The log of {} was lost while it moved to another data folder. The copy may be unfinished, and is kept"
-                        + " in {}",
+                "The log of {} lost records while it moved to another data folder, and the move has ended. The copy"
+                        + " may be unfinished, and is kept in {}",
                 future.partition(),
                 kept);
     }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.producer.ProducerSettings;
+import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,6 +61,27 @@ class InterruptedSwapTest {
         Path target = loseLogDuringMove(false);
 
         assertThat(bed.disk.list(target)).contains("t-0");
+    }
+
+    @Test
+    void aCopyWithRecordsThatTheLogHasLostIsSetAside() throws Exception {
+        LogDirs dirs = bed.open();
+        dirs.choose(PARTITION, dirs.online().get(0));
+        dirs.create(PARTITION, TOPIC, LogConfig.DEFAULTS, ProducerSettings.DEFAULTS, false, 0);
+        FutureFolder future = copy(dirs, new Uuid(1, 1));
+        Path segment = future.folder().resolve("00000000000000000000.log");
+        AtomicFile.replace(
+                bed.disk,
+                segment,
+                new BatchBuilder().append(0, new byte[1], new byte[1]).build());
+
+        bed.disk = bed.disk.afterKill();
+        List<FutureFolder> unfinished = bed.open().futures().settle(name -> true, failure -> {
+            throw failure;
+        });
+
+        assertThat(unfinished).isEmpty();
+        assertThat(bed.disk.list(future.dir().path())).anyMatch(name -> name.endsWith("-stray"));
     }
 
     /** Starts the broker again without the log that it was moving. Returns the data folder of the copy. */

@@ -192,10 +192,14 @@ final class CommittedRecords {
     }
 
     private List<ByteBuffer> filesOn(SimulatedHost host, Predicate<Path> wanted) {
+        return filesOn(host, this::isOwnFolder, wanted);
+    }
+
+    private List<ByteBuffer> filesOn(SimulatedHost host, Predicate<Path> folders, Predicate<Path> wanted) {
         StoredFiles files = host.files();
         return cluster.plan().logDirs().stream()
                 .flatMap(dir -> files.in(dir).stream())
-                .filter(this::isOwnFolder)
+                .filter(folders)
                 .flatMap(folder -> files.in(folder).stream())
                 .filter(wanted)
                 .map(files::content)
@@ -208,6 +212,11 @@ final class CommittedRecords {
         return name.startsWith(id.folderName()) && (name.equals(id.folderName()) || name.endsWith("-future"));
     }
 
+    private boolean isSetAside(Path folder) {
+        String name = folder.getFileName().toString();
+        return name.startsWith(id.folderName() + ".") && name.endsWith("-stray");
+    }
+
     private List<SimulatedHost> replicas() {
         return cluster.metadata().of(id).replicas().toList().stream()
                 .map(cluster::host)
@@ -217,12 +226,12 @@ final class CommittedRecords {
     /** The segments and the files of cut records. */
     private List<ByteBuffer> keptOn(List<SimulatedHost> hosts) {
         return hosts.stream()
-                .flatMap(host ->
-                        filesOn(
-                                host,
-                                file -> file.toString().contains(".log")
-                                        && !file.toString().endsWith(".deleted"))
-                                .stream())
+                .flatMap(host -> filesOn(
+                        host,
+                        folder -> isOwnFolder(folder) || isSetAside(folder),
+                        file -> file.toString().contains(".log")
+                                && !file.toString().endsWith(".deleted"))
+                        .stream())
                 .toList();
     }
 
