@@ -59,9 +59,13 @@ final class HotText {
             rows.add(ROW.formatted("", "", "  many keys, all of them small"));
         }
         for (HotReport.Client client : partition.clients()) {
-            rows.add(row(
-                    client.ofPartition().times(partition.ofTopic()),
-                    "  client \"" + client.clientId() + "\", user \"" + client.user() + "\""));
+            String records =
+                    percent(client.ofPartition().records() * partition.ofTopic().records());
+            rows.add(ROW.formatted(
+                    records,
+                    "",
+                    "  client \"" + client.clientId() + "\", user \"" + client.user() + "\" ("
+                            + percent(client.ofPartition().bytes()) + " of the partition's bytes as sent)"));
         }
         if (partition.clients().isEmpty()) {
             rows.add(ROW.formatted("", "", "  no large client was seen writing"));

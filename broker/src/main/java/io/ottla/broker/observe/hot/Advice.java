@@ -2,6 +2,7 @@ package io.ottla.broker.observe.hot;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Says what helps against the causes that were seen. */
@@ -10,6 +11,9 @@ final class Advice {
     private static final double LARGE_KEY = 0.25;
 
     private static final double LARGE_CLIENT = 0.5;
+
+    /** A partition is hot by its bytes if its records are this many times as large as those of the topic. */
+    private static final double LARGE_RECORDS = 1.2;
 
     /** Among fewer records, any key has a large share. */
     private static final int RECORDS_MIN = 10;
@@ -75,8 +79,11 @@ final class Advice {
     }
 
     private static Stream<String> forClients(HotReport.Partition partition) {
+        boolean hasLargeRecords = partition.ofTopic().bytes()
+                > LARGE_RECORDS * partition.ofTopic().records();
+        ToDoubleFunction<Share> measure = hasLargeRecords ? Share::bytes : Share::records;
         return partition.clients().stream()
-                .filter(client -> client.ofPartition().larger() > LARGE_CLIENT)
+                .filter(client -> measure.applyAsDouble(client.ofPartition()) > LARGE_CLIENT)
                 .map(client ->
                         "A quota protects the other clients, but spreads nothing: set producer_byte_rate for the client \""
                                 + client.clientId() + "\" of the user \"" + client.user()

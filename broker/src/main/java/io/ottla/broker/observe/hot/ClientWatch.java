@@ -12,6 +12,7 @@ import io.ottla.wire.message.DescribeProducersRequest.TopicRequest;
 import io.ottla.wire.message.DescribeProducersResponse;
 import io.ottla.wire.message.DescribeProducersResponse.PartitionResponse;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +31,7 @@ record ClientWatch(Inquiry inquiry, LedPartition source, ClientTraffic atStart) 
     List<HotReport.Client> clients() {
         ClientTraffic traffic = ask(inquiry, source).orElse(atStart).since(atStart);
         return Share.largest(traffic.clients(), traffic.total())
+                .sorted(Comparator.comparingDouble(client -> -client.getValue().records()))
                 .map(client -> new HotReport.Client(
                         LogText.printable(client.getKey().clientId()),
                         LogText.printable(client.getKey().user()),

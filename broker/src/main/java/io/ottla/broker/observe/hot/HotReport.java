@@ -47,5 +47,6 @@ public record HotReport(List<Topic> topics, List<String> notes) {
     /** @param text ready to be shown: {@code "text"} in quotes, {@code 0x00ff}, or {@code (no key)} */
     public record Key(String text, Share ofPartition, Share ofTopic) {}
 
+    /** @param ofPartition its bytes are those of the batches as they were sent, which may be compressed */
     public record Client(String clientId, String user, Share ofPartition) {}
 }

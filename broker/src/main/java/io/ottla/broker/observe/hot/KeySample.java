@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 
 /**
  * Counts the keys in a range of a partition, piece by piece. Each piece comes from the middle of the largest unread gap.
@@ -57,6 +58,11 @@ final class KeySample {
     /** May exceed the number of records, since markers of transactions have offsets too. */
     long offsetsRead() {
         return offsetsRead;
+    }
+
+    /** True if records were read, and all of them lack a key. */
+    boolean isKeyless() {
+        return keys.sums().keySet().equals(Set.of(SampledKey.NONE));
     }
 
     boolean hasMore() {

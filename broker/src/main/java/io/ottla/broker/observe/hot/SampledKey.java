@@ -17,6 +17,7 @@ import java.util.zip.CRC32C;
  * @param checksum tells long keys with the same head apart
  */
 record SampledKey(ByteBuffer head, int size, long checksum) {
+    static final SampledKey NONE = of(null, -1);
     static final String NONE_TEXT = "(no key)";
     static final String EMPTY_TEXT = "\"\"";
 

@@ -50,7 +50,7 @@ final class TopicSurvey {
                 .limit(SHOWN_MAX)
                 .filter(sample -> {
                     double share = shareOf(sample, total).larger();
-                    return sample == ranked.getFirst() || share >= LARGE_SHARE || writes.isHot(share);
+                    return sample == ranked.getFirst() || share >= LARGE_SHARE || isHot(sample, share);
                 })
                 .toList();
     }
@@ -117,6 +117,10 @@ final class TopicSurvey {
         return Share.of(estimates.getOrDefault(sample.source(), usualVolume(offsetsOf(sample.source()))), total);
     }
 
+    private boolean isHot(KeySample sample, double share) {
+        return sample.isKeyless() ? writes.isHotWithoutKeys(share) : writes.isHot(share);
+    }
+
     private Volume total() {
         return usualVolume(writes.offsets());
     }
@@ -144,7 +148,7 @@ final class TopicSurvey {
         return new HotReport.Partition(
                 source.partition().partition(),
                 source.leader(),
-                writes.isHot(ofTopic.larger()),
+                isHot(sample, ofTopic.larger()),
                 ofTopic,
                 read.records(),
                 keys,

@@ -12,6 +12,10 @@ import java.util.Map;
  */
 record TopicWrites(String name, int partitionCount, long spanMs, Map<LedPartition, OffsetRange> ranges) {
     private static final double HOT_FACTOR = 1.5;
+
+    /** Without keys, producers stay with a partition for whole batches. So the shares vary more. */
+    private static final double KEYLESS_HOT_FACTOR = 2.5;
+
     private static final double DEVIATIONS_BY_CHANCE = 4;
     private static final double RECORDS_BY_CHANCE = 5;
 
@@ -25,12 +29,20 @@ record TopicWrites(String name, int partitionCount, long spanMs, Map<LedPartitio
 
     /** Tells if a partition with this share gets far more than the others on average, and more than chance explains. */
     boolean isHot(double share) {
+        return exceedsOthers(share, HOT_FACTOR);
+    }
+
+    boolean isHotWithoutKeys(double share) {
+        return exceedsOthers(share, KEYLESS_HOT_FACTOR);
+    }
+
+    private boolean exceedsOthers(double share, double factor) {
         if (ranges.size() < 2) {
             return false;
         }
         double own = share * offsets();
         double usual = (offsets() - own) / (ranges.size() - 1);
-        return own >= HOT_FACTOR * usual && own - usual > DEVIATIONS_BY_CHANCE * Math.sqrt(usual) + RECORDS_BY_CHANCE;
+        return own >= factor * usual && own - usual > DEVIATIONS_BY_CHANCE * Math.sqrt(usual) + RECORDS_BY_CHANCE;
     }
 
     /** Tells if the offsets alone show a hot partition. */

@@ -41,7 +41,8 @@ class HotFinderTest {
             assertThat(hot.clients().getFirst().ofPartition().records()).isCloseTo(2 / 3.0, within(0.001));
         });
         assertThat(topic.advice().toString())
-                .contains("compound key", "Salting", "no key", "quota", "importer", "alice");
+                .contains("compound key", "Salting", "no key", "quota", "importer", "alice")
+                .doesNotContain("shop");
     }
 
     @Test
@@ -66,6 +67,15 @@ class HotFinderTest {
     void aFewRecordsMakeNoPartitionHot() throws InterruptedException {
         assertThat(search(() -> cluster.write(TOPIC, 0, 3, 1, i -> "a")).isHot())
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 200, true", ", 200, false", ", 300, true"})
+    void recordsWithoutKeysMayBeLessEven(String key, int records, boolean isHot) throws InterruptedException {
+        for (int partition = 0; partition < 4; partition++) {
+            cluster.write(TOPIC, partition, partition == 0 ? records : 100, 1, i -> key);
+        }
+        assertThat(search(() -> {}).isHot()).isEqualTo(isHot);
     }
 
     @Test
