@@ -12,6 +12,8 @@ const { Kafka, logLevel } = kafkajs
 const OTTLA = process.env.OTTLA ?? fileURLToPath(new URL('../../bin/ottla', import.meta.url))
 const READY = / ready at (\S+), console at (\S+), data in /
 const INTERVAL_MS = 100
+// A group that is behind by this time is named on the start page.
+const OLD_MS = 120_000
 
 export const QUIET_TOPICS = 1000
 
@@ -32,14 +34,15 @@ export const UGLY = {
 const NO_DATE_MS = '9000000000000000'
 
 // Starts a broker on data of its own. It can be stopped, and started again at the same addresses.
+// Only the first start switches all changes on.
 export async function startBroker () {
   const data = await mkdtemp(join(tmpdir(), 'ottla-console-'))
   const broker = { bootstrap: 'localhost:0', console: 'http://localhost:0' }
   let ended
 
-  broker.start = async () => {
+  broker.start = async (more = []) => {
     const settings = ['--data', data, '--listen', broker.bootstrap, '--set', `ottla.console.listener=${new URL(broker.console).host}`]
-    const child = spawn(OTTLA, ['start', ...settings])
+    const child = spawn(OTTLA, ['start', ...settings, ...more])
     ended = new Promise(resolve => child.once('exit', resolve))
     broker.pid = child.pid
     const [, bootstrap, console] = await readyLine(child)
@@ -53,7 +56,7 @@ export async function startBroker () {
     await broker.pause()
     await rm(data, { recursive: true, force: true })
   }
-  await broker.start()
+  await broker.start(['--set', 'ottla.console.writes=all'])
   return broker
 }
 
@@ -94,7 +97,7 @@ export async function startLoad (bootstrap, quietTopics = QUIET_TOPICS) {
     await producer.send({ topic: 'ugly', messages: [{ key, value, headers: { kind: '<b>header</b>' } }] })
   }
   await producer.send({ topic: 'ugly', messages: [{ value: 'from the far future', timestamp: NO_DATE_MS }] })
-  await producer.send({ topic: 'orders', messages: [{ partition: 2, value: 'the first order' }] })
+  await producer.send({ topic: 'orders', messages: ['first', 'second'].map(value => ({ partition: 2, value, timestamp: String(Date.now() - OLD_MS) })) })
   await admin.setOffsets({ groupId: 'billing', topic: 'orders', partitions: [{ partition: 2, offset: '1' }] })
   await consumer.connect()
   await consumer.subscribe({ topics: ['orders'] })
@@ -131,5 +134,5 @@ export async function rejectParcel (bootstrap, { admin, producer }) {
 
 function order (sent, i) {
   const value = JSON.stringify({ order: sent * 100 + i, customer: `c-${sent * 7 % 97}`, items: [{ sku: `A-${i}`, count: i % 4 + 1 }], total: (sent * 13 + i) % 500 / 4 })
-  return { partition: i < 15 ? 2 : i % 6, key: `order-${sent * 100 + i}`, value }
+  return { partition: i < 15 ? 2 : i % 6, key: i < 10 ? '<b>big customer</b>' : `order-${sent * 100 + i}`, value }
 }

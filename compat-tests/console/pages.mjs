@@ -8,6 +8,7 @@ import { createServer } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import kafkajs from 'kafkajs'
 import { chromium } from 'playwright-core'
+import { actionCases } from './actions.mjs'
 import { rejectParcel, startBroker, startLoad } from './load.mjs'
 
 const { ConfigResourceTypes } = kafkajs
@@ -72,7 +73,7 @@ async function refreshed (page) {
 async function fits (page, name) {
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: 900 })
-    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth)
+    const overflow = await page.evaluate(() => Math.max(...[...document.querySelectorAll('html, dialog')].map(one => one.scrollWidth - one.clientWidth)))
     for (const colorScheme of PICTURES ? ['light', 'dark'] : []) {
       await page.emulateMedia({ colorScheme })
       await mkdir(PICTURES, { recursive: true })
@@ -167,6 +168,8 @@ waiting.push(check('messages arrive by themselves, but not while one is being re
   await page.waitForFunction(old => document.querySelector('.message').dataset.key !== old, await first())
 })))
 
+waiting.push(...Object.entries(actionCases(load, onPage, fits)).map(([name, run]) => check(name, run)))
+
 await check('all pages are reached by the keyboard alone', onPage('#/', async page => {
   for (const title of ['Topics', 'Groups', 'Cluster']) {
     await page.getByRole('link', { name: title, exact: true }).focus()
@@ -235,11 +238,15 @@ await check('a page of another site can neither read nor send', async () => {
       const messages = `${console}/api/topics/quiet-2/messages`
       await fetch(messages, { method: 'POST', mode: 'no-cors', body: 'forged' }).catch(() => {})
       await fetch(messages, { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body: 'forged' }).catch(() => {})
+      const topic = { method: 'POST', body: '{"name":"forged"}' }
+      await fetch(`${console}/api/topics?apply`, { ...topic, mode: 'no-cors' }).catch(() => {})
+      await fetch(`${console}/api/topics?apply`, { ...topic, headers: { 'X-Ottla-Console': '1' } }).catch(() => {})
       return fetch(messages).then(answer => answer.text(), () => 'refused')
     }, broker.console)
     strictEqual(read, 'refused')
     const stored = await (await fetch(`${broker.console}/api/topics/quiet-2/messages`)).json()
     strictEqual(stored.messages.length, 0)
+    ok(!(await load.admin.listTopics()).includes('forged'))
   } finally {
     await context.close()
     site.close()
@@ -252,13 +259,15 @@ for (const [name, hash] of Object.entries(PAGES)) {
 
 await Promise.all(waiting)
 await load.stop()
-await check('an open page recovers when the broker has started again', async () => {
+await check('an open page recovers when the broker has started again, and offers no changes that are off', async () => {
   const page = await open('#/topics')
   await broker.pause()
   await page.getByText('The broker does not answer').waitFor()
   await broker.start()
   await page.waitForFunction(() => document.getElementById('trouble').textContent === '')
   await page.getByRole('link', { name: 'orders' }).waitFor()
+  await page.getByText('ottla.console.writes=all').waitFor()
+  strictEqual(await page.getByRole('button', { name: 'New topic' }).count(), 0)
   await page.context().close()
 })
 

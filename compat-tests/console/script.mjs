@@ -43,7 +43,7 @@ async function open (status) {
   })
   runScripts(context)
   await new Promise(resolve => setImmediate(resolve))
-  return { timers, show: (page, answer) => runInContext(page, context).show(answer).map(part => part?.text).join(' ') }
+  return { timers, show: (page, answer) => runInContext(page, context).show(answer).flat().map(part => part?.text).join(' ') }
 }
 
 async function check (name, run) {
@@ -99,11 +99,21 @@ await check('the readers of a topic are unknown while groups are missing', async
 
 await check('the start page lists faults and repairs, and only if there are any', async () => {
   const { show } = await open(503)
-  const page = findings => show('now()', { level: 'bad', sentence: '', recordsPerS: 0, refused: 'no right', findings })
+  const page = findings => show('now()', { level: 'bad', sentence: '', others: [], recordsPerS: 0, refused: 'no right', findings })
   const replicas = [{ topic: 'orders', partition: 2, state: 'repairing', since: 0, damage: [{ first: 10, last: 19 }] }]
   const kept = [{ topic: 'bills', partition: 0, committed: 7, unconfirmed: 3 }]
   match(page({ replicas, replicaCount: 5, kept, keptCount: 1 }), /orders 2 under repair.*10 to 19 4 more.*bills 0 7 3.*salvage/)
   doesNotMatch(page({ replicas: [], replicaCount: 0, kept: [], keptCount: 0 }), /repaired|cut off/)
+})
+
+await check('moves show their progress, and the time left at their recent pace', async () => {
+  const { show } = await open(503)
+  const at = (movesTime, copiedBytes) =>
+    ({ brokers: [], folders: [], movesTime, moves: [{ topic: 'orders', partition: 0, adding: [4], removing: [1], totalBytes: 9000, copiedBytes }] })
+  const page = `{ const page = cluster(); page.add(${JSON.stringify(at(0, 1000))}); page }`
+  match(show(page, at(5000, 2000)), /Copied 2.0 kB of 9.0 kB Time left 35 s/)
+  match(show(page, at(5000, 1000)), /not catching up/)
+  match(show(page, at(5000, null)), /Time left unknown/)
 })
 
 process.exit(failures === 0 ? 0 : 1)

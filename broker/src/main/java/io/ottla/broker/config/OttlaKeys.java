@@ -1,6 +1,7 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.data.partition.CompressionCheck;
+import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.controller.driver.MetadataCheck;
 import java.util.Locale;
 import java.util.Map;
@@ -41,6 +42,7 @@ final class OttlaKeys {
             METRICS_LISTENER,
             METRICS_SERIES_MAX,
             CONSOLE_LISTENER,
+            Writes.KEY,
             PORT_WATCH_ENABLE,
             METADATA_ACCEPTED_END,
             COMPRESSION_CHECK);
@@ -96,7 +98,18 @@ final class OttlaKeys {
             throw SettingsException.wrong(CONSOLE_LISTENER, text, "nothing on a node that is only a controller");
         }
         Listener unused = network.consoleSource(given);
+        Writes unusedWrites = consoleWrites(given);
         return Optional.of(found.host().isEmpty() ? new Endpoint("localhost", found.port()) : found);
+    }
+
+    static Writes consoleWrites(Map<String, String> given) {
+        String text = given.getOrDefault(Writes.KEY, Writes.MESSAGES.value());
+        for (Writes writes : Writes.values()) {
+            if (writes.value().equalsIgnoreCase(text.strip())) {
+                return writes;
+            }
+        }
+        throw SettingsException.wrong(Writes.KEY, text, "none, messages or all");
     }
 
     private static Endpoint endpoint(String key, String text, String allowed) {

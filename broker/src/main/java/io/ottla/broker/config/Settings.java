@@ -5,6 +5,7 @@ import io.ottla.broker.coordinator.group.GroupCoordinatorSettings;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinatorSettings;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.transaction.GuardSettings;
 import io.ottla.controller.configdef.BrokerConfigs;
 import java.nio.file.Path;
@@ -81,6 +82,11 @@ public record Settings(
      */
     public Listener consoleSource() {
         return network.consoleSource(configs.given());
+    }
+
+    /** The changes that users may make in the console. */
+    public Writes consoleWrites() {
+        return OttlaKeys.consoleWrites(configs.given());
     }
 
     /** The compressed batches whose records the broker checks. */

@@ -254,7 +254,8 @@ public final class NodeStart {
                 broker.network().ownAddress(settings.consoleSource().name()),
                 () -> controller.image().security(),
                 broker.findings(),
-                new OwnQueues(broker.shares()::partitions));
+                new OwnQueues(broker.shares()::partitions),
+                settings.consoleWrites());
         InetSocketAddress bound = console.address();
         String host = bound.getAddress().isAnyLocalAddress()
                 ? "localhost"

@@ -1,17 +1,22 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.observe.console.action.Actions;
+import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.observe.console.heat.HotPage;
+import io.ottla.broker.observe.console.request.Body;
+import io.ottla.broker.observe.console.request.Query;
+import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.request.Route;
+import io.ottla.broker.observe.console.setting.Configured;
+import io.ottla.broker.observe.hot.HotFinder;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 
 /**
  * Answers the console's requests under {@code /api}. {@code now} is the data of the start page. Any thread may call
@@ -22,13 +27,17 @@ import java.util.stream.Collectors;
  *   GET  /api/now
  *   GET  /api/topics                    find, sort, limit, internal
  *   GET  /api/topics/NAME
- *   GET  /api/topics/NAME/settings
+ *   GET  /api/topics/NAME/settings      changeable
+ *   GET  /api/topics/NAME/hot
  *   GET  /api/topics/NAME/messages      see {@link MessageWindow}
  *   POST /api/topics/NAME/messages      see {@link MessageSender}
  *   GET  /api/groups                    find, limit
  *   GET  /api/groups/NAME
- *   GET  /api/groups/NAME/settings
+ *   GET  /api/groups/NAME/settings      changeable
+ *   GET  /api/brokers/ID/settings       changeable
  *   GET  /api/cluster
+ *   GET  /api/hot
+ *   POST, all others                    apply; see {@link Actions}
  * </pre>
  */
 final class Api {
@@ -39,6 +48,7 @@ final class Api {
     private final LongSupplier clockMs;
     private final Findings.Source findings;
     private final OwnQueues queues;
+    private final Writes writes;
     private final Watch watch;
     private final SharedAnswers shared;
 
@@ -47,19 +57,17 @@ final class Api {
      */
     private final SharedAnswers clusterPage;
 
+    /** The facts that the console reads from its own broker directly, and not as a client. */
+    record OwnFacts(Metrics metrics, Findings.Source findings, OwnQueues queues) {}
+
     /** @param threads runs the {@link Watch}, which looks at the cluster each second while the console is in use */
-    Api(
-            ClusterClient.Home home,
-            Metrics metrics,
-            Findings.Source findings,
-            OwnQueues queues,
-            Executor threads,
-            LongSupplier clockMs) {
+    Api(ClusterClient.Home home, OwnFacts own, Writes writes, Executor threads, LongSupplier clockMs) {
         this.home = home;
-        this.findings = findings;
-        this.queues = queues;
+        this.findings = own.findings();
+        this.queues = own.queues();
+        this.writes = writes;
         this.clockMs = clockMs;
-        this.watch = new Watch(home, metrics, threads, clockMs);
+        this.watch = new Watch(home, own.metrics(), threads, clockMs);
         this.shared = new SharedAnswers(clockMs, SharedAnswers.UNTIL_NEXT_REQUEST_MS);
         this.clusterPage = new SharedAnswers(clockMs, SharedAnswers.KEPT_MS_MAX);
     }
@@ -93,14 +101,11 @@ final class Api {
     }
 
     private byte[] page(String path, String rawQuery) throws Exception {
-        List<String> parts = parts(path);
+        Route route = Route.of(path);
         Query query = Query.parse(rawQuery);
         String address = path + "?" + rawQuery;
-        String name = parts.size() > 1 ? parts.get(1) : "";
-        String kind = parts.getFirst()
-                + (parts.size() > 1 ? "/NAME" : "")
-                + parts.stream().skip(2).map(part -> "/" + part).collect(Collectors.joining());
-        return switch (kind) {
+        String name = route.name();
+        return switch (route.kind()) {
             case "now" -> now(address);
             case "topics" -> seen(watch.view(), address, view -> Pages.topics(view, query));
             case "topics/NAME" -> {
@@ -108,35 +113,50 @@ final class Api {
                 checkSight(view.snapshot().topics().containsKey(name), client -> Fetches.topic(client, name));
                 yield seen(view, address, seen -> Pages.topic(seen, name));
             }
-            case "topics/NAME/settings" -> asked(address, client -> Inquiries.settings(client, name));
+            case "topics/NAME/settings" -> settings(address, Configured.topic(name), query);
             case "topics/NAME/messages" -> {
                 MessageWindow window = MessageWindow.of(query);
                 yield asked(address, client -> new MessageReader(client, window).read(name));
             }
+            case "topics/NAME/hot" ->
+                asClient(client -> HotPage.of(new HotFinder(client).inTopic(Fetches.topic(client, name))))
+                        .toBytes();
+            case "hot" ->
+                asClient(client -> HotPage.of(new HotFinder(client).inCluster(client.learnAll())))
+                        .toBytes();
             case "groups" -> seen(watch.view(), address, view -> Pages.groups(view, query));
             case "groups/NAME" -> {
                 View view = watch.view();
                 checkSight(view.snapshot().groups().containsKey(name), client -> Inquiries.checkGroup(client, name));
                 yield seen(view, address, seen -> group(seen, name));
             }
-            case "groups/NAME/settings" -> asked(address, client -> Inquiries.groupSettings(client, name));
-            case "cluster" -> {
-                View view = watch.view();
-                if (!view.snapshot().sight().hasCluster()) {
-                    // The brokers would refuse each request, and log it.
-                    yield seen(
-                            view,
-                            address,
-                            seen -> Pages.cluster(seen).putNull("moves").putNull("controllers"));
-                }
-                yield clusterPage.get(address, () -> {
-                    try (ClusterClient client = new ClusterClient(home, CONTROLLER_TIMEOUT_MS)) {
-                        return Inquiries.addTo(Pages.cluster(view), client);
-                    }
-                });
+            case "groups/NAME/settings" -> settings(address, Configured.group(name), query);
+            case "brokers/NAME/settings" -> {
+                // They tell of paths and users, and the console needs them only to change them.
+                writes.require(Writes.ALL);
+                yield settings(address, Configured.broker(name), query);
             }
+            case "cluster" -> cluster(address);
             default -> throw Refusal.notFound("there is no such page");
         };
+    }
+
+    private byte[] cluster(String address) throws Exception {
+        View view = watch.view();
+        if (!view.snapshot().sight().hasCluster()) {
+            // The brokers would refuse each request, and log it.
+            return seen(
+                    view, address, seen -> Pages.cluster(seen).putNull("moves").putNull("controllers"));
+        }
+        return clusterPage.get(address, () -> {
+            try (ClusterClient client = new ClusterClient(home, CONTROLLER_TIMEOUT_MS)) {
+                return Inquiries.addTo(Pages.cluster(view), client).put("movesTime", clockMs.getAsLong());
+            }
+        });
+    }
+
+    private byte[] settings(String address, Configured owner, Query query) throws Exception {
+        return asked(address, query.flag("changeable") ? owner::changeable : owner::changed);
     }
 
     private JsonObject group(View view, String name) throws IOException, Refusal {
@@ -197,14 +217,11 @@ final class Api {
     }
 
     /** Answers a POST. */
-    JsonObject post(String path, String rawQuery, MessageSender.Body body) throws Exception {
-        List<String> parts = parts(path);
-        if (parts.size() != 3 || !parts.get(0).equals("topics") || !parts.get(2).equals("messages")) {
-            throw new Refusal(405, "only messages can be sent");
-        }
+    JsonObject post(String path, String rawQuery, Body body) throws Exception {
+        Route route = Route.of(path);
         Query query = Query.parse(rawQuery);
         try {
-            return asClient(client -> new MessageSender(client, query).send(parts.get(1), body, clockMs.getAsLong()));
+            return asClient(client -> change(client, route, query, body));
         } catch (RefusedLoginException e) {
             checkLogin();
             throw e;
@@ -213,21 +230,26 @@ final class Api {
         }
     }
 
-    private static List<String> parts(String path) throws Refusal {
-        List<String> parts = new ArrayList<>();
-        for (String part : path.split("/", -1)) {
-            // A plus sign stands for itself in a path.
-            parts.add(new String(Query.decode(part.replace("+", "%2B")), StandardCharsets.UTF_8));
+    private JsonObject change(ClusterClient client, Route route, Query query, Body body) throws IOException, Refusal {
+        if (route.kind().equals("topics/NAME/messages")) {
+            writes.require(Writes.MESSAGES);
+            return new MessageSender(client, query).send(route.name(), body, clockMs.getAsLong());
         }
-        return parts;
+        Actions actions = new Actions(client, writes);
+        if (!query.flag("apply")) {
+            return actions.preview(route, body);
+        }
+        JsonObject done = actions.apply(route, body);
+        watch.hurry();
+        return done;
     }
 
     @FunctionalInterface
     private interface Work {
-        JsonObject with(ClusterClient client) throws IOException, Refusal;
+        JsonObject with(ClusterClient client) throws IOException, Refusal, InterruptedException;
     }
 
-    private JsonObject asClient(Work work) throws IOException, Refusal {
+    private JsonObject asClient(Work work) throws IOException, Refusal, InterruptedException {
         try (ClusterClient client = new ClusterClient(home)) {
             return work.with(client);
         }

@@ -1,6 +1,8 @@
 package io.ottla.broker.observe.console;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.ottla.broker.observe.console.request.Body;
+import io.ottla.broker.observe.console.request.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Browser {
     /** The size limit of a request's body. The topic's {@code max.message.bytes} is usually lower. */
-    private static final int BODY_BYTES_MAX = 8 << 20;
+    static final int BODY_BYTES_MAX = 8 << 20;
 
     private static final int DISCARDED_BYTES_MAX = 8 * BODY_BYTES_MAX;
     private static final int BUFFER_BYTES = 8 << 10;
@@ -23,18 +25,18 @@ final class Browser {
     private Browser() {}
 
     /** Returns the body of a request, still unread. Refuses one that is announced as too large. */
-    static MessageSender.Body body(HttpExchange exchange) throws Refusal {
+    static Body body(HttpExchange exchange) throws Refusal {
         // The server has refused the request if this is not a number.
         String announced = exchange.getRequestHeaders().getFirst("Content-Length");
-        checkSize(announced == null ? 0 : Long.parseLong(announced));
-        return () -> readBody(exchange);
+        checkSize(announced == null ? 0 : Long.parseLong(announced), BODY_BYTES_MAX);
+        return bytesMax -> readBody(exchange, bytesMax);
     }
 
-    private static byte[] readBody(HttpExchange exchange) throws Refusal {
+    private static byte[] readBody(HttpExchange exchange, int bytesMax) throws Refusal {
         CompletableFuture<Void> limit = interruptAfter(BODY_PATIENCE_S);
         try {
-            byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
-            checkSize(body.length);
+            byte[] body = exchange.getRequestBody().readNBytes(bytesMax + 1);
+            checkSize(body.length, bytesMax);
             return body;
         } catch (IOException e) {
             throw Refusal.wrong("the body of the request is incomplete: " + e.getMessage());
@@ -43,9 +45,9 @@ final class Browser {
         }
     }
 
-    private static void checkSize(long bytes) throws Refusal {
-        if (bytes > BODY_BYTES_MAX) {
-            throw new Refusal(413, "a message has at most " + BODY_BYTES_MAX + " bytes here");
+    private static void checkSize(long bytes, int bytesMax) throws Refusal {
+        if (bytes > bytesMax) {
+            throw new Refusal(413, "the body of a request has at most " + bytesMax + " bytes here");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
+import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.storage.TopicPartition;
@@ -243,7 +244,7 @@ final class Census implements AutoCloseable {
         String error = dir.errorCode() == ErrorCode.NONE.code()
                 ? null
                 : ErrorCode.forCode(dir.errorCode()).text();
-        return new Snapshot.Folder(broker, dir.logDir(), dir.totalBytes(), dir.usableBytes(), error);
+        return new Snapshot.Folder(broker, dir.logDir(), dir.totalBytes(), dir.usableBytes(), error, dir.isCordoned());
     }
 
     private static void addSizes(

@@ -1,17 +1,23 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.data.repair.ReplicaStatus.State;
+import io.ottla.storage.json.JsonObject;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The state of the cluster in one sentence: the most urgent problem, or that all is well.
+ * A problem of the cluster in one sentence, or that all is well.
  *
  * @param level how urgent it is
+ * @param cause the path of the page that shows the cause, such as {@code groups/billing}; null for the start page
  */
-record Condition(Level level, String sentence) {
+record Condition(Level level, String sentence, String cause) {
+    private static final String CLUSTER = "cluster";
+
     /** The share of a volume that should stay free. */
     private static final double FREE_MIN = 0.1;
 
@@ -23,51 +29,96 @@ record Condition(Level level, String sentence) {
         BAD
     }
 
-    /** @param problem the reason why the snapshot is outdated; empty if it is current */
-    static Condition of(Snapshot snapshot, Findings findings, String problem) {
-        return outage(snapshot, findings, problem)
-                .map(sentence -> new Condition(Level.BAD, sentence))
-                .or(() -> warning(snapshot, findings).map(sentence -> new Condition(Level.WARNING, sentence)))
-                .orElseGet(() -> well(snapshot, findings.count(State.REPAIRED)));
-    }
-
-    private static Optional<String> outage(Snapshot snapshot, Findings findings, String problem) {
+    /**
+     * Returns all problems, the most urgent first. If there is none, returns the one condition that all is well.
+     *
+     * @param problem the reason why the snapshot is outdated; empty if it is current
+     */
+    static List<Condition> of(Snapshot snapshot, Findings findings, String problem) {
+        // In these two cases, the snapshot may be outdated.
         if (findings.isDiskHanging()) {
-            return Optional.of("A disk of this broker hangs: the broker's log names it");
+            return List.of(new Condition(Level.BAD, "A disk of this broker hangs: the broker's log names it", null));
         }
         if (!problem.isEmpty()) {
-            return Optional.of(problem);
+            return List.of(new Condition(Level.BAD, problem, null));
         }
-        long leaderless = count(snapshot, partition -> partition.leader() < 0);
-        if (leaderless > 0) {
-            return Optional.of(some(leaderless, "partition") + " without a leader: neither read nor written");
-        }
-        for (Snapshot.Folder folder : snapshot.folders()) {
-            if (folder.error() != null) {
-                return Optional.of("Data folder " + folder.path() + " of broker " + folder.brokerId() + " has failed: "
-                        + folder.error());
-            }
-        }
-        if (!snapshot.unreachable().isEmpty()) {
-            return Optional.of(
-                    (snapshot.unreachable().size() == 1 ? "No answer from broker " : "No answer from brokers ")
-                            + join(List.copyOf(snapshot.unreachable().keySet())));
-        }
-        return ifAny(findings.count(State.DAMAGED), "damaged replica", "on this broker, not repaired yet");
+        List<Condition> all = Stream.concat(outages(snapshot, findings), warnings(snapshot, findings))
+                .flatMap(Optional::stream)
+                .toList();
+        return all.isEmpty() ? List.of(well(snapshot, findings.count(State.REPAIRED))) : all;
     }
 
-    /** Records that were cut off come last. They stay for a week, and would hide newer problems. */
-    private static Optional<String> warning(Snapshot snapshot, Findings findings) {
+    JsonObject toJson() {
+        return new JsonObject()
+                .put("level", level.name().toLowerCase(Locale.ROOT))
+                .put("sentence", sentence)
+                .put("cause", cause);
+    }
+
+    private static Stream<Optional<Condition>> outages(Snapshot snapshot, Findings findings) {
+        return Stream.of(
+                leaderless(snapshot),
+                failedFolder(snapshot).map(bad(CLUSTER)),
+                silence(List.copyOf(snapshot.unreachable().keySet())).map(bad(CLUSTER)),
+                ifAny(findings.count(State.DAMAGED), "damaged replica", "on this broker, not repaired yet")
+                        .map(bad(null)));
+    }
+
+    private static Stream<Optional<Condition>> warnings(Snapshot snapshot, Findings findings) {
         long behind = count(
                 snapshot,
                 partition -> partition.inSync().size() < partition.replicas().size());
-        return ifAny(findings.count(State.FULL), "replica", "of this broker set aside: the disk is full")
-                .or(() -> ifAny(findings.count(State.REPAIRING), "replica", "of this broker under repair"))
-                .or(() -> ifAny(behind, "partition", "with a replica that is missing or behind"))
-                .or(() -> lowSpace(snapshot))
-                .or(() -> missingGroups(snapshot.groupsMissing()))
-                .or(() -> ifAny(snapshot.stuckGroups().size(), "group", "losing members at the same offset"))
-                .or(() -> ifAny(findings.committedKept(), "committed record", "cut off, and kept on this broker"));
+        return Stream.of(
+                ifAny(findings.count(State.FULL), "replica", "of this broker set aside: the disk is full")
+                        .map(warning(null)),
+                ifAny(findings.count(State.REPAIRING), "replica", "of this broker under repair")
+                        .map(warning(null)),
+                ifAny(behind, "partition", "with a replica that is missing or behind")
+                        .map(warning(CLUSTER)),
+                lowSpace(snapshot).map(warning(CLUSTER)),
+                missingGroups(snapshot.groupsMissing()).map(warning(CLUSTER)),
+                ifAny(snapshot.stuckGroups().size(), "group", "losing members at the same offset")
+                        .map(warning("groups")),
+                ifAny(findings.committedKept(), "committed record", "cut off, and kept on this broker")
+                        .map(warning(null)),
+                Strain.lag(snapshot.groups().values()),
+                snapshot.imbalance().map(warning(CLUSTER)),
+                Strain.heat(snapshot.topics().values()));
+    }
+
+    private static Function<String, Condition> bad(String cause) {
+        return sentence -> new Condition(Level.BAD, sentence, cause);
+    }
+
+    private static Function<String, Condition> warning(String cause) {
+        return sentence -> new Condition(Level.WARNING, sentence, cause);
+    }
+
+    private static Optional<Condition> leaderless(Snapshot snapshot) {
+        Predicate<Snapshot.Partition> isLeaderless = partition -> partition.leader() < 0;
+        return snapshot.topics().values().stream()
+                .filter(topic -> topic.partitions().stream().anyMatch(isLeaderless))
+                .findFirst()
+                .map(topic -> new Condition(
+                        Level.BAD,
+                        some(count(snapshot, isLeaderless), "partition")
+                                + " without a leader: neither read nor written",
+                        "topics/" + topic.name()));
+    }
+
+    private static Optional<String> failedFolder(Snapshot snapshot) {
+        return snapshot.folders().stream()
+                .filter(folder -> folder.error() != null)
+                .findFirst()
+                .map(folder -> "Data folder " + folder.path() + " of broker " + folder.brokerId() + " has failed: "
+                        + folder.error());
+    }
+
+    private static Optional<String> silence(List<Integer> brokers) {
+        return brokers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        (brokers.size() == 1 ? "No answer from broker " : "No answer from brokers ") + join(brokers));
     }
 
     private static Optional<String> lowSpace(Snapshot snapshot) {
@@ -96,7 +147,8 @@ record Condition(Level level, String sentence) {
                         + some(snapshot.brokers().size(), "broker") + ", "
                         + some(topics, "topic") + ", "
                         + some(snapshot.groups().size(), "group")
-                        + (repairs == 0 ? "" : "; " + some(repairs, "repair") + " on this broker"));
+                        + (repairs == 0 ? "" : "; " + some(repairs, "repair") + " on this broker"),
+                null);
     }
 
     private static long count(Snapshot snapshot, Predicate<Snapshot.Partition> matching) {

@@ -6,6 +6,9 @@ import com.sun.net.httpserver.HttpServer;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsSockets;
+import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.request.Weight;
 import io.ottla.broker.observe.console.secure.HttpsListener;
 import io.ottla.broker.observe.console.secure.PasswordLogins;
 import io.ottla.broker.observe.console.secure.Users;
@@ -32,7 +35,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,33 +70,25 @@ public final class ConsoleEndpoint implements AutoCloseable {
     /** The most live answers at a time. Further ones end after the first line. */
     private static final int LIVE_MAX = 500;
 
-    /** The highest total weight of the requests in progress, which limits their memory. */
-    private static final int WEIGHT_MAX = 80;
-
-    /**
-     * The path of a topic's messages. The whole path has to match, since a topic or group can have the name "messages",
-     * too.
-     */
-    private static final Pattern MESSAGES = Pattern.compile("/[a-z]+/topics/[^/]+/messages");
-
-    /** The weight of a request for messages, which may take some tens of megabytes. All others weigh 1. */
-    private static final int MESSAGES_WEIGHT = 10;
-
     private static final long PATIENCE_S = 10;
 
     private static final String SCRIPT = "text/javascript; charset=utf-8";
 
     /** The files of the page, with their types. */
-    private static final Map<String, String> FILES = Map.of(
-            "/console.html", "text/html; charset=utf-8",
-            "/console.css", "text/css; charset=utf-8",
-            "/elements.js", SCRIPT,
-            "/words.js", SCRIPT,
-            "/requests.js", SCRIPT,
-            "/pages.js", SCRIPT,
-            "/topic.js", SCRIPT,
-            "/group.js", SCRIPT,
-            "/console.js", SCRIPT);
+    private static final Map<String, String> FILES = Map.ofEntries(
+            Map.entry("/console.html", "text/html; charset=utf-8"),
+            Map.entry("/console.css", "text/css; charset=utf-8"),
+            Map.entry("/elements.js", SCRIPT),
+            Map.entry("/words.js", SCRIPT),
+            Map.entry("/requests.js", SCRIPT),
+            Map.entry("/dialog.js", SCRIPT),
+            Map.entry("/actions.js", SCRIPT),
+            Map.entry("/pages.js", SCRIPT),
+            Map.entry("/cluster.js", SCRIPT),
+            Map.entry("/hot.js", SCRIPT),
+            Map.entry("/topic.js", SCRIPT),
+            Map.entry("/group.js", SCRIPT),
+            Map.entry("/console.js", SCRIPT));
 
     /**
      * Headers that restrict the browser. It runs only the console's own scripts, sends requests only to the console, and
@@ -116,15 +110,15 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private final Optional<TlsSockets> tls;
     private final Optional<SaslSettings> logins;
     private final ExecutorService threads;
-    private final Semaphore weights = new Semaphore(WEIGHT_MAX);
+    private final Semaphore weights = new Semaphore(Weight.TOTAL);
     private final Semaphore liveAnswers = new Semaphore(LIVE_MAX);
     private final AtomicReference<ClusterClient.Home> home = new AtomicReference<>();
 
     /** Set before {@link #home}. */
-    private final AtomicReference<Findings.Source> findings = new AtomicReference<>();
+    private final AtomicReference<Api.OwnFacts> own = new AtomicReference<>();
 
     /** Set before {@link #home}. */
-    private final AtomicReference<OwnQueues> queues = new AtomicReference<>();
+    private final AtomicReference<Writes> writes = new AtomicReference<>(Writes.NONE);
 
     /** The API for all viewers of a broker without logins. */
     private final AtomicReference<Api> api = new AtomicReference<>();
@@ -223,9 +217,15 @@ public final class ConsoleEndpoint implements AutoCloseable {
             InetSocketAddress listener,
             Supplier<SecurityImage> security,
             Findings.Source found,
-            OwnQueues led) {
-        findings.set(found);
-        queues.set(led);
+            OwnQueues led,
+            Writes allowed) {
+        own.set(new Api.OwnFacts(metrics, found, led));
+        writes.set(allowed);
+        if (allowed == Writes.ALL && logins.isEmpty() && !address().getAddress().isLoopbackAddress()) {
+            LOG.warn(
+                    "Anyone who reaches the console can change settings and offsets. Use a listener with logins, or let"
+                            + " ottla.console.listener begin with localhost");
+        }
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
         if (logins.isPresent()) {
             users.set(new Users<>(new PasswordLogins(logins.get(), security), new UserApis(known), clockMs));
@@ -249,7 +249,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
         @Override
         public Api create(ClientLogin login) {
-            return new Api(known.as(login), metrics, findings.get(), queues.get(), threads, clockMs);
+            return new Api(known.as(login), own.get(), writes.get(), threads, clockMs);
         }
 
         @Override
@@ -260,7 +260,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getRawPath();
-        int weight = MESSAGES.matcher(path).matches() ? MESSAGES_WEIGHT : 1;
+        int weight = Weight.of(exchange.getRequestMethod(), path).units();
         try (exchange) {
             if (!weights.tryAcquire(weight, PATIENCE_S, TimeUnit.SECONDS)) {
                 send(exchange, Answer.error(503, "too many others use the console: try again"));
@@ -292,9 +292,11 @@ public final class ConsoleEndpoint implements AutoCloseable {
                 && exchange.getRequestURI().getRawPath().startsWith(LIVE);
     }
 
-    private static void send(HttpExchange exchange, Answer answer) throws IOException {
+    private void send(HttpExchange exchange, Answer answer) throws IOException {
         Headers headers = exchange.getResponseHeaders();
         RULES.forEach(headers::set);
+        // The page offers only the changes that are switched on.
+        headers.set("X-Ottla-Writes", writes.get().value());
         headers.set("Content-Type", answer.type());
         if (answer.status() == Refusal.UNAUTHORIZED) {
             // The browser then asks the user for a name and a password.
@@ -388,8 +390,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
     }
 
     private byte[] live(HttpExchange exchange, String path) throws Exception {
-        if (MESSAGES.matcher(path).matches()) {
-            throw new Refusal(400, "messages are not sent live: ask for them under " + API);
+        if (Weight.of("GET", path) != Weight.PAGE) {
+            throw new Refusal(400, "hot keys and messages are not sent live: ask for them under " + API);
         }
         return api(exchange)
                 .get(path.substring(LIVE.length()), exchange.getRequestURI().getRawQuery());
@@ -412,7 +414,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         }
         ClusterClient.Home known = home();
         if (api.get() == null) {
-            api.compareAndSet(null, new Api(known, metrics, findings.get(), queues.get(), threads, clockMs));
+            api.compareAndSet(null, new Api(known, own.get(), writes.get(), threads, clockMs));
         }
         return api.get();
     }

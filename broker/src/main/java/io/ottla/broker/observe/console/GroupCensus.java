@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.coordinator.group.offset.Losses;
+import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.lag.AskedLeaders;
 import io.ottla.broker.observe.lag.LagAges;
 import io.ottla.broker.observe.lag.Position;
@@ -126,7 +127,7 @@ final class GroupCensus implements AutoCloseable {
             Map<Uuid, String> names,
             Map<String, Snapshot.Topic> topics)
             throws IOException {
-        Map<String, List<Snapshot.Member>> members = members(broker, listed);
+        Map<String, List<Snapshot.Member>> members = members(broker, listed, topics);
         List<String> committing = listed.stream()
                 .filter(group -> !group.groupType().equalsIgnoreCase(Snapshot.Group.SHARE))
                 .map(ListGroupsResponse.ListedGroup::groupId)
@@ -154,7 +155,8 @@ final class GroupCensus implements AutoCloseable {
     }
 
     /** The members of each group; null for a group whose members the user may not know. */
-    private Map<String, List<Snapshot.Member>> members(int broker, List<ListGroupsResponse.ListedGroup> listed)
+    private Map<String, List<Snapshot.Member>> members(
+            int broker, List<ListGroupsResponse.ListedGroup> listed, Map<String, Snapshot.Topic> topics)
             throws IOException {
         Map<String, List<String>> byType = new TreeMap<>();
         Map<String, List<Snapshot.Member>> members = new HashMap<>();
@@ -167,7 +169,7 @@ final class GroupCensus implements AutoCloseable {
             }
         }
         for (Map.Entry<String, List<String>> ofType : byType.entrySet()) {
-            for (var described : new MemberLists(client).of(broker, ofType.getKey(), ofType.getValue())) {
+            for (var described : new MemberLists(client, topics).of(broker, ofType.getKey(), ofType.getValue())) {
                 checkAvailable(described.errorCode());
                 if (described.errorCode() == ErrorCode.GROUP_AUTHORIZATION_FAILED.code()) {
                     refused.add(described.group());

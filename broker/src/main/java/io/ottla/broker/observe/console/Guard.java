@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.observe.console.request.Refusal;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;

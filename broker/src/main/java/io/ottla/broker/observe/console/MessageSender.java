@@ -1,5 +1,8 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.observe.console.request.Body;
+import io.ottla.broker.observe.console.request.Query;
+import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.storage.TopicPartition;
@@ -43,12 +46,6 @@ final class MessageSender {
     private final ClusterClient client;
     private final Query query;
 
-    /** The body of the request. It is read only if it is needed. */
-    @FunctionalInterface
-    interface Body {
-        byte[] read() throws Refusal;
-    }
-
     MessageSender(ClusterClient client, Query query) {
         this.client = client;
         this.query = query;
@@ -59,7 +56,8 @@ final class MessageSender {
         if (query.has("back")) {
             return sendBack(stored(topic, "back"), nowMs);
         }
-        BatchRecord message = query.has("again") ? stored(topic, "again") : fromRequest(body.read());
+        BatchRecord message =
+                query.has("again") ? stored(topic, "again") : fromRequest(body.read(Browser.BODY_BYTES_MAX));
         return produce(topic, partitionOf(topic, message, nowMs), message, nowMs);
     }
 

@@ -1,5 +1,7 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.observe.console.request.Query;
+import io.ottla.broker.observe.console.request.Refusal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;

@@ -1,6 +1,9 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.observe.console.request.Query;
+import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.lag.Position;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -27,13 +33,14 @@ final class Pages {
     /** The start page: the most urgent problem of the cluster, if any, and this broker's findings, traffic and errors. */
     static JsonObject now(View view, Findings findings, int brokerId) {
         Snapshot snapshot = view.snapshot();
-        Condition condition = Condition.of(snapshot, findings, view.problem());
-        JsonObject json = new JsonObject()
+        List<Condition> conditions = Condition.of(snapshot, findings, view.problem());
+        JsonObject json = conditions
+                .getFirst()
+                .toJson()
                 .put("time", snapshot.takenAtMs())
                 .put("broker", brokerId)
                 .put("cluster", snapshot.clusterId())
-                .put("level", condition.level().name().toLowerCase(Locale.ROOT))
-                .put("sentence", condition.sentence())
+                .put("others", conditions.subList(1, conditions.size()), Condition::toJson)
                 .put("findings", findings.toJson())
                 .put(
                         "stuckGroups",
@@ -283,13 +290,7 @@ final class Pages {
                 .put("time", view.snapshot().takenAtMs())
                 .put("coordinator", group.coordinator())
                 .put("positionCount", group.positions().size())
-                .put(
-                        "members",
-                        group.members() == null ? List.of() : group.members(),
-                        member -> new JsonObject()
-                                .put("id", member.id())
-                                .put("client", member.clientId())
-                                .put("host", member.host()))
+                .put("members", group.members() == null ? List.of() : group.members(), Pages::member)
                 .put(
                         "positions",
                         group.positions().stream()
@@ -308,6 +309,22 @@ final class Pages {
                         });
     }
 
+    private static JsonObject member(Snapshot.Member member) {
+        Map<String, Set<Integer>> assigned = new TreeMap<>();
+        for (TopicPartition partition : member.partitions()) {
+            assigned.computeIfAbsent(partition.topic(), unused -> new TreeSet<>())
+                    .add(partition.partition());
+        }
+        return new JsonObject()
+                .put("id", member.id())
+                .put("client", member.clientId())
+                .put("host", member.host())
+                .put(
+                        "assigned",
+                        assigned.keySet(),
+                        topic -> new JsonObject().put("topic", topic).putNumbers("partitions", assigned.get(topic)));
+    }
+
     /** The brokers and their data folders. */
     static JsonObject cluster(View view) {
         Snapshot snapshot = view.snapshot();
@@ -316,6 +333,7 @@ final class Pages {
         JsonObject json = new JsonObject()
                 .put("time", snapshot.takenAtMs())
                 .put("cluster", snapshot.clusterId())
+                .put("imbalance", snapshot.imbalance().orElse(null))
                 .put("brokers", snapshot.brokers(), broker -> {
                     Snapshot.Load load = loads.getOrDefault(broker.id(), Snapshot.Load.NONE);
                     return new JsonObject()

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.observe.console.spread.Imbalance;
 import io.ottla.broker.observe.lag.Position;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.storage.TopicPartition;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -100,6 +102,23 @@ record Snapshot(
         return loads;
     }
 
+    /** Says how the brokers are out of balance. Empty also if some topics are hidden, or a broker is down. */
+    Optional<String> imbalance() {
+        if (brokers.size() < 2 || !sight.hasTopics() || !unreachable.isEmpty()) {
+            return Optional.empty();
+        }
+        Imbalance imbalance = new Imbalance();
+        for (Broker broker : brokers) {
+            if (folders.stream().anyMatch(folder -> folder.brokerId() == broker.id() && !folder.isCordoned())) {
+                imbalance.addBroker(broker.id(), broker.rack());
+            }
+        }
+        for (Topic topic : topics.values()) {
+            topic.partitions().forEach(partition -> imbalance.addPartition(partition.leader(), partition.replicas()));
+        }
+        return imbalance.sentence();
+    }
+
     record Broker(int id, String host, int port, String rack) {}
 
     /**
@@ -119,8 +138,9 @@ record Snapshot(
      * A data folder of a broker.
      *
      * @param error the reason why the broker cannot use the folder; null if it can
+     * @param isCordoned true if it takes no new replicas
      */
-    record Folder(int brokerId, String path, long totalBytes, long usableBytes, String error) {}
+    record Folder(int brokerId, String path, long totalBytes, long usableBytes, String error, boolean isCordoned) {}
 
     record Topic(String name, Uuid id, boolean isInternal, List<Partition> partitions) {
         /** Negative if it is unknown. */
@@ -189,5 +209,6 @@ record Snapshot(
         }
     }
 
-    record Member(String id, String clientId, String host) {}
+    /** @param partitions those that are assigned to it, and that the viewer may see */
+    record Member(String id, String clientId, String host, List<TopicPartition> partitions) {}
 }

@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
 import java.io.IOException;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -52,10 +54,16 @@ final class Watch {
      */
     private static final long CENSUS_INTERVAL_MS_MAX = 10_000;
 
+    /** One census may have begun before a change, and the next before this broker has learnt of it. */
+    private static final int CENSUSES_AFTER_CHANGE = 3;
+
     private final ClusterClient.Home home;
     private final Metrics metrics;
     private final Executor threads;
     private final LongSupplier clockMs;
+
+    /** The number of censuses that are still to follow each other without a rest. */
+    private final AtomicInteger hurried = new AtomicInteger();
 
     private final AtomicLong askedAtMs = new AtomicLong();
     private final AtomicBoolean isRunning = new AtomicBoolean();
@@ -98,7 +106,16 @@ final class Watch {
         if (openTopics.size() < OPEN_TOPICS_MAX || openTopics.containsKey(topic)) {
             openTopics.put(topic, clockMs.getAsLong());
         }
+        // The user may just have created the topic.
+        for (int left = hurried.get(); left > 0 && !view().snapshot().topics().containsKey(topic); left--) {
+            awaitNextUnless(() -> false);
+        }
         return view();
+    }
+
+    /** Looks at the cluster more often for a moment. Called after a change, which the user wants to see at once. */
+    void hurry() {
+        hurried.set(CENSUSES_AFTER_CHANGE);
     }
 
     /** Waits until there is another view, or only for a moment if the broker is known to be stuck. */
@@ -167,7 +184,7 @@ final class Watch {
             traffic.read(nowMs);
             Snapshot snapshot = view.snapshot();
             String problem = view.problem();
-            boolean isCensusDue = nowMs >= censusDueMs;
+            boolean isCensusDue = hurried.getAndUpdate(left -> Math.max(0, left - 1)) > 0 || nowMs >= censusDueMs;
             try {
                 if (isCensusDue) {
                     snapshot = census.take(nowMs);

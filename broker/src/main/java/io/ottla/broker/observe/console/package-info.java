@@ -9,6 +9,7 @@
  *                    │
  *                    ├─ pages ──► Watch ──► Census ──┐
  *                    │              └─ Metrics       │
+ *                    ├─ changes ──► Actions ───────┤
  *                    └─ messages ─► MessageReader,   ├─► ClusterClient ─► listeners of the brokers
  *                                   MessageSender ───┘
  * </pre>
@@ -41,8 +42,8 @@
  * <p><b>Messages</b> are read by Fetch, without a group, so no offset is ever committed. Each request is bounded in
  * records and in bytes, long values are cut off, and only a few such requests are answered at a time.
  *
- * <p><b>Sending</b> is by Produce, the only request of the console that changes the cluster. Pages of other sites
- * cannot send records. {@code Guard} requires a header that they cannot add.
+ * <p><b>Changes</b> are a message that is sent, and the actions of {@code action}. {@code ottla.console.writes} says
+ * which are allowed. Pages of other sites can make none: {@code Guard} requires a header that they cannot add.
  *
  * <p>The console is in this module because another jar would delay each start. Its classes are loaded only if
  * {@code ottla.console.listener} is set.

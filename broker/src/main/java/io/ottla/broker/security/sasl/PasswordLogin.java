@@ -22,6 +22,10 @@ public final class PasswordLogin implements ClientLogin {
         this.salted = mechanism.scram().map(scram -> new SaltedPassword(scram, credentials));
     }
 
+    public String user() {
+        return credentials.user();
+    }
+
     @Override
     public SaslMechanism mechanism() {
         return mechanism;

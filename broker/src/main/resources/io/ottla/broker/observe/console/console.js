@@ -22,6 +22,7 @@ function show (answer) {
   patch(main, [...h('main', null, page.show(answer)).childNodes])
   // A row that moves to another place loses the focus.
   focused?.isConnected && focused.focus({ preventScroll: true })
+  document.getElementById('locked').hidden = writes === 'all'
   say('')
 }
 
@@ -67,6 +68,8 @@ function nameIn (address) {
 
 function go () {
   const [pattern, make] = ROUTES.find(([candidate]) => candidate.test(location.hash)) ?? ROUTES[0]
+  document.querySelectorAll('dialog').forEach(dialog => dialog.close())
+  announce()
   if (page !== null) main.focus()
   page = make(...(pattern.exec(location.hash)?.slice(1).map(nameIn) ?? []))
   document.title = `${page.title} – Ottla`

@@ -47,9 +47,11 @@ function patchElement (old, next) {
 
 const quiet = (...children) => h('span', { class: 'quiet' }, children)
 const section = (title, ...children) => h('section', null, h('h2', null, title), children)
+const button = (text, onclick) => h('button', { type: 'button', onclick }, text)
+const head = (title, ...buttons) => h('div', { class: 'head' }, h('h1', null, title), h('div', { class: 'actions' }, buttons))
 const options = texts => Object.entries(texts).map(([value, text]) => h('option', { value }, text))
 
-/** A table. Each column has a heading, a function that returns a cell's content, and perhaps "number". */
+/** A table. Each column has a heading, a function that returns a cell's content, and perhaps a class. */
 function table (columns, rows, keyOf, none = 'None') {
   if (rows.length === 0) return h('p', { class: 'none' }, none)
   return h('table', null,

@@ -8,7 +8,7 @@ const group = name => ({
   settingsAt: 0,
 
   async add (it) {
-    if (!it.deliveries || Date.now() < this.settingsAt + 10 * INTERVAL_MS) return
+    if (!it.deliveries || !areSettingsDue(this.settingsAt)) return
     const { settings = [], error } = await unlessForbidden(ask(`${this.path()}/settings`), error => ({ error }))
     Object.assign(this, { settings: settings.filter(concernsShareGroups), settingsError: error, settingsAt: Date.now() })
   },
@@ -16,17 +16,17 @@ const group = name => ({
   show (it) {
     const [lagName, offsetName] = it.deliveries ? ['Backlog', 'Start offset'] : ['Lag', 'Committed']
     return [
-      h('h1', null, name, ' ', quiet(`${it.type} group`)),
+      head([name, ' ', quiet(`${it.type} group`)], offer('Reset offsets', () => offsetReset(it)),
+        it.type !== 'classic' && offer('Change a setting', () => settingChange(this.path(), name))),
       figures(['State', stateOf(it)], [lagName, lag(it)], ['Trend', trend(it)], ['Coordinator', `Broker ${it.coordinator}`]),
       stuck([it]),
       h('p', null, it.lastChange ? `Last rebalance: ${lastChange(it)}` : quiet('No rebalance since the console has been watching')),
       it.deliveries && it.positionCount > 0 ? deliveries(it.deliveries, it.positionCount, this.settings) : null,
-      h('div', { class: 'halves' },
-        section('Partitions', it.lag === null && it.positions.length === 0 ? hidden() : table([['Topic', at => topicLink(at.topic)], ['Partition', at => at.partition, 'number'],
-          [offsetName, positionOffset, 'number'], [lagName, lag]], it.positions, at => `${at.topic} ${at.partition}`),
-        more(it.positionCount - it.positions.length, ', which are no further behind')),
-        section('Members', it.memberCount === null ? hidden() : table([['Client', member => member.client], ['Host', member => member.host.replace('/', '')], ['Member', member => quiet(member.id)]],
-          it.members, member => member.id))),
+      section('Partitions', it.lag === null && it.positions.length === 0 ? hidden() : table([['Topic', at => topicLink(at.topic)], ['Partition', at => at.partition, 'number'],
+        [offsetName, positionOffset, 'number'], [lagName, lag], ['Read by', holders(it)]], it.positions, at => `${at.topic} ${at.partition}`),
+      more(it.positionCount - it.positions.length, ', which are no further behind')),
+      section('Members', it.memberCount === null ? hidden() : table([['Client', member => plain(member.client)], ['Host', hostOf, 'host'], ['Partitions', assigned],
+        ['Member', member => quiet(plain(member.id))]], it.members, member => member.id)),
       it.deliveries ? settingsSection(this.settings, this.settingsError) : null
     ]
   }
@@ -34,6 +34,24 @@ const group = name => ({
 
 const concernsShareGroups = setting => !/^(consumer|streams)\./.test(setting.name)
 const positionOffset = at => (at.committed === null ? quiet('unknown') : whole.format(at.committed))
+
+const hostOf = member => member.host.replace('/', '')
+const assigned = member => (member.assigned.length === 0 ? quiet('none')
+  : h('ul', null, member.assigned.map(({ topic, partitions }) => h('li', null, `${topic} ${partitions.join(', ')}`))))
+
+/** Returns a function that shows the members of a partition. The end of an id tells members with one client id apart. */
+function holders (it) {
+  const all = {}
+  for (const member of it.members) {
+    for (const { topic, partitions } of member.assigned) {
+      partitions.forEach(partition => (all[`${topic} ${partition}`] ??= []).push(member))
+    }
+  }
+  return at => known(it.memberCount, () => {
+    const members = all[`${at.topic} ${at.partition}`]
+    return members ? h('ul', null, members.map(member => h('li', null, plain(member.client), quiet(` ${hostOf(member)} …${plain(member.id.slice(-6))}`)))) : quiet('nobody')
+  })
+}
 
 function deliveries (it, partitionCount, settings) {
   const letters = settings.find(one => one.name === 'errors.deadletterqueue.topic.name')?.value

@@ -1,8 +1,6 @@
-// All pages but those of a topic and a group. Each has the path of what to ask for, and shows the answer.
+// The start page, and the lists of topics and groups. Each page has the path of what to ask for, and shows the answer.
 'use strict'
 
-/** A controller that runs asks the active one for records several times a second. */
-const SILENT_MS = 5000
 const ERRORS_MAX = 10
 
 const topicLink = name => h('a', { href: `#/topics/${part(name)}` }, name)
@@ -14,19 +12,25 @@ const refused = it => h('p', { class: 'none' }, `Hidden, since you may not descr
 const groupsMissing = it => h('div', null, it.groupsMissing ? h('p', { class: 'warning' }, `Groups may be missing: ${it.groupsMissing}`) : null)
 const more = (count, rest) => (count > 0 ? h('p', { class: 'none' }, `${whole.format(count)} more${rest}`) : null)
 
+const sentence = it => (it.cause ? h('a', { href: `#/${it.cause}` }, plain(it.sentence)) : plain(it.sentence))
+
+/** The most urgent problem, and the others below it. Each links to its cause. */
+const conditions = it => h('div', { class: 'conditions' }, h('h1', { class: `state ${it.level}` }, sentence(it)),
+  it.others.map(other => h('p', { class: `state ${other.level}` }, sentence(other))))
+
 const now = () => ({
   title: 'Now',
   path: () => 'now',
   show: it => {
     if (it.refused) {
-      return [h('h1', { class: `state ${it.level}` }, it.sentence), figures(['Records in', perS(it.recordsPerS)]),
+      return [conditions(it), figures(['Records in', perS(it.recordsPerS)]),
         findings(it.findings), stuck(it.stuckGroups), section('Traffic, disk and errors', refused(it))]
     }
     const errors = it.errors.filter(error => error.total > 0).sort((a, b) => b.recent - a.recent || b.total - a.total)
     const left = Math.min(...it.folders.map(folder => folder.usableBytes))
     const recent = sum(errors, error => error.recent)
     return [
-      h('h1', { class: `state ${it.level}` }, it.sentence),
+      conditions(it),
       figures(['Records in', perS(it.recordsPerS)],
         ['Produced', `${bytes(it.traffic.at(-1)?.inBytesPerS ?? 0)}/s`, 'in'], ['Sent', `${bytes(it.traffic.at(-1)?.outBytesPerS ?? 0)}/s`, 'out'],
         ['Disk left', left < Infinity ? bytes(left) : 'unknown'], ['Errors in 5 s', whole.format(recent), recent > 0 ? 'warning' : null]),
@@ -106,19 +110,20 @@ function list (title, path, extra, show) {
   }
 }
 
-const topics = () => list('Topics', 'topics', {
+const topics = (search = new HotSearch('hot')) => list('Topics', 'topics', {
   values: { sort: 'rate' },
   fields: change => [
     h('label', null, 'First', h('select', { name: 'sort', onchange: change }, options({ rate: 'busiest', size: 'largest', name: 'by name' }))),
-    h('label', null, h('input', { type: 'checkbox', name: 'internal', onchange: change }), 'internal')
+    h('label', null, h('input', { type: 'checkbox', name: 'internal', onchange: change }), 'internal'),
+    h('div', { class: 'actions' }, search.button(), offer('New topic', topicCreation))
   ]
-}, it => table([
+}, it => [search.show(), table([
   ['Topic', topic => topicLink(topic.name)],
   ['Records', topic => (topic.recordsPerS > 0 ? perS(topic.recordsPerS) : quiet(perS(topic.recordsPerS))), 'number'],
   ['Size', topic => known(topic.sizeBytes, size => (size > 0 ? bytes(size) : quiet('0 B'))), 'number'],
   ['Partitions', topic => whole.format(topic.partitionCount), 'number'],
   ['Read by', topic => readers(topic, it)]
-], it.topics, topic => topic.name))
+], it.topics, topic => topic.name)])
 
 const readers = (topic, answer) => (topic.readerCount === null ? (answer.groupsMissing ? quiet('unknown') : hidden())
   : topic.readerCount === 0 ? quiet('nobody') : h('ul', null,
@@ -151,27 +156,4 @@ const stuck = (all = []) => h('div', null, all.filter(one => one.obstacleCount >
   '. A message there, or soon after, may make them fail.')))
 
 const settingsSection = (settings, error) => section('Settings that differ from the default', error ? h('p', { class: 'warning' }, error)
-  : table([['Setting', one => one.name], ['Value', one => (one.secret ? h('i', null, 'secret') : one.value)], ['Set for', one => one.source]], settings, one => one.name))
-
-const cluster = () => ({
-  title: 'Cluster',
-  path: () => 'cluster',
-  show: it => [
-    h('h1', null, 'Cluster ', quiet(it.cluster)),
-    table([['Broker', broker => broker.id], ['Address', broker => broker.address], ['Rack', broker => broker.rack ?? quiet('none')],
-      ['State', broker => h('span', { class: broker.problem ? 'state bad' : 'state good' }, broker.problem ?? 'answers')],
-      ['Leads', broker => known(broker.leads, count => whole.format(count)), 'number'],
-      ['Replicas', broker => known(broker.replicas, count => whole.format(count)), 'number'],
-      ['Behind', broker => known(broker.behind, count => h('span', { class: count > 0 ? 'warning' : 'quiet' }, whole.format(count))), 'number']],
-    it.brokers, broker => broker.id),
-    it.refused ? section('Controllers, moving replicas and disk', refused(it)) : h('div', { class: 'halves' },
-      section('Controllers', it.controllerProblem ? h('p', { class: 'bad' }, it.controllerProblem) : table([['Node', controller => controller.id],
-        ['Role', controller => (controller.id === it.activeController ? 'active'
-          : controller.silentMs !== null && controller.silentMs < SILENT_MS ? 'follows' : h('span', { class: 'state bad' }, 'does not answer'))],
-        ['Records behind', controller => whole.format(controller.behind), 'number']], it.controllers ?? [], controller => controller.id)),
-      section('Moving replicas', table([['Topic', move => topicLink(move.topic)], ['Partition', move => move.partition, 'number'],
-        ['To broker', move => move.adding.join(', ')], ['Away from', move => move.removing.join(', ')]],
-      it.moves ?? [], move => `${move.topic} ${move.partition}`, it.moves ? 'Nothing moves' : 'Unknown'))),
-    it.refused ? null : section('Disk', folders(it.folders))
-  ]
-})
+  : table([['Setting', one => one.name], ['Value', one => (one.secret ? h('i', null, 'secret') : settingValue(one.name, one.value))], ['Set for', one => one.source]], settings, one => one.name))

@@ -6,11 +6,19 @@ const PATIENCE_MS = 60000
 
 const part = encodeURIComponent
 
-async function ask (path, options) {
-  const answer = await fetch(`api/${path}`, options)
+/** The changes that the broker allows: none, messages or all. Each answer for a page tells it. */
+let writes = 'none'
+
+async function request (path, options) {
+  const answer = await fetch(path, options)
   if (!answer.ok) throw await failure(answer)
-  return answer.json()
+  return answer
 }
+
+const ask = async path => (await request(`api/${path}`)).json()
+
+/** Returns the answer as text. */
+const post = async (path, body) => (await request(`api/${path}`, { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body })).text()
 
 async function failure (answer) {
   const { error } = await answer.json().catch(() => ({ error: `the console answered with ${answer.status}` }))
@@ -25,8 +33,8 @@ const unlessForbidden = (asked, otherwise) => asked.catch(failure => {
 
 /** Yields an answer, and then each changed one, until the broker ends the request after some seconds. */
 async function * follow (path, signal) {
-  const answer = await fetch(`live/${path}`, { signal: AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]) })
-  if (!answer.ok) throw await failure(answer)
+  const answer = await request(`live/${path}`, { signal: AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]) })
+  writes = answer.headers.get('X-Ottla-Writes')
   const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader()
   for (let text = ''; ;) {
     const { value, done } = await reader.read()

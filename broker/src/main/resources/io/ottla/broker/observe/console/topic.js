@@ -8,6 +8,7 @@ const placeOf = message => `${message.partition}:${message.offset}`
 const isText = it => it?.text !== undefined && !it.cut
 const canEdit = message => message.moreHeaders === 0 && message.headers.every(header => !header.cut && isText(header.value)) &&
   [message.key, message.value].every(it => it === null || isText(it))
+const canSend = () => writes !== 'none'
 const cutMark = it => (it?.cut ? quiet('…') : null)
 const choices = (all, text) => [h('option', { value: '' }, text), all.map(it => h('option', { value: it.partition }, it.partition))]
 
@@ -22,6 +23,7 @@ class Topic {
   constructor (name) {
     const address = `topics/${part(name)}`
     Object.assign(this, { title: name, address, path: () => address, ends: '', isSettled: false, readAt: 0, settingsAt: 0, wishes: 0, notice: '' })
+    this.search = new HotSearch(`${address}/hot`)
   }
 
   /** Asks for the settings now and then, and for messages if there may be new ones. */
@@ -31,7 +33,7 @@ class Topic {
       Object.assign(this, { id: it.id, before: [], found: null, wishes: this.wishes + 1, settingsAt: 0, complete: new Map(), notice: '' })
       if (this.wanted.partition >= it.partitionCount) this.wanted.partition = ''
     }
-    if (Date.now() > this.settingsAt + 10 * INTERVAL_MS) {
+    if (areSettingsDue(this.settingsAt)) {
       const answer = await unlessForbidden(ask(`${this.address}/settings?id=${this.id}`), error => ({ error }))
       Object.assign(this, { settings: answer.settings, settingsError: answer.error, settingsAt: Date.now() })
     }
@@ -85,7 +87,7 @@ class Topic {
 
   async post (query, body) {
     try {
-      const sent = await ask(`${this.address}/messages?${query}`, { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body })
+      const sent = JSON.parse(await post(`${this.address}/messages?${query}`, body))
       this.notice = sent.topic
         ? ['Sent back as ', messageLink(sent), sent.fromCopy && ", from the letter's copy, which lacks the record's headers"]
         : `Stored in partition ${sent.partition} at offset ${whole.format(sent.offset)}`
@@ -98,7 +100,7 @@ class Topic {
   send = event => {
     event.preventDefault()
     const { hasKey, key, to, tombstone, headers, value } = event.target.elements
-    const query = new URLSearchParams(headers.value.split('\n').filter(line => line.trim() !== '').map(line => ['header', line]))
+    const query = new URLSearchParams(linesOf(headers).map(line => ['header', line]))
     hasKey.checked && query.set('key', key.value)
     to.value !== '' && query.set('partition', to.value)
     tombstone.checked && query.set('tombstone', '')
@@ -132,7 +134,6 @@ class Topic {
   }
 
   showMessage (message, open = false) {
-    const button = (text, onclick) => h('button', { type: 'button', onclick }, text)
     return h('details', { class: 'message', open, 'data-key': `message ${this.id} ${placeOf(message)}` },
       h('summary', null,
         h('time', null, time(message.time)), h('span', { class: 'place' }, `${message.partition}:${message.offset}`),
@@ -144,9 +145,9 @@ class Topic {
         message.headers, header => message.headers.indexOf(header)),
       message.deadLetterOf && h('p', null, 'By its headers, this is the dead letter of ', messageLink(message.deadLetterOf)),
       h('p', { class: 'actions' },
-        message.deadLetterOf && button('Send back', () => this.back(message)),
+        canSend() && message.deadLetterOf && button('Send back', () => this.back(message)),
         message.moreHeaders > 0 || message.key?.cut || message.value?.cut ? button(`Show all ${bytes(message.value?.bytes ?? 0)}`, () => this.showAll(message)) : null,
-        button('Send again', () => this.again(message)), canEdit(message) ? button('Edit and send', () => this.edit(message)) : null))
+        canSend() && button('Send again', () => this.again(message)), canSend() && canEdit(message) ? button('Edit and send', () => this.edit(message)) : null))
   }
 
   showFilter (it) {
@@ -200,11 +201,12 @@ class Topic {
   show (it) {
     const { found, before } = this
     return [
-      h('h1', null, this.title),
+      head(this.title, this.search.button(), offer('Change a setting', () => settingChange(this.address, this.title))),
       figures(['Records in', perS(it.recordsPerS)], ['Size', known(it.sizeBytes, bytes)], ['Read by', readers(it, it)]),
       groupsMissing(it),
+      this.search.show(),
       this.showPartitions(it),
-      section('Messages', this.showFilter(it), it.internal ? null : this.showSending(it),
+      section('Messages', this.showFilter(it), it.internal || !canSend() ? null : this.showSending(it),
         h('p', { role: 'status' }, this.notice),
         h('div', null, found.problems.map(problem => h('p', { class: 'warning' }, problem))),
         h('div', { class: 'messages' }, found.messages.map(message => this.showMessage(this.complete.get(placeOf(message)) ?? message))),
@@ -239,7 +241,7 @@ class Message extends Topic {
         found.problems.length === 0 && message?.offset !== place.offset && h('p', { class: 'warning' }, 'There is no message at this offset.', message && ' This is the next one.')),
       h('div', { class: 'messages' }, message && this.showMessage(this.complete.get(placeOf(message)) ?? message, true)),
       h('p', null, message && ['Next: ', messageLink({ ...place, topic: this.title, offset: message.offset + 1 })]),
-      it.internal ? null : this.showSending(it)
+      it.internal || !canSend() ? null : this.showSending(it)
     ]
   }
 }

@@ -7,6 +7,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.node.Traffic;
+import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.peer.client.ClusterClient;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -30,6 +30,24 @@ record ConsoleUser(HttpClient browser, String console, String name, String passw
         return send(request(path).header("X-Ottla-Console", "1").POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
+    /** @param wish JSON, in which apostrophes may stand for quotes */
+    HttpResponse<String> preview(String action, String wish) throws IOException, InterruptedException {
+        return post("/api/" + action, wish.replace('\'', '"'));
+    }
+
+    HttpResponse<String> apply(String action, String plan) throws IOException, InterruptedException {
+        return preview(action + "?apply", plan);
+    }
+
+    /** Asks until the answer has a text, in which apostrophes stand for quotes. The test's timeout ends the wait. */
+    String await(String path, String text) throws IOException, InterruptedException {
+        String page;
+        do {
+            page = get(path).body();
+        } while (!page.contains(text.replace('\'', '"')));
+        return page;
+    }
+
     private HttpRequest.Builder request(String path) {
         byte[] both = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
         return HttpRequest.newBuilder(URI.create(console + path))

@@ -6,6 +6,7 @@ import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.data.repair.ReplicaStatus.State;
 import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.storage.TopicPartition;
@@ -48,7 +49,7 @@ class FindingsTest {
     void theSentenceNamesTheMostUrgentFinding(State state, long committed, Condition.Level level, String sentence) {
         Findings findings = new Findings(false, List.of(replica("t", 0, state)), List.of(kept("t", committed)));
 
-        assertThat(Condition.of(HEALTHY, findings, "")).isEqualTo(new Condition(level, sentence));
+        assertThat(Condition.of(HEALTHY, findings, "")).startsWith(new Condition(level, sentence, null));
     }
 
     @Test
@@ -82,8 +83,12 @@ class FindingsTest {
         var home =
                 new ClusterClient.Home(1, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), new LongAdder());
         var hanging = new Findings.Source(() -> true, List::of, List::of);
-        Api api =
-                new Api(home, new MetricsRegistry(), hanging, new OwnQueues(Optional::empty), neverRun -> {}, () -> 0);
+        Api api = new Api(
+                home,
+                new Api.OwnFacts(new MetricsRegistry(), hanging, new OwnQueues(Optional::empty)),
+                Writes.NONE,
+                neverRun -> {},
+                () -> 0);
 
         assertThat(new String(api.get("now", null), StandardCharsets.UTF_8)).contains("A disk of this broker hangs");
     }

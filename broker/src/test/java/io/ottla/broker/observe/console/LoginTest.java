@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.net.LogLines;
+import io.ottla.broker.observe.console.action.Actions;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -75,6 +76,7 @@ class LoginTest {
                 .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .set("super.users", "User:admin")
                 .set("ottla.console.listener", ":0")
+                .set("ottla.console.writes", "all")
                 .build());
         admin = ConsoleUser.of(broker, "admin", "of-admin");
         alice = ConsoleUser.of(broker, "alice", "of-alice");
@@ -93,8 +95,9 @@ class LoginTest {
                             sight("erin")))
                     .all()
                     .get(60, TimeUnit.SECONDS);
+            // The group is ahead of all records, so that it never causes a warning about lag.
             client.alterConsumerGroupOffsets(
-                            "readers", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)))
+                            "readers", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(1_000)))
                     .all()
                     .get(60, TimeUnit.SECONDS);
         }
@@ -109,6 +112,66 @@ class LoginTest {
 
         assertThat(alice.post(back, "").statusCode()).isEqualTo(403);
         assertThat(admin.post(back, "").statusCode()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            topics                 | {'name':'new'}
+            topics/bills/settings  | {'name':'retention.ms','value':'1'}
+            brokers/all/settings   | {'name':'log.retention.ms','value':'1'}
+            groups/readers/offsets | {'to':'latest'}
+            """)
+    void thePlanOfAnotherUserGivesNoRight(String action, String wish) throws Exception {
+        var plan = admin.preview(action, wish);
+
+        assertThat(plan.statusCode()).as(plan.body()).isEqualTo(200);
+        assertThat(alice.preview(action, wish).statusCode()).isEqualTo(403);
+        assertThat(alice.apply(action, plan.body()).statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void theRightToReadIsCheckedBeforeAnyOffsetIsStored() throws Exception {
+        try (Admin client = client()) {
+            var group = new ResourcePattern(ResourceType.GROUP, "readers", PatternType.LITERAL);
+            client.createAcls(List.of(
+                            new AclBinding(group, allowed("ida", AclOperation.READ)),
+                            right("ida", "orders", AclOperation.DESCRIBE)))
+                    .all()
+                    .get();
+
+            var answer = logIn(client, "ida", "of-ida").preview("groups/readers/offsets", "{'to':'latest'}");
+
+            ActionsTest.assertAnswer(answer, 403, "the right to read topic orders");
+        }
+    }
+
+    @Test
+    void aChangeIsLoggedWithItsUser() throws Exception {
+        try (LogLines log = new LogLines(Actions.class.getName())) {
+            alice.apply("topics/orders/settings", "{'name':'segment.ms','value':'86400001'}");
+
+            assertThat(log.lines()).anyMatch(line -> line.contains("\"user\":\"alice\"") && line.contains("86400001"));
+        }
+    }
+
+    @Test
+    void theSettingsOfABrokerHoldNoPassword() throws Exception {
+        assertThat(admin.get("/api/brokers/1/settings").body())
+                .contains("sasl.jaas.config\",\"value\":null")
+                .doesNotContain("of-alice");
+        assertThat(admin.get("/api/brokers/1/settings?changeable").body())
+                .contains("log.retention.ms")
+                .doesNotContain("jaas");
+    }
+
+    @Test
+    @Tag("long")
+    void hotKeysNeedTheRightToRead() throws Exception {
+        admin.post("/api/topics/bills/messages?key=debtor", "a bill");
+
+        assertThat(admin.get("/api/topics/bills/hot").body()).contains("debtor");
+        assertThat(bob.get("/api/hot").body()).contains("bills").doesNotContain("debtor");
+        assertThat(alice.get("/api/topics/bills/hot").statusCode()).isEqualTo(403);
     }
 
     private Admin client() {

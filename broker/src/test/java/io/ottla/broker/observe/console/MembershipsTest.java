@@ -12,7 +12,7 @@ class MembershipsTest {
 
     private static Snapshot.Group group(String... clients) {
         List<Snapshot.Member> members = Stream.of(clients)
-                .map(client -> new Snapshot.Member("id of " + client, client, "/127.0.0.1"))
+                .map(client -> new Snapshot.Member("id of " + client, client, "/127.0.0.1", List.of()))
                 .toList();
         return new Snapshot.Group("g", "classic", "Stable", 1, members, List.of(), 0, "", List.of());
     }

@@ -2,6 +2,8 @@ package io.ottla.broker.observe.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.observe.console.request.Query;
+import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.RecordHeader;
 import java.nio.ByteBuffer;

@@ -3,6 +3,8 @@ package io.ottla.broker.observe.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.observe.console.request.Query;
+import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.lag.Position;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;

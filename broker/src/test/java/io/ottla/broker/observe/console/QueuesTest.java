@@ -46,6 +46,7 @@ class QueuesTest {
                         (id, settings) -> settings.set("offsets.topic.num.partitions", "1")
                                 .set("share.coordinator.state.topic.num.partitions", "1")
                                 .set("ottla.console.listener", ":0")
+                                .set("ottla.console.writes", "all")
                                 .set("ottla.metrics.listener", "localhost:0"));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             Ottla leader = cluster.broker(brokers);
@@ -76,6 +77,15 @@ class QueuesTest {
             var group =
                     admin.describeShareGroups(List.of("workers")).all().get().get("workers");
             Scrapes.await(cluster.broker(group.coordinator().id()), "ottla_group_lag_records" + LABELS + 2);
+
+            String plan = ConsoleUser.of(first)
+                    .preview("groups/workers/offsets", "{'to':'latest'}")
+                    .body();
+            assertThat(ConsoleUser.of(leader)
+                            .apply("groups/workers/offsets", plan)
+                            .body())
+                    .contains("\"from\":0,\"to\":5");
+            await(leader, "/api/groups/workers", "\"committed\":5,\"lag\":0,");
         }
     }
 
@@ -112,6 +122,7 @@ class QueuesTest {
             Scrapes.await(leader, "ottla_share_in_flight_records" + LABELS + 4);
             assertThat(await(leader, "/api/groups/workers", "\"inFlight\":4")).contains("\"memberCount\":1");
             await(leader, "/api/groups/workers", "\"lag\":4");
+            await(leader, "/api/groups/workers", "{\"topic\":\"jobs\",\"partitions\":[0]}");
             jobs.forEach(job -> worker.acknowledge(job, AcknowledgeType.valueOf(job.value())));
             worker.commitSync();
             Scrapes.await(leader, "ottla_share_awaiting_retry_records" + LABELS + 1);
@@ -119,11 +130,6 @@ class QueuesTest {
     }
 
     private static String await(Ottla broker, String path, String text) throws Exception {
-        ConsoleUser viewer = ConsoleUser.of(broker);
-        String page;
-        do {
-            page = viewer.get(path).body();
-        } while (!page.contains(text));
-        return page;
+        return ConsoleUser.of(broker).await(path, text);
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.storage.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;

@@ -7,6 +7,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.metrics.MetricsRegistry;
+import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.ottla.broker.observe.console;
+package io.ottla.broker.observe.console.request;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The query parameters of an HTTP request to the console. Immutable. */
-final class Query {
+public final class Query {
     private final Map<String, List<byte[]>> values;
 
     private Query(Map<String, List<byte[]>> values) {
@@ -18,7 +18,7 @@ final class Query {
     }
 
     /** @param raw the query as sent; null if there is none */
-    static Query parse(String raw) throws Refusal {
+    public static Query parse(String raw) throws Refusal {
         Map<String, List<byte[]>> values = new LinkedHashMap<>();
         if (raw != null && !raw.isEmpty()) {
             for (String pair : raw.split("&", -1)) {
@@ -33,7 +33,7 @@ final class Query {
     }
 
     /** Returns bytes, since a parameter may be the key of a record, which need not be text. */
-    static byte[] decode(String part) throws Refusal {
+    public static byte[] decode(String part) throws Refusal {
         try {
             return URLDecoder.decode(part, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);
         } catch (IllegalArgumentException e) {
@@ -41,12 +41,12 @@ final class Query {
         }
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return values.containsKey(name);
     }
 
     /** True if the parameter is given without a value, or as {@code true}. */
-    boolean flag(String name) throws Refusal {
+    public boolean flag(String name) throws Refusal {
         return switch (text(name)) {
             case "" -> has(name);
             case "true" -> true;
@@ -55,24 +55,24 @@ final class Query {
         };
     }
 
-    Optional<byte[]> bytes(String name) {
+    public Optional<byte[]> bytes(String name) {
         return values.getOrDefault(name, List.of()).stream().findFirst();
     }
 
     /** The values of a parameter that may be repeated. */
-    List<String> texts(String name) {
+    public List<String> texts(String name) {
         return values.getOrDefault(name, List.of()).stream()
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .toList();
     }
 
     /** The value; empty text if it is not given. */
-    String text(String name) {
+    public String text(String name) {
         return texts(name).stream().findFirst().orElse("");
     }
 
     /** The value, which must be a whole number of at least 0; empty if it is not given. */
-    OptionalLong number(String name) throws Refusal {
+    public OptionalLong number(String name) throws Refusal {
         String text = text(name);
         if (text.isEmpty()) {
             return OptionalLong.empty();
@@ -89,7 +89,7 @@ final class Query {
     }
 
     /** The value, or {@code otherwise} if it is not given. A value above {@code max} counts as {@code max}. */
-    int number(String name, int otherwise, int max) throws Refusal {
+    public int number(String name, int otherwise, int max) throws Refusal {
         return (int) Math.min(max, number(name).orElse(otherwise));
     }
 }

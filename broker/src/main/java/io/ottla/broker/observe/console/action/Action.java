@@ -1,0 +1,15 @@
+package io.ottla.broker.observe.console.action;
+
+import io.ottla.broker.observe.console.request.Fields;
+import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.storage.json.JsonObject;
+import java.io.IOException;
+
+/** A change of the cluster, in two steps. Each HTTP request has its own action. */
+interface Action {
+    /** Checks a wish, and returns the plan for it. Changes nothing. */
+    JsonObject preview(Fields wish) throws IOException, Refusal;
+
+    /** Carries a plan out, and returns what was done. */
+    JsonObject apply(Fields plan) throws IOException, Refusal;
+}

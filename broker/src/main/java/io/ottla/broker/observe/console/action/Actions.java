@@ -1,0 +1,64 @@
+package io.ottla.broker.observe.console.action;
+
+import io.ottla.broker.observe.console.request.Body;
+import io.ottla.broker.observe.console.request.Fields;
+import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.request.Route;
+import io.ottla.broker.observe.console.setting.Configured;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.RefusedLoginException;
+import io.ottla.broker.security.sasl.PasswordLogin;
+import io.ottla.storage.json.JsonObject;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the action for a POST, runs it as the client's user, and logs each change. */
+public record Actions(ClusterClient client, Writes writes) {
+    private static final Logger LOG = LoggerFactory.getLogger(Actions.class);
+    private static final int LOGGED_CHARS_MAX = 4_000;
+
+    /** The field of each answer that tells a change from a preview. */
+    static final String APPLIED = "applied";
+
+    public JsonObject preview(Route route, Body wish) throws IOException, Refusal {
+        return at(route).preview(Fields.of(wish)).put(APPLIED, false);
+    }
+
+    public JsonObject apply(Route route, Body plan) throws IOException, Refusal {
+        try {
+            JsonObject done = at(route).apply(Fields.of(plan));
+            log(route, done);
+            return done.put(APPLIED, true);
+        } catch (RefusedLoginException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + ". The change may have been made: look before you try again", e);
+        }
+    }
+
+    private Action at(Route route) throws Refusal {
+        Action action = switch (route.kind()) {
+            case "topics" -> new TopicCreation(client);
+            case "topics/NAME/settings" -> new SettingChange(client, Configured.topic(route.name()));
+            case "groups/NAME/settings" -> new SettingChange(client, Configured.group(route.name()));
+            case "brokers/NAME/settings" -> new SettingChange(client, Configured.broker(route.name()));
+            case "groups/NAME/offsets" -> new OffsetReset(client, route.name());
+            default -> throw new Refusal(405, "only GET is answered here");
+        };
+        writes.require(Writes.ALL);
+        return action;
+    }
+
+    /** Logs JSON, in which no name can begin a new line. */
+    private void log(Route route, JsonObject done) {
+        String line = new JsonObject()
+                .put("user", client.home().login().orElse(null) instanceof PasswordLogin login ? login.user() : null)
+                .put("at", route.kind().replace("NAME", route.name()))
+                .put("change", done)
+                .toString();
+        LOG.info(
+                "Changed in the console: {}",
+                line.length() > LOGGED_CHARS_MAX ? line.substring(0, LOGGED_CHARS_MAX) + "..." : line);
+    }
+}

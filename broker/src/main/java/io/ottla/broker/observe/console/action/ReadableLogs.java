@@ -1,0 +1,76 @@
+package io.ottla.broker.observe.console.action;
+
+import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.MetadataRequest;
+import io.ottla.wire.message.MetadataResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The partitions of a reset, all of which the user may read. */
+record ReadableLogs(ClusterClient client, Map<TopicPartition, LedPartition> partitions) {
+    /** The bit for Read among a topic's authorized operations. */
+    private static final int READ = 1 << 3;
+
+    /** Checks the rights beforehand. A coordinator would store the offsets of some topics, and refuse the others. */
+    static ReadableLogs of(ClusterClient client, List<String> topics) throws IOException, Refusal {
+        MetadataRequest request = new MetadataRequest()
+                .allowAutoTopicCreation(false)
+                .includeTopicAuthorizedOperations(true)
+                .topics(topics.stream()
+                        .map(name -> new MetadataRequest.MetadataRequestTopic().name(name))
+                        .toList());
+        Map<TopicPartition, LedPartition> partitions = new TreeMap<>();
+        for (var topic : client.ask(client.home().brokerId(), ApiKey.METADATA, request, MetadataResponse::read)
+                .topics()) {
+            Refusal.check("topic " + topic.name(), topic.errorCode(), null);
+            if ((topic.topicAuthorizedOperations() & READ) == 0) {
+                throw new Refusal(Refusal.FORBIDDEN, "a reset needs the right to read topic " + topic.name());
+            }
+            for (var partition : topic.partitions()) {
+                var name = new TopicPartition(topic.name(), partition.partitionIndex());
+                partitions.put(name, new LedPartition(topic.topicId(), name, partition.leaderId()));
+            }
+        }
+        return new ReadableLogs(client, partitions);
+    }
+
+    ReadableLogs only(Set<TopicPartition> wanted) throws Refusal {
+        Map<TopicPartition, LedPartition> found = new TreeMap<>();
+        for (TopicPartition name : wanted) {
+            if (!partitions.containsKey(name)) {
+                throw Refusal.notFound(name.topic() + " has no partition " + name.partition());
+            }
+            found.put(name, partitions.get(name));
+        }
+        return new ReadableLogs(client, found);
+    }
+
+    Uuid topicId(TopicPartition partition) {
+        return partitions.get(partition).topicId();
+    }
+
+    /** Like {@link PartitionReads#offsets}, but leaves no partition out. */
+    Map<TopicPartition, Long> offsets(long timestamp) throws IOException, Refusal {
+        Map<Integer, List<TopicPartition>> leaders = partitions.values().stream()
+                .filter(led -> led.leader() >= 0)
+                .collect(Collectors.groupingBy(
+                        LedPartition::leader, Collectors.mapping(LedPartition::partition, Collectors.toList())));
+        Map<TopicPartition, Long> offsets = PartitionReads.offsets(client, leaders, timestamp);
+        for (TopicPartition partition : partitions.keySet()) {
+            if (!offsets.containsKey(partition)) {
+                throw Refusal.unavailable("no leader tells the offsets of " + partition + ": try again");
+            }
+        }
+        return offsets;
+    }
+}

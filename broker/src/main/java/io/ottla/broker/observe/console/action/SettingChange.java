@@ -1,0 +1,80 @@
+package io.ottla.broker.observe.console.action;
+
+import io.ottla.broker.observe.console.request.Fields;
+import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.setting.Configured;
+import io.ottla.broker.observe.console.setting.Setting;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest;
+import io.ottla.wire.message.IncrementalAlterConfigsResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+
+/** Sets or removes one setting, and leaves all others as they are. */
+record SettingChange(ClusterClient client, Configured owner) implements Action {
+    private static final byte SET = 0;
+    private static final byte DELETE = 1;
+
+    @Override
+    public JsonObject preview(Fields wish) throws IOException, Refusal {
+        return send(new IncrementalAlterConfigsRequest().validateOnly(true), wish);
+    }
+
+    @Override
+    public JsonObject apply(Fields plan) throws IOException, Refusal {
+        return send(new IncrementalAlterConfigsRequest(), plan);
+    }
+
+    private JsonObject send(IncrementalAlterConfigsRequest request, Fields fields) throws IOException, Refusal {
+        fields.allow("name", "value", "before", "inherited", Actions.APPLIED);
+        if (!fields.names().contains("value")) {
+            throw Refusal.wrong("value must be a text, or null to remove the setting");
+        }
+        String value = fields.textOrNull("value");
+        Setting setting = changeable(fields.text("name"));
+        if (fields.names().contains("before") && !Objects.equals(fields.textOrNull("before"), setting.value())) {
+            throw new Refusal(Refusal.CONFLICT, setting.name() + " has changed since the preview: make a new one");
+        }
+        if (value == null && setting.source() != owner.source()) {
+            throw new Refusal(Refusal.CONFLICT, setting.name() + " is not set for " + owner.title());
+        }
+        var change = new IncrementalAlterConfigsRequest.AlterableConfig()
+                .name(setting.name())
+                .configOperation(value == null ? DELETE : SET)
+                .value(value);
+        request.resources(List.of(new IncrementalAlterConfigsRequest.AlterConfigsResource()
+                .resourceType(owner.type())
+                .resourceName(owner.name())
+                .configs(List.of(change))));
+        var result = client.askOnce(
+                        owner.answeringBroker(client),
+                        ApiKey.INCREMENTAL_ALTER_CONFIGS,
+                        request,
+                        IncrementalAlterConfigsResponse::read)
+                .responses()
+                .getFirst();
+        Refusal.check(owner.title(), result.errorCode(), result.errorMessage());
+        JsonObject plan = new JsonObject()
+                .put("name", setting.name())
+                .put("before", setting.value())
+                .put("value", value);
+        return value == null ? plan.put("inherited", setting.inherited()) : plan;
+    }
+
+    private Setting changeable(String name) throws IOException, Refusal {
+        Setting setting = owner.settings(client).get(name);
+        if (setting == null) {
+            throw Refusal.wrong("there is no setting " + name + " for " + owner.title());
+        }
+        if (!setting.isChangeable()) {
+            throw Refusal.wrong(name
+                    + (setting.isSecret()
+                            ? " is a secret: change it with kafka-configs"
+                            : " cannot change while the broker runs: change its file, and restart it"));
+        }
+        return setting;
+    }
+}

@@ -1,0 +1,43 @@
+package io.ottla.broker.observe.console.heat;
+
+import io.ottla.broker.observe.hot.HotReport;
+import io.ottla.broker.observe.hot.Share;
+import io.ottla.storage.json.JsonObject;
+
+/** Renders a report as JSON. Each share is one of the whole topic, from 0 to 1. */
+public final class HotPage {
+    private HotPage() {}
+
+    public static JsonObject of(HotReport report) {
+        return new JsonObject().put("topics", report.topics(), HotPage::topic).putTexts("notes", report.notes());
+    }
+
+    private static JsonObject topic(HotReport.Topic topic) {
+        return new JsonObject()
+                .put("name", topic.name())
+                .put("partitionCount", topic.partitionCount())
+                .put("spanMs", topic.spanMs())
+                .put("records", topic.records())
+                .put("busiest", topic.busiest(), HotPage::partition)
+                .putTexts("advice", topic.advice());
+    }
+
+    private static JsonObject partition(HotReport.Partition partition) {
+        return share(partition.ofTopic())
+                .put("partition", partition.index())
+                .put("leader", partition.leader())
+                .put("hot", partition.isHot())
+                .put("sampledRecords", partition.sampledRecords())
+                .put("keys", partition.keys(), key -> share(key.ofTopic()).put("key", key.text()))
+                .put(
+                        "clients",
+                        partition.clients(),
+                        client -> share(client.ofPartition().times(partition.ofTopic()))
+                                .put("client", client.clientId())
+                                .put("user", client.user()));
+    }
+
+    private static JsonObject share(Share share) {
+        return new JsonObject().put("recordShare", share.records()).put("byteShare", share.bytes());
+    }
+}

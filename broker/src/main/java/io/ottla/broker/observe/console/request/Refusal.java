@@ -1,0 +1,82 @@
+package io.ottla.broker.observe.console.request;
+
+import io.ottla.wire.api.ErrorCode;
+
+/** Thrown when the console refuses a request or cannot answer it. The user gets the message. */
+public final class Refusal extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    public static final int UNAUTHORIZED = 401;
+    public static final int FORBIDDEN = 403;
+    public static final int CONFLICT = 409;
+    public static final int UNAVAILABLE = 503;
+
+    /** The status for a message that is damaged, and for all that a broker does not accept. */
+    public static final int BAD_MESSAGE = 422;
+
+    private final int status;
+
+    /** @param status the HTTP status */
+    public Refusal(int status, String message) {
+        super(message, null, false, false);
+        this.status = status;
+    }
+
+    public int status() {
+        return status;
+    }
+
+    /**
+     * A refusal with Kafka's reason.
+     *
+     * @param status the HTTP status, unless the user lacks a right
+     */
+    public static Refusal of(int status, String subject, short errorCode) {
+        ErrorCode error = ErrorCode.forCode(errorCode);
+        return new Refusal(isForbidden(errorCode) ? FORBIDDEN : status, subject + ": " + error.text());
+    }
+
+    /**
+     * Throws a refusal if a broker has answered with an error.
+     *
+     * @param message the broker's own words; null or empty if it has none
+     */
+    public static void check(String subject, short errorCode, String message) throws Refusal {
+        ErrorCode error = ErrorCode.forCode(errorCode);
+        if (error != ErrorCode.NONE) {
+            String reason = message == null || message.isEmpty() ? error.text() : message;
+            throw new Refusal(isForbidden(errorCode) ? FORBIDDEN : statusOf(error), subject + ": " + reason);
+        }
+    }
+
+    private static int statusOf(ErrorCode error) {
+        return switch (error) {
+            case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, GROUP_ID_NOT_FOUND -> 404;
+            case TOPIC_ALREADY_EXISTS, NON_EMPTY_GROUP, UNKNOWN_MEMBER_ID -> CONFLICT;
+            default -> error.isRetriable() ? UNAVAILABLE : BAD_MESSAGE;
+        };
+    }
+
+    /** True for Kafka's errors that say that a user lacks a right. */
+    public static boolean isForbidden(short errorCode) {
+        return errorCode == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()
+                || errorCode == ErrorCode.GROUP_AUTHORIZATION_FAILED.code()
+                || errorCode == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code();
+    }
+
+    public static Refusal wrongLogin() {
+        return new Refusal(UNAUTHORIZED, "the broker refuses this name and password");
+    }
+
+    public static Refusal wrong(String message) {
+        return new Refusal(400, message);
+    }
+
+    public static Refusal notFound(String message) {
+        return new Refusal(404, message);
+    }
+
+    public static Refusal unavailable(String message) {
+        return new Refusal(UNAVAILABLE, message);
+    }
+}

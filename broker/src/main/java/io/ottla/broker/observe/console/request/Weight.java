@@ -1,0 +1,40 @@
+package io.ottla.broker.observe.console.request;
+
+import java.util.regex.Pattern;
+
+/** The part of the console's memory that a request takes while it is in progress. */
+public enum Weight {
+    PAGE(1),
+
+    /** Messages, and the bodies of POSTs, may take some tens of megabytes. */
+    LARGE(10),
+
+    /** More than half of the total, so that one search for hot keys runs at a time. */
+    SEARCH(Weight.TOTAL / 2 + 1);
+
+    /** The highest sum of the requests in progress. */
+    public static final int TOTAL = 80;
+
+    /** The whole path has to match, since a topic or group can have the name "messages", too. */
+    private static final Pattern MESSAGES = Pattern.compile("/[a-z]+/topics/[^/]+/messages");
+
+    private static final Pattern HOT = Pattern.compile("/[a-z]+/(topics/[^/]*/)?hot");
+
+    private final int units;
+
+    Weight(int units) {
+        this.units = units;
+    }
+
+    /** @param path as sent */
+    public static Weight of(String method, String path) {
+        if (HOT.matcher(path).matches()) {
+            return SEARCH;
+        }
+        return method.equals("POST") || MESSAGES.matcher(path).matches() ? LARGE : PAGE;
+    }
+
+    public int units() {
+        return units;
+    }
+}

@@ -1,0 +1,95 @@
+package io.ottla.broker.observe.console.spread;
+
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.DescribeLogDirsRequest;
+import io.ottla.wire.message.DescribeLogDirsResponse;
+import io.ottla.wire.message.ListPartitionReassignmentsResponse;
+import io.ottla.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Tells the progress of moves, by comparing the sizes of new replicas with those of old ones. */
+public final class Moves {
+    private static final long UNKNOWN = -1;
+
+    /** For each broker that has answered, the sizes of its logs. */
+    private final Map<Integer, Map<TopicPartition, Long>> sizes = new HashMap<>();
+
+    private Moves() {}
+
+    /** Adds the field {@code moves} to a page. Asks only the brokers that take part in a move. */
+    public static JsonObject addTo(JsonObject page, ListPartitionReassignmentsResponse moving, BrokerCalls brokers) {
+        if (moving.errorCode() != ErrorCode.NONE.code()) {
+            return page.putNull("moves");
+        }
+        Map<TopicPartition, OngoingPartitionReassignment> all = new TreeMap<>();
+        List<DescribeLogDirsRequest.DescribableLogDirTopic> topics = new ArrayList<>();
+        for (var topic : moving.topics()) {
+            topic.partitions().forEach(move -> all.put(new TopicPartition(topic.name(), move.partitionIndex()), move));
+            topics.add(new DescribeLogDirsRequest.DescribableLogDirTopic()
+                    .topic(topic.name())
+                    .partitions(topic.partitions().stream()
+                            .map(move -> move.partitionIndex())
+                            .toList()));
+        }
+        Moves moves = new Moves();
+        var request = new DescribeLogDirsRequest().topics(topics);
+        all.values().stream()
+                .flatMap(move -> move.replicas().stream())
+                .distinct()
+                .forEach(id -> moves.readSizes(brokers, id, request));
+        return page.put("moves", all.keySet(), partition -> moves.toJson(partition, all.get(partition)));
+    }
+
+    private void readSizes(BrokerCalls brokers, int id, DescribeLogDirsRequest request) {
+        DescribeLogDirsResponse answer;
+        try {
+            answer = brokers.ask(id, ApiKey.DESCRIBE_LOG_DIRS, request, DescribeLogDirsResponse::read);
+        } catch (IOException silent) {
+            // The moves to this broker are shown without their progress.
+            return;
+        }
+        for (var folder : answer.results()) {
+            Map<TopicPartition, Long> logs = sizes.computeIfAbsent(id, unused -> new HashMap<>());
+            for (var topic : folder.topics()) {
+                topic.partitions()
+                        .forEach(log -> logs.merge(
+                                new TopicPartition(topic.name(), log.partitionIndex()),
+                                log.partitionSize(),
+                                Math::max));
+            }
+        }
+    }
+
+    private JsonObject toJson(TopicPartition partition, OngoingPartitionReassignment move) {
+        List<Integer> adding = move.addingReplicas();
+        long size = move.replicas().stream()
+                .filter(id -> !adding.contains(id))
+                .mapToLong(id -> size(id, partition))
+                .max()
+                .orElse(UNKNOWN);
+        boolean isKnown = size != UNKNOWN && sizes.keySet().containsAll(adding);
+        long copied = adding.stream()
+                .mapToLong(id -> Math.min(size, size(id, partition)))
+                .sum();
+        return new JsonObject()
+                .put("topic", partition.topic())
+                .put("partition", partition.partition())
+                .putNumbers("adding", adding)
+                .putNumbers("removing", move.removingReplicas())
+                .putKnown("totalBytes", size * adding.size())
+                .putKnown("copiedBytes", isKnown ? copied : UNKNOWN);
+    }
+
+    private long size(int broker, TopicPartition partition) {
+        return sizes.containsKey(broker) ? sizes.get(broker).getOrDefault(partition, 0L) : UNKNOWN;
+    }
+}

@@ -1,0 +1,118 @@
+// The changes that a Dialog can make.
+'use strict'
+
+const field = (text, properties, kind) =>
+  h('label', { class: kind }, text, h('input', { autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false', ...properties }))
+const numberIn = input => (input.value === '' ? null : Number(input.value))
+const suggestions = (id, names) => h('datalist', { id }, names.map(value => h('option', { value })))
+
+/** Shows or hides a field. A hidden one is disabled, so that the form does not demand it. */
+function reveal (input, isShown) {
+  input.disabled = input.closest('label').hidden = !isShown
+}
+
+/** The value of a setting. Times and sizes are also given in words, where a missing zero stands out. */
+function settingValue (name, value) {
+  if (value === null || value === '') return h('i', { class: 'quiet' }, value === null ? 'not set' : 'empty')
+  const inWords = name.endsWith('.ms') ? span : name.endsWith('.bytes') ? bytes : null
+  return [plain(value), inWords && value >= 1000 && value <= Number.MAX_SAFE_INTEGER && quiet(` (${inWords(Number(value))})`)]
+}
+
+const linesOf = input => input.value.split('\n').filter(line => line.trim() !== '')
+
+const topicCreation = () => ({
+  path: 'topics',
+  verb: 'Create the topic',
+  fields: () => [
+    field('Name', { name: 'topic', required: true }, 'wide'),
+    field('Partitions', { name: 'partitions', type: 'number', min: 1, placeholder: 'default' }),
+    field('Replicas', { name: 'replicas', type: 'number', min: 1, placeholder: 'default' }),
+    h('label', { class: 'wide' }, 'Settings, one in each line', h('textarea', { name: 'settings', rows: 3, spellcheck: 'false', placeholder: 'cleanup.policy=compact' }))
+  ],
+  adjust: ({ settings }) => settings.setCustomValidity(linesOf(settings).every(line => line.includes('=')) ? '' : 'Write each line as name=value.'),
+  wish: ({ topic, partitions, replicas, settings }) => ({
+    name: topic.value.trim(),
+    partitions: numberIn(partitions),
+    replicas: numberIn(replicas),
+    settings: Object.fromEntries(linesOf(settings).map(line => line.split(/=(.*)/, 2).map(half => half.trim())))
+  }),
+  preview: plan => [
+    figures(['Name', plan.name], ['Partitions', plan.partitions ?? 'default'], ['Replicas', plan.replicas ?? 'default']),
+    table([['Setting', ([name]) => name], ['Value', ([name, value]) => settingValue(name, value)]],
+      Object.entries(plan.settings), ([name]) => name, 'All settings have their defaults.')
+  ],
+  outcome: done => ['Created the topic ', topicLink(done.name)]
+})
+
+const DELETES_RECORDS = /^(log\.)?(retention\.|cleanup\.policy)/
+
+/** Changes a setting of the topic, group or broker at an address. */
+const settingChange = (address, subject) => ({
+  subject,
+  path: `${address}/settings`,
+  verb: 'Change the setting',
+  async fields () {
+    this.settings = (await ask(`${this.path}?changeable`)).settings
+    return [
+      field('Setting', { name: 'setting', list: 'settings', required: true, placeholder: 'part of a name' }, 'wide'),
+      suggestions('settings', this.settings.map(one => one.name)),
+      field('Value', { name: 'value' }, 'wide'),
+      h('label', { class: 'check' }, h('input', { name: 'remove', type: 'checkbox' }), 'remove it, and use the default')
+    ]
+  },
+  adjust ({ setting, value, remove }, changed) {
+    const chosen = this.settings.find(one => one.name === setting.value.trim())
+    if (changed === setting) {
+      remove.checked = false
+      if (chosen) value.value = chosen.value ?? ''
+    }
+    reveal(remove, chosen?.own)
+    value.disabled = remove.checked
+  },
+  wish: ({ setting, value, remove }) => ({ name: setting.value.trim(), value: remove.checked ? null : value.value.trim() }),
+  preview: plan => [
+    h('p', { class: 'foreign' }, plan.name),
+    figures(['Now', settingValue(plan.name, plan.before)], ['Afterwards', plan.value === null ? plan.inherited ?? 'the default' : settingValue(plan.name, plan.value)]),
+    h('p', { class: 'warning' }, DELETES_RECORDS.test(plan.name) && 'This setting decides which records are deleted. Changing it back does not restore them.')
+  ],
+  outcome: done => (done.value === null ? `Removed ${done.name} for ${subject}` : [`Set ${done.name} for ${subject} to `, settingValue(done.name, done.value)])
+})
+
+function effectOf (offsets) {
+  const moved = sign => sum(offsets, at => (at.from === null ? 0 : Math.max(0, sign * (at.to - at.from))))
+  return figures(['Read again', whole.format(moved(-1))], ['Skipped', whole.format(moved(1)), moved(1) > 0 ? 'warning' : null],
+    ['Lag afterwards', whole.format(sum(offsets, at => at.lag))])
+}
+
+const offsetReset = group => ({
+  subject: group.name,
+  path: `groups/${part(group.name)}/offsets`,
+  verb: 'Reset the offsets',
+  fields: () => [
+    h('p', { class: 'warning' }, group.memberCount > 0 && `The group has ${some(group.memberCount, 'member')}. Stop its consumers first.`),
+    h('label', null, 'Go to', h('select', { name: 'to' },
+      options({ earliest: 'the earliest record', latest: 'the end', time: 'a time', offset: 'an offset', shift: 'some records on or back' }))),
+    field('Time', { name: 'time', type: 'datetime-local', step: 1, required: true }),
+    field('Offset', { name: 'offset', type: 'number', min: 0, required: true }),
+    field('Records (negative goes back)', { name: 'shift', type: 'number', required: true }),
+    field('Topic', { name: 'topic', list: 'topics', placeholder: 'all that the group has read' }, 'wide'),
+    suggestions('topics', [...new Set(group.positions.map(at => at.topic))]),
+    field('Partition', { name: 'partition', type: 'number', min: 0, placeholder: 'all' })
+  ],
+  adjust: fields => ['time', 'offset', 'shift'].forEach(name => reveal(fields[name], fields.to.value === name)),
+  wish: ({ to, time, offset, shift, topic, partition }) => ({
+    to: to.value,
+    value: { time: Date.parse(time.value), offset: numberIn(offset), shift: numberIn(shift) }[to.value],
+    topic: topic.value.trim() || null,
+    partition: numberIn(partition)
+  }),
+  preview: ({ offsets }) => [
+    effectOf(offsets),
+    h('p', { class: 'none' }, offsets.some(at => at.from === null) && 'The first two numbers leave out partitions in which the group has no offset yet.'),
+    h('p', { class: 'warning' }, group.deliveries && 'All records from the new offsets on are delivered, also those that were accepted before.'),
+    h('div', { class: 'rows', tabindex: 0, role: 'group', 'aria-label': 'Offsets' }, table([['Topic', at => at.topic], ['Partition', at => at.partition, 'number'],
+      ['From', at => (at.from === null ? quiet('none') : whole.format(at.from)), 'number'], ['To', at => whole.format(at.to), 'number']],
+    offsets, at => `${at.topic} ${at.partition}`))
+  ],
+  outcome: done => `Reset ${done.group} in ${some(done.offsets.length, 'partition')}`
+})

@@ -1,0 +1,69 @@
+// The page of the cluster: brokers, controllers, moving replicas and disks.
+'use strict'
+
+/** A controller that runs asks the active one for records several times a second. */
+const SILENT_MS = 5000
+const MOVES_MAX = 100
+
+/** A throttled copy goes in bursts. Its pace is the average over this time. */
+const PACE_MS = 30000
+
+const moveKey = move => `${move.topic} ${move.partition}`
+const bytesLeft = move => move.totalBytes - move.copiedBytes
+const measured = it => (it.moves ?? []).filter(move => move.copiedBytes !== null)
+
+/** The time until the moves have caught up, at their pace since an earlier answer. */
+function timeLeft (it, earlier) {
+  const left = new Map(measured(it).map(move => [moveKey(move), bytesLeft(move)]))
+  if (left.size < it.moves.length) return quiet('unknown')
+  if (earlier.movesTime === it.movesTime) return quiet('…')
+  const gained = sum(measured(earlier), move => bytesLeft(move) - (left.get(moveKey(move)) ?? 0))
+  return gained > 0 ? span(sum(it.moves, bytesLeft) / gained * (it.movesTime - earlier.movesTime)) : quiet('not catching up')
+}
+
+function moves (it, earlier = it) {
+  if (!it.moves?.length) return h('p', { class: 'none' }, it.moves ? 'Nothing moves' : 'Unknown')
+  const copied = all => `${bytes(sum(all, move => move.copiedBytes))} of ${bytes(sum(all, move => move.totalBytes))}`
+  return [
+    figures(['Partitions', whole.format(it.moves.length)], ['Copied', copied(measured(it))], ['Time left', timeLeft(it, earlier)]),
+    table([['Topic', move => topicLink(move.topic)], ['Partition', move => move.partition, 'number'],
+      ['To broker', move => move.adding.join(', ')], ['Away from', move => move.removing.join(', ')],
+      ['Progress', move => bar(move.copiedBytes / move.totalBytes || 0, 'copied')],
+      ['Copied', move => (move.copiedBytes === null ? quiet('unknown') : copied([move])), 'number']], it.moves.slice(0, MOVES_MAX), moveKey),
+    more(it.moves.length - MOVES_MAX, '')
+  ]
+}
+
+const brokers = it => table([['Broker', broker => broker.id], ['Address', broker => broker.address], ['Rack', broker => broker.rack ?? quiet('none')],
+  ['State', broker => h('span', { class: broker.problem ? 'state bad' : 'state good' }, broker.problem ?? 'answers')],
+  ['Leads', broker => known(broker.leads, count => whole.format(count)), 'number'],
+  ['Replicas', broker => known(broker.replicas, count => whole.format(count)), 'number'],
+  ['Behind', broker => known(broker.behind, count => h('span', { class: count > 0 ? 'warning' : 'quiet' }, whole.format(count))), 'number'],
+  ...writes === 'all' ? [['Settings', broker => offer('Change', () => settingChange(`brokers/${broker.id}`, `broker ${broker.id}`)), 'number']] : []],
+it.brokers, broker => broker.id)
+
+const controllers = it => (it.controllerProblem ? h('p', { class: 'bad' }, it.controllerProblem) : table([['Node', controller => controller.id],
+  ['Role', controller => (controller.id === it.activeController ? 'active'
+    : controller.silentMs !== null && controller.silentMs < SILENT_MS ? 'follows' : h('span', { class: 'state bad' }, 'does not answer'))],
+  ['Records behind', controller => whole.format(controller.behind), 'number']], it.controllers ?? [], controller => controller.id))
+
+const cluster = () => ({
+  title: 'Cluster',
+  path: () => 'cluster',
+  recent: [],
+
+  add (it) {
+    this.recent = it.moves?.length ? [...this.recent.filter(old => old.movesTime > it.movesTime - PACE_MS), it] : []
+  },
+
+  show (it) {
+    return [
+      head(['Cluster ', quiet(it.cluster)], offer('Change a setting', () => settingChange('brokers/all', 'all brokers'))),
+      h('p', { class: 'warning' }, it.imbalance && !it.moves?.length && [it.imbalance, '. ', h('code', null, 'ottla balance'), ' shows the moves that help.']),
+      brokers(it),
+      ...it.refused ? [section('Controllers, moving replicas and disk', refused(it))] : [
+        section('Moving replicas', moves(it, this.recent[0])),
+        h('div', { class: 'halves' }, section('Controllers', controllers(it)), section('Disk', folders(it.folders)))]
+    ]
+  }
+})

@@ -1,0 +1,90 @@
+// The dialog of a change: a form, then the broker's preview, then the user's confirmation.
+'use strict'
+
+let changedAt = 0
+
+/** Settings are asked for now and then, and more often after a change, which takes a moment to reach each broker. */
+const areSettingsDue = askedAt => Date.now() > askedAt + 10 * INTERVAL_MS || askedAt < changedAt + 2 * INTERVAL_MS
+
+/** Tells the outcome of a change, above the page. */
+const announce = (...words) => document.getElementById('outcome').replaceChildren(h('p', null, words))
+
+/** A button that opens the dialog of a change. Left out unless changes are switched on. */
+const offer = (text, change) => (writes === 'all' ? button(text, () => new Dialog(text, change()).open()) : null)
+
+/**
+ * A change has the `path` of its requests, the `verb` of its confirmation, and these functions:
+ * `fields` makes the form's content, `adjust` (if any) updates it after input, `wish` reads it,
+ * `preview` shows the broker's plan, and `outcome` says what was done.
+ */
+class Dialog {
+  isBusy = false
+
+  constructor (title, change) {
+    this.change = change
+    this.form = h('form', { onsubmit: this.preview, oninput: this.adjust })
+    this.plan = h('div', { class: 'plan', tabindex: -1, hidden: true })
+    this.problem = h('p', { class: 'bad', role: 'alert' })
+    this.element = h('dialog', { 'aria-labelledby': 'change', onclose: () => this.element.remove() },
+      h('h2', { id: 'change' }, title, ' ', quiet(change.subject)), this.problem, this.form, this.plan)
+  }
+
+  open () {
+    const buttons = h('p', { class: 'actions' }, button('Cancel', () => this.element.close()))
+    this.form.append(buttons)
+    document.body.append(this.element)
+    this.element.showModal()
+    this.attempt(async () => {
+      buttons.before(...await this.change.fields())
+      buttons.append(h('button', { class: 'main' }, 'Preview'))
+      this.adjust()
+      this.showForm()
+    })
+  }
+
+  adjust = event => { this.change.adjust?.(this.form.elements, event?.target) }
+
+  showForm = () => {
+    this.plan.hidden = true
+    this.form.hidden = false
+    this.form.elements[0].focus()
+  }
+
+  preview = event => {
+    event.preventDefault()
+    this.attempt(async () => {
+      // The plan goes back as the same text. JavaScript would round its largest numbers.
+      const plan = await post(this.change.path, JSON.stringify(this.change.wish(this.form.elements)))
+      // Neither the second half of a double click nor a key that is held down may confirm.
+      const confirm = h('button', { type: 'button', class: 'main', onclick: click => { click.detail < 2 && this.apply(plan) } }, this.change.verb)
+      this.plan.replaceChildren(...this.change.preview(JSON.parse(plan)), h('p', { class: 'actions' }, button('Back', this.showForm), confirm))
+      this.form.hidden = true
+      this.plan.hidden = false
+      this.plan.focus()
+    })
+  }
+
+  apply (plan) {
+    this.attempt(async () => {
+      announce(this.change.outcome(JSON.parse(await post(`${this.change.path}?apply`, plan))))
+      this.element.close()
+      changedAt = Date.now()
+      refresh()
+    }, 'The broker did not answer. The change may have been made: look before you try again.')
+  }
+
+  /** Runs one step at a time. After a failure, the user is back at the form. */
+  async attempt (step, silence = 'The broker does not answer.') {
+    if (this.isBusy) return
+    this.element.ariaBusy = this.isBusy = true
+    this.problem.textContent = ''
+    try {
+      await step()
+    } catch (failure) {
+      this.problem.textContent = failure.isAnswer ? failure.message : silence
+      this.element.open ? this.showForm() : announce(h('span', { class: 'bad' }, this.problem.textContent))
+    } finally {
+      this.element.ariaBusy = this.isBusy = false
+    }
+  }
+}

@@ -1,0 +1,60 @@
+// Hot partitions with their keys and clients. The brokers sample them only after a click.
+'use strict'
+
+const percent = share => (share === 0 ? quiet('–') : share < 0.01 ? '<1 %' : `${Math.round(100 * share)} %`)
+
+/** The rows of a partition: itself, its keys and its clients. */
+function sourcesIn (partition) {
+  const source = (kind, ...words) => h('span', { class: 'source' }, quiet(kind, ' '), words)
+  const foreign = text => h('span', { class: 'foreign' }, plain(text))
+  const hasSmallKeys = partition.keys.length === 0 && partition.sampledRecords > 0
+  return [
+    { ...partition, words: h('span', null, h('strong', { class: partition.hot && 'warning' }, `Partition ${partition.partition}`, partition.hot && ' is hot'),
+      quiet(` on broker ${partition.leader}`, hasSmallKeys && ', with many small keys')) },
+    ...partition.keys.map(one => ({ ...one, words: source('key', foreign(one.key)) })),
+    ...partition.clients.map(one => ({ ...one, words: source('client', foreign(one.client), quiet(' of ', plain(one.user))) }))
+  ]
+}
+
+function heatOf (topic) {
+  const rows = topic.busiest.flatMap(sourcesIn)
+  return [
+    h('p', null, topicLink(topic.name), quiet(`: ${some(topic.records, 'record')} in ${span(topic.spanMs)}, ${some(topic.partitionCount, 'partition')}`,
+      !rows.some(row => row.hot) && '. None is hot')),
+    h('div', { class: 'halves' },
+      table([['Source', row => row.words], ['Share of the topic', row => bar(Math.max(row.recordShare, row.byteShare), 'share', row.hot)],
+        ['Records', row => percent(row.recordShare), 'number'], ['Bytes', row => percent(row.byteShare), 'number']], rows, row => rows.indexOf(row)),
+      topic.advice.length > 0 && h('div', { class: 'advice' }, h('h3', null, 'What helps'), h('ul', null, topic.advice.map(advice => h('li', null, advice)))))
+  ]
+}
+
+/** A part of a page: a button, and the report of the last search. */
+class HotSearch {
+  constructor (path) {
+    Object.assign(this, { path, isRunning: false, status: '', report: null })
+  }
+
+  run = async () => {
+    if (this.isRunning) return
+    Object.assign(this, { isRunning: true, status: 'Sampling keys and clients. This takes a few seconds.', report: null })
+    refresh()
+    try {
+      this.report = await ask(this.path)
+      this.status = this.report.topics.length > 0 ? `Sampled at ${time(Date.now()).slice(0, 8)}` : 'No recent records. Search again while producers write.'
+    } catch (failure) {
+      this.status = failure.isAnswer ? failure.message : 'The broker does not answer.'
+    }
+    this.isRunning = false
+    refresh()
+  }
+
+  button () {
+    return button('Find hot keys', this.run)
+  }
+
+  show () {
+    return h('section', { class: 'heat', hidden: this.status === '' },
+      h('h2', null, 'Hot keys and clients ', h('span', { class: 'quiet', role: 'status' }, this.status)),
+      this.report?.topics.map(heatOf), this.report?.notes.map(note => h('p', { class: 'warning' }, note)))
+  }
+}

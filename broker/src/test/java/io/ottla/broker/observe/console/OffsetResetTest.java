@@ -1,0 +1,173 @@
+package io.ottla.broker.observe.console;
+
+import static io.ottla.broker.observe.console.ActionsTest.assertAnswer;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.Ottla;
+import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
+import io.ottla.wire.message.ConsumerGroupHeartbeatResponse;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that a reset stores the offsets of its preview, or none. Each test has a group at offset 2 of 4 records. */
+@Tag("full")
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OffsetResetTest {
+    private Ottla broker;
+    private Admin admin;
+    private ConsoleUser user;
+    private int tests;
+
+    /** Of both the group and its topic. */
+    private String name;
+
+    private String reset;
+    private TopicPartition partition;
+
+    @BeforeAll
+    void start() {
+        broker = Ottla.start(ActionsTest.withConsole().set(Writes.KEY, "all").build());
+        admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
+        user = ConsoleUser.of(broker);
+    }
+
+    @AfterAll
+    void stop() {
+        admin.close();
+        broker.close();
+    }
+
+    @BeforeEach
+    void fill() throws Exception {
+        name = "n" + ++tests;
+        reset = "groups/" + name + "/offsets";
+        partition = new TopicPartition(name, 0);
+        user.apply("topics", "{'name':'" + name + "'}");
+        sendUpTo(3);
+        commit(2);
+    }
+
+    private void sendUpTo(long offset) throws Exception {
+        String answer;
+        do {
+            answer = user.post("/api/topics/" + name + "/messages", "a record").body();
+        } while (!answer.contains("\"offset\":" + offset));
+    }
+
+    private void commit(long offset) throws Exception {
+        admin.alterConsumerGroupOffsets(name, Map.of(partition, new OffsetAndMetadata(offset)))
+                .all()
+                .get();
+    }
+
+    private long committed() throws Exception {
+        return admin.listConsumerGroupOffsets(name)
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .get(partition)
+                .offset();
+    }
+
+    private String plan(String to) throws Exception {
+        return user.preview(reset, "{'to':'" + to + "'}").body();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "earliest, , 0",
+        "latest, , 4",
+        "offset, 3, 3",
+        "offset, 9, 4",
+        "shift, -1, 1",
+        "shift, -9, 0",
+        "shift, 9223372036854775807, 4",
+        "time, 0, 0",
+        "time, 9000000000000, 4"
+    })
+    void theOffsetOfThePreviewHoldsAlthoughRecordsArrive(String to, Long value, long expected) throws Exception {
+        var plan = user.preview(reset, "{'to':'" + to + "','value':" + value + "}");
+        assertAnswer(plan, 200, "'from':2,'to':" + expected);
+        assertThat(committed()).isEqualTo(2);
+        sendUpTo(4);
+
+        assertAnswer(user.apply(reset, plan.body()), 200, "'applied':true");
+        assertThat(committed()).isEqualTo(expected);
+    }
+
+    @Test
+    void aCommitOutdatesThePreview() throws Exception {
+        String plan = plan("earliest");
+        commit(3);
+
+        assertAnswer(user.apply(reset, plan), 409, "has moved");
+        assertThat(committed()).isEqualTo(3);
+    }
+
+    @Test
+    void deletedRecordsOutdateThePreview() throws Exception {
+        String plan = plan("earliest");
+        admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(1)))
+                .all()
+                .get();
+
+        assertAnswer(user.apply(reset, plan), 409, "no longer has offset 0");
+        assertThat(plan("earliest")).contains("\"to\":1");
+    }
+
+    @Test
+    void aPlanHoldsOnlyForItsGroupAndItsTopicId() throws Exception {
+        String ofOtherTopic = plan("latest").replaceFirst("topicId\":\"[^\"]+", "topicId\":\"" + new Uuid(7, 7));
+
+        assertAnswer(user.apply(reset, ofOtherTopic), 409, "created again");
+        assertAnswer(user.apply("groups/other/offsets", plan("latest")), 400, "answer to a preview");
+        assertAnswer(user.apply(reset, "{'to':'latest'}"), 400, "answer to a preview");
+    }
+
+    @Test
+    void aWrongWishIsRefused() throws Exception {
+        assertAnswer(user.preview("groups/none/offsets", "{'to':'latest'}"), 404, "no group none");
+        assertAnswer(user.preview(reset, "{'to':'latest','topic':'none'}"), 404, "topic none");
+        assertAnswer(user.preview(reset, "{'to':'latest','topic':'n1','partition':1}"), 404, "no partition 1");
+        assertAnswer(user.preview(reset, "{'to':'latest','partition':0}"), 400, "needs a topic");
+        assertAnswer(user.preview(reset, "{'to':'offset'}"), 400, "value must be");
+    }
+
+    @Test
+    void aMemberIsShownWithItsPartitionAndPreventsAReset() throws Exception {
+        String plan = plan("earliest");
+        var join = new ConsumerGroupHeartbeatRequest()
+                .groupId(name)
+                .memberId("member")
+                .rebalanceTimeoutMs(60_000)
+                .subscribedTopicNames(List.of(name))
+                .topicPartitions(List.of());
+        try (ClusterClient client = new ClusterClient(CensusTest.home(broker))) {
+            ConsumerGroupHeartbeatResponse answer;
+            do {
+                answer = client.askOnce(1, ApiKey.CONSUMER_GROUP_HEARTBEAT, join, ConsumerGroupHeartbeatResponse::read);
+            } while (answer.assignment() == null
+                    || answer.assignment().topicPartitions().isEmpty());
+        }
+
+        assertAnswer(user.get("/api/groups/" + name), 200, "{'topic':'" + name + "','partitions':[0]}");
+        assertAnswer(user.apply(reset, plan), 409, "stop its consumers");
+    }
+}
