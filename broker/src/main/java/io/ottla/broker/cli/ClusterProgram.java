@@ -32,6 +32,7 @@ public final class ClusterProgram {
     private static final int NODES_MAX = 9;
     private static final int PORT = 9092;
     private static final String SECURE = "--secure";
+    private static final String CONSOLE_WRITES = "--console-writes";
 
     private final Path launcher;
     private final InputStream in;
@@ -84,6 +85,9 @@ public final class ClusterProgram {
                 Integer.class,
                 "Serves the console of the first node at this port, and those of the others at the ports after it."
                         + " Does not work with --secure."));
+        cluster.addOption(OptionSpec.builder(CONSOLE_WRITES)
+                .description("With --console: lets its users create topics, change settings and reset offsets.")
+                .build());
         cluster.addOption(OptionSpec.builder(SECURE)
                 .description("Uses TLS for all connections, and lets in only clients with a certificate. Makes the"
                         + " certificates at the first start, and tells where the settings for clients are.")
@@ -117,7 +121,11 @@ public final class ClusterProgram {
                 out.print(parsed.commandSpec().commandLine().getUsageMessage());
                 return ExitCode.OK;
             }
-            return serve(cluster(parsed), parsed.hasMatchedOption(LocalCluster.REPLACE_LOST));
+            LocalCluster cluster = cluster(parsed);
+            if (parsed.hasMatchedOption(CONSOLE_WRITES)) {
+                cluster.allowChanges();
+            }
+            return serve(cluster, parsed.hasMatchedOption(LocalCluster.REPLACE_LOST));
         } catch (ParameterException e) {
             return fail(CommandLineModel.reason(e) + "; see 'ottla cluster --help'", ExitCode.WRONG_USE);
         } catch (SettingsException e) {

@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.certificate.CertificateFolder;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.observe.console.action.Writes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -42,6 +43,7 @@ final class LocalCluster {
     private final Optional<CertificateFolder> certificates;
 
     private final Path folder;
+    private boolean allowsChanges;
     private volatile boolean isStopping;
 
     /** Opens when the processes that are being started exist, so that {@link #stop} finds them all. */
@@ -171,6 +173,11 @@ final class LocalCluster {
         return certificates.map(each -> each.clientSettings("client"));
     }
 
+    /** Switches all changes on in the nodes' consoles. Called before {@link #prepare}. */
+    void allowChanges() {
+        allowsChanges = true;
+    }
+
     /** The address of a node's console, for a browser; empty if the nodes serve none. */
     Optional<String> console(LocalNode node) {
         return Optional.ofNullable(firstPorts.get(CONSOLE)).map(first -> "http://" + addressAfter(first, node));
@@ -261,6 +268,7 @@ final class LocalCluster {
                 + firstPorts.entrySet().stream()
                         .map(first -> first.getKey() + "=" + addressAfter(first.getValue(), node) + "\n")
                         .collect(Collectors.joining())
+                + (allowsChanges ? Writes.KEY + "=all\n" : "")
                 + certificates.map(LocalCluster::encryption).orElse("");
     }
 

@@ -47,6 +47,18 @@ class LocalClusterTest {
     }
 
     @Test
+    void consolesMakeChangesOnlyIfAskedTo() throws IOException {
+        LocalCluster cluster = cluster(1);
+        cluster.prepare(false);
+        assertThat(cluster.nodes().getFirst().settings()).content().doesNotContain("ottla.console.writes");
+
+        cluster.allowChanges();
+        cluster.prepare(false);
+
+        assertThat(cluster.nodes().getFirst().settings()).content().contains("ottla.console.writes=all");
+    }
+
+    @Test
     void eachNodeKnowsAllControllersAndItsOwnFolder() throws IOException {
         LocalCluster cluster = cluster(3);
         assertThat(cluster.prepare(false)).isEqualTo(cluster.nodes());
