@@ -68,7 +68,7 @@ final class HotText {
                             + percent(client.ofPartition().bytes()) + " of the partition's bytes as sent)"));
         }
         if (partition.clients().isEmpty()) {
-            rows.add(ROW.formatted("", "", "  no large client was seen writing"));
+            rows.add(ROW.formatted("", "", "  clients: unknown, idle now, or all small"));
         }
         return rows;
     }
