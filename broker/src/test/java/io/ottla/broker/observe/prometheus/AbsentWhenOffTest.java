@@ -29,6 +29,8 @@ class AbsentWhenOffTest {
                 .noneMatch(line -> line.contains("io.ottla.broker.observe.prometheus")
                         || line.contains("io.ottla.broker.observe.console")
                         || line.contains("io.ottla.broker.observe.lag")
+                        || line.contains("io.ottla.broker.observe.hot")
+                        || line.contains("io.ottla.broker.data.traffic")
                         || line.contains("io.prometheus")
                         || line.contains("httpserver")
                         || line.contains("org.jose4j")
