@@ -16,6 +16,7 @@ import io.ottla.broker.node.machine.Threads;
 import io.ottla.broker.observe.console.ConsoleEndpoint;
 import io.ottla.broker.observe.health.ClusterEvents;
 import io.ottla.broker.observe.health.ClusterHealth;
+import io.ottla.broker.observe.health.FirstCatchUp;
 import io.ottla.broker.observe.health.Readiness;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.observe.prometheus.MetricsEndpoint;
@@ -210,6 +211,11 @@ public final class NodeStart {
 
     /** The metrics endpoint tells if the node is ready, from now until the node begins to stop. */
     private void tellOfReadiness(Readiness asked, Controller controller) {
+        FirstCatchUp catchUp = new FirstCatchUp(
+                node.id(),
+                () -> controller.image().topics(),
+                () -> controller.quorum().isCatchingUp());
+        metricsPage.orElseThrow().awaitReplicas(catchUp::lacking);
         if (broker.isPresent()) {
             Membership member = broker.get().membership();
             asked.serves(

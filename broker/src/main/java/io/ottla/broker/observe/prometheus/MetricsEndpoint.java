@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,8 @@ import org.slf4j.LoggerFactory;
  *   /livez    200 while the process answers
  *   /readyz   200 while the node is ready for work; otherwise 503, and a line that says what it lacks
  * </pre>
+ *
+ * <p>{@code /readyz?replicas} also waits until the node has caught up after its start.
  */
 public final class MetricsEndpoint implements AutoCloseable {
     public static final String PATH = "/metrics";
@@ -55,6 +58,9 @@ public final class MetricsEndpoint implements AutoCloseable {
     private volatile Supplier<PageSection> firstSection = () -> PageSection.EMPTY;
     /** Tells why the node is not ready. */
     private final Supplier<Optional<String>> lacking;
+
+    /** Tells what the node has yet to copy after its start. */
+    private volatile Supplier<Optional<String>> uncopied = () -> Optional.of("the node is starting");
 
     private final HttpServer server;
     /** One thread for each request, so that a client that reads slowly delays no other. */
@@ -112,7 +118,7 @@ public final class MetricsEndpoint implements AutoCloseable {
         server.setExecutor(endpoint.threads);
         endpoint.serve(PATH, endpoint::metrics);
         endpoint.serve(ALIVE_PATH, exchange -> Page.line(HttpURLConnection.HTTP_OK, "alive"));
-        endpoint.serve(READY_PATH, exchange -> endpoint.readiness());
+        endpoint.serve(READY_PATH, endpoint::readiness);
         server.start();
         return endpoint;
     }
@@ -125,6 +131,11 @@ public final class MetricsEndpoint implements AutoCloseable {
     /** Begins the page of metrics with a section. Each scrape calls the supplier, on any thread. */
     public void serveFirst(Supplier<PageSection> section) {
         firstSection = section;
+    }
+
+    /** Lets {@code /readyz?replicas} wait while {@code lack} gives a reason. Only a ready node calls it, on any thread. */
+    public void awaitReplicas(Supplier<Optional<String>> lack) {
+        uncopied = lack;
     }
 
     public int port() {
@@ -177,10 +188,17 @@ public final class MetricsEndpoint implements AutoCloseable {
         });
     }
 
-    private Page readiness() {
+    private Page readiness(HttpExchange exchange) {
         return lacking.get()
+                .or(() -> hasParameter(exchange, "replicas") ? uncopied.get() : Optional.empty())
                 .map(lack -> Page.line(HttpURLConnection.HTTP_UNAVAILABLE, "not ready: " + lack))
                 .orElseGet(() -> Page.line(HttpURLConnection.HTTP_OK, "ready"));
+    }
+
+    private static boolean hasParameter(HttpExchange exchange, String name) {
+        String query = exchange.getRequestURI().getRawQuery();
+        return query != null
+                && Stream.of(query.split("&")).anyMatch(part -> part.equals(name) || part.startsWith(name + "="));
     }
 
     /** Closes the endpoint, without waiting for requests in progress. */

@@ -36,6 +36,7 @@ class AbsentWhenOffTest {
                         || line.contains("org.jose4j")
                         || line.contains("com.google.protobuf")
                         || line.contains("io.ottla.broker.api.telemetry")
+                        || line.contains("io.ottla.broker.observe.health.FirstCatchUp")
                         || line.contains("io.ottla.broker.observe.health.Readiness"));
     }
 

@@ -106,6 +106,24 @@ class MetricsEndpointTest {
         assertThat(head.body()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "/readyz,, behind, ready",
+        "/readyz?other,, behind, ready",
+        "/readyz?replicas,,, ready",
+        "/readyz?replicas,, behind, not ready: behind",
+        "/readyz?other&replicas=,, behind, not ready: behind",
+        "/readyz?replicas, fenced,, not ready: fenced"
+    })
+    void readinessWaitsForReplicasOnlyOnRequest(String path, String lack, String uncopied, String line)
+            throws Exception {
+        lacking = Optional.ofNullable(lack);
+        endpoint.awaitReplicas(() -> Optional.ofNullable(uncopied));
+
+        assertThat(client.send(request(path).build(), BodyHandlers.ofString()).body())
+                .isEqualTo(line + "\n");
+    }
+
     @Test
     void aTakenPortIsNamed() {
         int port = endpoint.port();
