@@ -1,0 +1,123 @@
+{{/* values.schema.json checks names and types. These checks are those that need a sentence to explain. */}}
+
+{{/* Takes the name of a value, its text, a regular expression, and the same in words. */}}
+{{- define "ottla.checkForm" -}}
+  {{- if not (regexMatch (printf "^(%s)$" (index . 2)) (index . 1)) }}
+    {{- fail (printf "%s is %q; write %s" (index . 0) (index . 1) (index . 3)) }}
+  {{- end }}
+{{- end }}
+
+{{- define "ottla.checkForms" -}}
+  {{- $values := .Values }}
+  {{- $label := "[a-z]([a-z0-9-]{0,47}[a-z0-9])?" }}
+  {{- $labelInWords := "up to 49 small letters, digits and hyphens, with a letter first" }}
+  {{- $forms := list
+    (list "the name of the cluster" (include "ottla.name" .) $label (print "a fullnameOverride of " $labelInWords))
+    (list "clusterId" (include "ottla.clusterId" .) "\\w[\\w-]{21}" "an id from 'ottla random-uuid'")
+    (list "clusterDomain" $values.clusterDomain "[a-z0-9-]+([.][a-z0-9-]+)*" "a domain such as cluster.local")
+    (list "heap" $values.heap "[1-9]\\d*[mMgG]" "a size such as 512m or 2g")
+    (list "storage.size" $values.storage.size "\\d+([.]\\d+)?[MGTP]i?" "a size such as 10Gi")
+    (list "monitoring.interval" $values.monitoring.interval "(\\d+(ms|s|m|h))+" "a time such as 30s")
+    (list "external.host" $values.external.host "([\\w-]*[{]id[}])?[\\w.-]*|([[:xdigit:]]*:){2,}[[:xdigit:]]*"
+      "a host without a port, and {id} only before the first dot, as in kafka-{id}.example.com")
+  }}
+  {{- range $values.tls.extraHosts }}
+    {{- $forms = append $forms (list "an entry of tls.extraHosts" . "[\\w.:*-]+" "a name or an IP address") }}
+  {{- end }}
+  {{- range concat (keys ($values.auth.users | default dict)) $values.auth.admins }}
+    {{- $forms = append $forms (list "a user in auth" . "\\w[\\w.-]*" "a name of letters, digits and the marks . _ -") }}
+  {{- end }}
+  {{- range $name, $plugin := $values.plugins }}
+    {{- $forms = append $forms (list "a name in plugins" $name $label $labelInWords) }}
+    {{- if not (has (keys $plugin | sortAlpha | join " ") (list "volume" "image path")) }}
+      {{- fail (printf "plugins.%s needs either a volume, or an image and a path" $name) }}
+    {{- end }}
+  {{- end }}
+  {{- range $forms }}
+    {{- include "ottla.checkForm" . }}
+  {{- end }}
+{{- end }}
+
+{{- define "ottla.checkCombinations" -}}
+  {{- $auth := .Values.auth }}
+  {{- $tls := .Values.tls }}
+  {{- $external := .Values.external }}
+  {{- if lt (int .Values.replicas) (int .Values.controllers) }}
+    {{- fail (printf "replicas is %v, but the %v controllers need a node each. For a smaller new cluster, set controllers=1. To stop all nodes, set stopped=true" .Values.replicas .Values.controllers) }}
+  {{- end }}
+  {{- if and $auth.users $auth.existingSecret }}
+    {{- fail "auth.users and auth.existingSecret exclude each other; remove one of them" }}
+  {{- end }}
+  {{- range $auth.admins }}
+    {{- if and $auth.users (not (hasKey $auth.users .)) }}
+      {{- fail (printf "the administrator %s has no password; set auth.users.%s, or name other users in auth.admins" . .) }}
+    {{- end }}
+  {{- end }}
+  {{- if and $auth.acls (not (include "ottla.usersSecret" .)) }}
+    {{- fail "auth.acls needs users; set auth.users or auth.existingSecret" }}
+  {{- end }}
+  {{- if and (or $tls.existingSecret $tls.extraHosts) (not $tls.enabled) }}
+    {{- fail "tls.existingSecret and tls.extraHosts have no effect while TLS is off; set tls.enabled=true" }}
+  {{- end }}
+  {{- if $external.enabled }}
+    {{- if and (eq $external.type "LoadBalancer") (not (contains "{id}" $external.host)) }}
+      {{- fail "each node's load balancer needs a name of its own; set external.host to a name such as kafka-{id}.example.com" }}
+    {{- end }}
+    {{- if and (eq $external.type "NodePort") $external.sourceRanges }}
+      {{- fail "external.sourceRanges does not protect a NodePort; remove it, or set external.type=LoadBalancer" }}
+    {{- end }}
+    {{- if and $tls.enabled (not (or $external.host $tls.existingSecret $tls.extraHosts)) }}
+      {{- fail "the certificate needs the outside addresses; set external.host, or list the machines' IP addresses in tls.extraHosts" }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- define "ottla.checkConfig" -}}
+  {{- $own := list "node.id" "broker.id" "process.roles" "listeners" "advertised.listeners" "security.inter.broker.protocol"
+    "controller.quorum.voters" "controller.quorum.bootstrap.servers" "log.dir" "metadata.log.dir" "ssl.keystore.key"
+    "ssl.keystore.certificate.chain" }}
+  {{- $own = include "ottla.fixedSettings" . | fromYaml | keys | concat $own }}
+  {{- range include "ottla.properties" (list "" .Values.config) | splitList "\n" }}
+    {{- $key := splitList "=" . | first }}
+    {{- if or (has (lower $key) $own) (hasSuffix ".plain.sasl.jaas.config" $key) }}
+      {{- fail (printf "the chart decides %s by its other values; remove the key from config" $key) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* Compares the values with the installed cluster. 'helm template' sees none. */}}
+{{- define "ottla.checkUpgrade" -}}
+  {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "ottla.name" .) }}
+    {{- $founded := (first .spec.volumeClaimTemplates).metadata.annotations }}
+    {{- range $key, $value := include "ottla.founding" $ | fromYaml }}
+      {{- if ne $value (get $founded $key) }}
+        {{- fail (printf "%s cannot change after the installation; set it to %s again" (base $key) (get $founded $key)) }}
+      {{- end }}
+    {{- end }}
+    {{- if and .status.replicas (not $.Values.stopped) }}
+      {{- include "ottla.checkNodesStillMeet" (list $ .metadata.annotations) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* A restarted node has to work with those that still have the old values. Takes the context, and the old annotations. */}}
+{{- define "ottla.checkNodesStillMeet" -}}
+  {{- $root := first . }}
+  {{- $auth := $root.Values.auth }}
+  {{- $byStop := "upgrade with stopped=true, and with stopped=false when the pods are gone" }}
+  {{- $oldProtocol := get (last .) "ottla.io/protocol" }}
+  {{- $protocol := include "ottla.protocol" $root }}
+  {{- if ne $protocol $oldProtocol }}
+    {{- fail (printf "running nodes cannot change from %s to %s; %s" $oldProtocol $protocol $byStop) }}
+  {{- end }}
+  {{- with include "ottla.usersSecret" $root }}
+    {{- $oldAdmins := get (last $) "ottla.io/admins" | splitList " " }}
+    {{- $oldPasswords := (lookup "v1" "Secret" $root.Release.Namespace .).data }}
+    {{- range list (first $oldAdmins) (first $auth.admins) }}
+      {{- $hasNewPassword := and $auth.users $oldPasswords (ne (get $oldPasswords .) (get $auth.users . | b64enc)) }}
+      {{- if or $hasNewPassword (not (and (has . $oldAdmins) (has . $auth.admins))) }}
+        {{- fail (printf "nodes log in as %s, so this administrator needs the same password before and after the upgrade. Append a new user to auth.admins in one upgrade, and put it first in the next. Or %s" . $byStop) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}

@@ -1,0 +1,136 @@
+{{/* The parts of a node's pod. */}}
+
+{{/* Quotes a text for a variable or a command, where Kubernetes would replace $(NAME). */}}
+{{- define "ottla.literal" -}}
+  {{- replace "$" "$$" . | quote }}
+{{- end }}
+
+{{- define "ottla.voters" -}}
+  {{- range $id := until (int .Values.controllers) }}
+    {{- if $id }},{{ end }}{{ $id }}@{{ include "ottla.name" $ }}-{{ $id }}.{{ include "ottla.nodesDomain" $ }}:9093
+  {{- end }}
+{{- end }}
+
+{{- define "ottla.env" -}}
+- name: POD_NAME
+  valueFrom: {fieldRef: {fieldPath: metadata.name}}
+- name: NODES_DOMAIN
+  value: {{ include "ottla.nodesDomain" . }}
+- name: PROTOCOL
+  value: {{ include "ottla.protocol" . }}
+- name: ADMINS
+  value: {{ join " " .Values.auth.admins | quote }}
+- name: CLUSTER_ID
+  value: {{ include "ottla.clusterId" . | quote }}
+- name: KAFKA_CONTROLLER_QUORUM_VOTERS
+  value: {{ include "ottla.voters" . }}
+- name: OTTLA_CONFIG
+  value: /run/ottla/server.properties
+- name: OTTLA_HEAP
+  value: {{ .Values.heap }}
+- name: OTTLA_OPTS
+  value: {{ include "ottla.literal" (cat "-Djava.security.properties=/mnt/ottla/config/java.security" .Values.jvmOptions | trim) }}
+{{- if .Values.tls.enabled }}
+- name: KAFKA_SSL_KEYSTORE_KEY_FILE
+  value: /mnt/ottla/tls/tls.key
+- name: KAFKA_SSL_KEYSTORE_CERTIFICATE_CHAIN_FILE
+  value: /mnt/ottla/tls/tls.crt
+{{- end }}
+{{- if .Values.external.enabled }}
+{{ include "ottla.externalEnv" .Values.external }}
+{{- end }}
+{{- with .Values.plugins }}
+- name: CLASSPATH
+  value: {{ range $i, $name := keys . | sortAlpha }}{{ if $i }}:{{ end }}/mnt/ottla/plugins/{{ $name }}/*{{ end }}
+{{- end }}
+{{- with .Values.extraEnv }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}
+
+{{- define "ottla.externalEnv" -}}
+- name: EXTERNAL_HOST
+  {{- if .host }}
+  value: {{ .host | quote }}
+  {{- else }}
+  valueFrom: {fieldRef: {fieldPath: status.hostIP}}
+  {{- end }}
+{{- if eq .type "NodePort" }}
+- name: FIRST_NODE_PORT
+  value: {{ .firstNodePort | quote }}
+{{- else }}
+- name: EXTERNAL_PORT
+  value: {{ .port | quote }}
+{{- end }}
+{{- end }}
+
+{{- define "ottla.mounts" -}}
+{{- /* The data is in a folder of the volume, beside lost+found. */ -}}
+- {name: data, mountPath: /var/lib/kafka}
+- {name: tmp, mountPath: /tmp}
+- {name: run, mountPath: /run/ottla}
+- {name: config, mountPath: /mnt/ottla/config, readOnly: true}
+{{- if .Values.tls.enabled }}
+- {name: tls, mountPath: /mnt/ottla/tls, readOnly: true}
+{{- end }}
+{{- if include "ottla.usersSecret" . }}
+- {name: users, mountPath: /mnt/ottla/users, readOnly: true}
+{{- end }}
+{{- range $name, $_ := .Values.plugins }}
+- {name: plugin-{{ $name }}, mountPath: /mnt/ottla/plugins/{{ $name }}, readOnly: true}
+{{- end }}
+{{- with .Values.extraVolumeMounts }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}
+
+{{- define "ottla.volumes" -}}
+- name: tmp
+  emptyDir: {}
+- name: run
+  emptyDir: {medium: Memory}
+- name: config
+  configMap: {name: {{ include "ottla.name" . | quote }}}
+{{- if .Values.tls.enabled }}
+- name: tls
+  secret: {secretName: {{ include "ottla.tlsSecret" . | quote }}}
+{{- end }}
+{{- with include "ottla.usersSecret" . }}
+- name: users
+  secret: {secretName: {{ quote . }}}
+{{- end }}
+{{- range $name, $plugin := .Values.plugins }}
+- name: plugin-{{ $name }}
+  {{- $plugin.volume | default (dict "emptyDir" dict) | toYaml | nindent 2 }}
+{{- end }}
+{{- with .Values.extraVolumes }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}
+
+{{- define "ottla.pluginCopies" -}}
+{{- range $name, $plugin := .Values.plugins }}
+{{- if $plugin.image }}
+- name: plugin-{{ $name }}
+  image: {{ $plugin.image | quote }}
+  command: [cp, -RL, --, {{ include "ottla.literal" (print $plugin.path "/.") }}, /mnt/ottla/plugin]
+  securityContext: {{- toYaml $.Values.securityContext | nindent 4 }}
+  resources: {{- toYaml $.Values.resources | nindent 4 }}
+  volumeMounts:
+    - {name: plugin-{{ $name }}, mountPath: /mnt/ottla/plugin}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "ottla.antiAffinity" -}}
+{{- $nodes := dict "matchLabels" (include "ottla.selector" . | fromYaml) }}
+{{- $machine := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $nodes }}
+{{- $zone := dict "topologyKey" "topology.kubernetes.io/zone" "labelSelector" $nodes }}
+podAntiAffinity:
+  preferredDuringSchedulingIgnoredDuringExecution:
+    - {weight: 100, podAffinityTerm: {{ toJson $machine }}}
+    - {weight: 50, podAffinityTerm: {{ toJson $zone }}}
+  {{- if eq .Values.antiAffinity "required" }}
+  requiredDuringSchedulingIgnoredDuringExecution: [{{ toJson $machine }}]
+  {{- end }}
+{{- end }}

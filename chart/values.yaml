@@ -1,0 +1,118 @@
+# The manual of this chart is docs/kubernetes.md.
+
+# The number of nodes. Each is a broker, and its id is the number of its pod.
+replicas: 3
+# The first nodes are also controllers: 1, 3 or 5. Fixed at the installation.
+controllers: 3
+# An id from 'ottla random-uuid'. By default, it follows from the namespace and the name. Fixed at the installation.
+clusterId: ""
+# true stops all nodes, and keeps their volumes.
+stopped: false
+
+# 'bin/ottla image --tag NAME' builds the image.
+image:
+  repository: ottla
+  # Empty for the appVersion of Chart.yaml.
+  tag: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# The volume of each node. Fixed at the installation.
+storage:
+  size: 10Gi
+  # Empty for the default class.
+  className: ""
+
+# Keys of server.properties, such as "num.partitions: 6".
+config: {}
+heap: 512m
+jvmOptions: ""
+
+tls:
+  # Encrypts all listeners.
+  enabled: false
+  # A Secret with tls.crt, tls.key and ca.crt. Without one, the chart makes an authority and a certificate.
+  existingSecret: ""
+  # More names and IP addresses for the chart's own certificate.
+  extraHosts: []
+
+# With users, all listeners ask for a login.
+auth:
+  # Names and their passwords.
+  users: {}
+  # In place of "users": a Secret whose keys are the names, and whose values are the passwords.
+  existingSecret: ""
+  # The users that may do everything. Nodes log in to each other as the first.
+  admins: [admin]
+  # true lets the other users do only what access control lists allow.
+  acls: false
+
+# A Service for each node, for clients outside Kubernetes. In "host" and "annotations", {id} stands for the node's id.
+external:
+  enabled: false
+  # NodePort or LoadBalancer
+  type: NodePort
+  # The host that clients are sent to. With NodePort, the default is the IP address of the pod's machine.
+  host: ""
+  # With NodePort: the port of node 0. Node 1 has the next one, and so on.
+  firstNodePort: 30092
+  # With LoadBalancer: the port of all nodes, and the networks that may connect.
+  port: 9092
+  sourceRanges: []
+  annotations: {}
+
+monitoring:
+  # Makes a PodMonitor for the Prometheus Operator.
+  podMonitor: false
+  interval: 30s
+  # The text of a PrometheusRule: --set-file monitoring.alerts=monitoring/alerts.yml
+  alerts: ""
+  # The text of a ConfigMap for Grafana's sidecar: --set-file monitoring.dashboard=monitoring/dashboard.json
+  dashboard: ""
+  # The labels by which your Prometheus selects these objects.
+  labels: {}
+
+# Folders of jars, by name. Each comes from a volume, or from an image that has the program cp:
+#   policy: {volume: {configMap: {name: policy-jars}}}
+#   oauth: {image: "registry.example/oauth:1", path: /jars}
+plugins: {}
+
+# The name of the StatefulSet and of the Service for clients. By default, it follows from the release's name.
+fullnameOverride: ""
+clusterDomain: cluster.local
+# "preferred" spreads the nodes over machines where it can. With "required", no two share a machine.
+antiAffinity: preferred
+
+# The rest goes into the StatefulSet as it is.
+
+# A restarted pod has a new IP address, and Java clients keep the old one for 30 s.
+minReadySeconds: 30
+terminationGracePeriodSeconds: 120
+resources:
+  requests:
+    cpu: 250m
+    memory: 1Gi
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities:
+    drop: [ALL]
+serviceAccountName: ""
+priorityClassName: ""
+podLabels: {}
+podAnnotations: {}
+nodeSelector: {}
+affinity: {}
+tolerations: []
+topologySpreadConstraints: []
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []

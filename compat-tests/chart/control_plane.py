@@ -1,0 +1,139 @@
+"""Helm, and Kubernetes without machines: etcd, the API server and its controllers, on loopback."""
+
+import atexit
+import functools
+import json
+import os
+import secrets
+import shutil
+import ssl
+import subprocess
+import tempfile
+import time
+import urllib.error
+import urllib.request
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+CHART = ROOT / "chart"
+WORK = Path(tempfile.mkdtemp(prefix="ottla-chart-"))
+atexit.register(shutil.rmtree, WORK, ignore_errors=True)
+KUBECONFIG = WORK / "kubeconfig"
+SERVER = "https://127.0.0.1:6443"
+MACHINE = "10.77.0.1"
+DEADLINE_S = 180
+
+
+class Refused(AssertionError):
+    """A command or a request has failed."""
+
+
+def run(*command, text=""):
+    done = subprocess.run(command, input=text, capture_output=True, text=True, timeout=2 * DEADLINE_S)
+    if done.returncode:
+        raise Refused(done.stdout + done.stderr)
+    return done.stdout
+
+
+def helm(*arguments, values):
+    return run("env", f"HOME={WORK}", "helm", "--kubeconfig", KUBECONFIG, "--values", "-", *arguments,
+               text=json.dumps(values, ensure_ascii=False))
+
+
+def wait_for(what, read):
+    """Calls read until it returns a true value, and returns that value."""
+    end = time.monotonic() + DEADLINE_S
+    while not (value := read()):
+        assert time.monotonic() < end, f"not within {DEADLINE_S} s: {what}"
+        time.sleep(0.2)
+    return value
+
+
+class ControlPlane:
+    def __init__(self):
+        assert os.getpid() == 1, "the tests change the network and /etc/hosts; start them by compat-tests/chart/run"
+        run("ip", "-batch", "-", text=f"""link set lo up
+            link add name pods up address 02:00:00:00:00:01 type bridge
+            address add {MACHINE}/16 dev pods""")
+        key, certificate = WORK / "server.key", WORK / "server.crt"
+        run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
+            "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", certificate)
+        self.tls = ssl.create_default_context(cafile=certificate)
+        self.token = secrets.token_hex()
+        (WORK / "tokens").write_text(f"{self.token},test,test,system:masters\n")
+        KUBECONFIG.write_text(json.dumps({
+            "apiVersion": "v1", "kind": "Config", "current-context": "test",
+            "clusters": [{"name": "test", "cluster": {"server": SERVER, "certificate-authority": str(certificate)}}],
+            "users": [{"name": "test", "user": {"token": self.token}}],
+            "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}]}))
+
+        self.processes = []
+        self.start("etcd", f"--data-dir={WORK}/etcd", "--unsafe-no-fsync")
+        self.start("kube-apiserver", "--etcd-servers=http://127.0.0.1:2379", "--bind-address=127.0.0.1",
+                   f"--advertise-address={MACHINE}", "--service-cluster-ip-range=10.78.0.0/24",
+                   f"--tls-cert-file={certificate}", f"--tls-private-key-file={key}", f"--token-auth-file={WORK}/tokens",
+                   f"--service-account-issuer={SERVER}", f"--service-account-key-file={certificate}",
+                   f"--service-account-signing-key-file={key}", "--watch-cache=false")
+        wait_for("the API server answers", self.is_up)
+        self.start("kube-controller-manager", f"--kubeconfig={KUBECONFIG}", "--leader-elect=false", "--secure-port=0",
+                   f"--flex-volume-plugin-dir={WORK}/flex", "--controllers=statefulset,job,serviceaccount,pvc-protection")
+
+    def start(self, *command):
+        with open(WORK / f"{command[0]}.log", "w") as log:
+            self.processes.append(subprocess.Popen(command, stdout=log, stderr=log))
+        atexit.register(self.processes[-1].kill)
+
+    def is_up(self):
+        for process in self.processes:
+            assert process.poll() is None, (WORK / f"{process.args[0]}.log").read_text()
+        try:
+            return self.call("GET", "/api/v1/namespaces/default/services/kubernetes")
+        except (OSError, Refused):
+            return False
+
+    def call(self, method, path, body=None):
+        """Returns the answer, or None if the object does not exist."""
+        kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        request = urllib.request.Request(SERVER + path, body and json.dumps(body).encode(), method=method,
+                                         headers={"Authorization": f"Bearer {self.token}", "Content-Type": kind})
+        try:
+            with urllib.request.urlopen(request, context=self.tls, timeout=DEADLINE_S) as answer:
+                return json.load(answer)
+        except urllib.error.HTTPError as error:
+            with error:
+                if error.code != 404:
+                    raise Refused(error.read().decode()) from None
+        return None
+
+
+@functools.cache
+def control_plane():
+    return ControlPlane()
+
+
+class Release:
+    """The release "ottla" in a new namespace, which admits only pods of the level "restricted"."""
+
+    def __init__(self):
+        self.namespace = "test-" + secrets.token_hex(3)
+        self.values = {}
+        labels = {"pod-security.kubernetes.io/enforce": "restricted"}
+        control_plane().call("POST", "/api/v1/namespaces", {"metadata": {"name": self.namespace, "labels": labels}})
+
+    def apply(self, **changes):
+        """Installs or upgrades, with the values of earlier calls and these."""
+        helm("upgrade", "--install", "ottla", CHART, "--namespace", self.namespace, values=self.values | changes)
+        self.values |= changes
+
+    def call(self, method, path, body=None):
+        group = "apis/apps" if path.startswith("statefulsets") else "api"
+        return control_plane().call(method, f"/{group}/v1/namespaces/{self.namespace}/{path}", body)
+
+    def get(self, path):
+        return self.call("GET", path)
+
+    def is_rolled_out(self):
+        nodes = self.get("statefulsets/ottla")
+        status = nodes["status"]
+        return status.get("observedGeneration") == nodes["metadata"]["generation"] and all(
+            status.get(count, 0) == nodes["spec"]["replicas"] for count in ("replicas", "updatedReplicas", "readyReplicas"))

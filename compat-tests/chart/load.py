@@ -1,0 +1,71 @@
+"""A stock producer that writes all the time, and the check that all its records are there."""
+
+import logging
+import re
+import threading
+
+from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, Producer, TopicPartition
+
+from control_plane import DEADLINE_S
+
+TOPIC = "orders"
+PARTITIONS = 6
+
+
+class Load(logging.Handler):
+    def __init__(self, client):
+        super().__init__()
+        self.client = client
+        self.sent = self.acknowledged = 0
+        self.refusals = []
+        logger = logging.Logger("producer")
+        logger.addHandler(self)
+        self.producer = Producer(client | {"enable.idempotence": True, "debug": "msg", "log_level": 7, "logger": logger})
+        self.closing = threading.Event()
+        self.thread = threading.Thread(target=self.write)
+        self.thread.start()
+
+    def emit(self, record):
+        """The producer retries a write that finds too few replicas. Only its log shows that refusal."""
+        if re.search("in-sync replicas", record.getMessage()):
+            self.refusals.append(record.getMessage())
+
+    def write(self):
+        while not self.closing.wait(0.02):
+            self.producer.produce(TOPIC, str(self.sent), partition=self.sent % PARTITIONS, on_delivery=self.delivered)
+            self.sent += 1
+            self.producer.poll(0)
+
+    def delivered(self, error, _):
+        if error:
+            self.refusals.append(error)
+        else:
+            self.acknowledged += 1
+
+    def stop(self):
+        self.closing.set()
+        self.thread.join()
+
+    def check(self):
+        """Ends the load. No write was refused, and each record is stored once and in order."""
+        self.stop()
+        self.producer.flush(DEADLINE_S)
+        assert not self.refusals, self.refusals[:5]
+        assert self.acknowledged == self.sent, f"{self.acknowledged} of {self.sent} records were acknowledged"
+        for partition, numbers in enumerate(self.read()):
+            assert numbers == list(range(partition, self.sent, PARTITIONS)), f"of {self.sent} records, {partition} has {numbers}"
+
+    def read(self):
+        consumer = Consumer(self.client | {"group.id": "check", "enable.auto.commit": False, "enable.partition.eof": True})
+        consumer.assign([TopicPartition(TOPIC, partition, OFFSET_BEGINNING) for partition in range(PARTITIONS)])
+        numbers, ended = [[] for _ in range(PARTITIONS)], set()
+        while len(ended) < PARTITIONS:
+            record = consumer.poll(DEADLINE_S)
+            assert record is not None, f"only the partitions {ended} could be read"
+            if record.error():
+                assert record.error().code() == KafkaError._PARTITION_EOF, record.error()
+                ended.add(record.partition())
+            else:
+                numbers[record.partition()].append(int(record.value()))
+        consumer.close()
+        return numbers

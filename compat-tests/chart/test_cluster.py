@@ -1,0 +1,145 @@
+"""Runs the chart's pods as a cluster."""
+
+import base64
+import os
+from pathlib import Path
+
+from confluent_kafka import KafkaException, Producer
+from confluent_kafka.admin import ConfigResource, NewTopic
+
+from cluster import ClusterTest
+from control_plane import MACHINE, WORK, Refused, run
+
+# librdkafka drops blanks at the start of a setting.
+PASSWORD = "\"a\" 'b' \\n \\ $HOME $(POD_NAME) ${env:PATH} `id` {{ .x }} %s #;,=\t1\r\nä€\u200b😀\n"
+USERS = {"admin": PASSWORD, "alice": PASSWORD + "\\"}
+
+
+class Plain(ClusterTest):
+    def test_rolling_restart(self):
+        self.roll_out()
+        self.check_rolling_restart()
+
+    def test_an_emptied_pod_votes_again(self):
+        self.roll_out()
+        self.delete_claim(0)
+        self.delete_pod(0)
+        self.wait_for("pod 0 is ready", lambda: self.pod(0).is_ready)
+
+        self.machine.held_back = {"ottla-1"}
+        self.delete_pod(1)
+
+        self.admin("create_topics", NewTopic("decided-by-0-and-2", 1, 2))
+
+    def test_a_stopped_cluster_starts_with_an_empty_volume_or_without_a_pod(self):
+        self.roll_out()
+        self.admin("create_topics", NewTopic("only-on-2", 1, replica_assignment=[[2]]))
+        load = self.start_load()
+        load.check()
+
+        self.roll_out(stopped=True)
+        self.delete_claim(0)
+        self.roll_out(stopped=False)
+        load.check()
+
+        self.roll_out(stopped=True)
+        self.machine.held_back = {"ottla-2"}
+        self.release.apply(stopped=False)
+        self.wait_for("two pods are ready", lambda: self.pod(0).is_ready and self.pod(1).is_ready)
+
+    def test_a_single_node_takes_settings_as_text_and_grows_with_node_ports(self):
+        text = 'a "b" \\n $(POD_NAME) {{ .x }} # ä'
+        self.roll_out(replicas=1, controllers=1, external={"enabled": True}, jvmOptions="-Dtext=$(POD_NAME)$$",
+                      config={"sasl.kerberos.kinit.cmd": text, "log.retention.bytes": 10_000_000_000})
+        settings = self.admin("describe_configs", ConfigResource("broker", "0"))
+        self.assertEqual(settings["sasl.kerberos.kinit.cmd"].value, text)
+        self.assertEqual(settings["log.retention.bytes"].value, "10000000000")
+        self.assertIn("-Dtext=$(POD_NAME)$$", Path(f"/proc/{self.pod(0).process.pid}/cmdline").read_text())
+
+        self.roll_out(replicas=2)
+
+        brokers = self.metadata(self.client | {"bootstrap.servers": f"{self.pod(0).address}:9095"}).brokers
+        for node in (0, 1):
+            [port] = self.release.get(f"services/ottla-{node}-external")["spec"]["ports"]
+            self.assertEqual((brokers[node].host, brokers[node].port), (MACHINE, port["nodePort"]))
+
+    def test_plugins_come_from_volumes_and_images(self):
+        jdk = Path(os.environ["JDK"]) / "bin"
+        run(jdk / "javac", "-proc:none", "-cp", os.environ["DISTRIBUTION"] + "/tools/*", "-d", WORK, "NoTopics.java")
+        run(jdk / "jar", "--create", "--file", WORK / "policy.jar", "-C", WORK, "NoTopics.class")
+        jar = base64.b64encode((WORK / "policy.jar").read_bytes()).decode()
+        self.release.call("POST", "configmaps", {"metadata": {"name": "jars"}, "binaryData": {"policy.jar": jar}})
+
+        self.roll_out(replicas=1, controllers=1, config={"create.topic.policy.class.name": "NoTopics"}, plugins={
+            "policy": {"volume": {"configMap": {"name": "jars"}}},
+            "copied": {"image": "ottla", "path": "/opt/ottla/monitoring"}})
+
+        self.assertIn("alerts.yml", self.pod(0).execute("ls", "/mnt/ottla/plugins/copied"))
+        with self.assertRaisesRegex(KafkaException, "the policy allows no topics"):
+            self.admin("create_topics", NewTopic("any", 1))
+
+
+class Secure(ClusterTest):
+    def install(self, **values):
+        self.roll_out(**{"tls": {"enabled": True}, "auth": {"users": USERS, "acls": True}} | values)
+        authority = base64.b64decode(self.release.get("secrets/ottla-ca")["data"]["ca.crt"]).decode()
+        self.client |= {"security.protocol": "SASL_SSL", "ssl.ca.pem": authority, "sasl.mechanism": "PLAIN",
+                        "sasl.username": "admin", "sasl.password": PASSWORD}
+
+    def assert_kept_out(self, changes, reason):
+        errors = []
+        producer = Producer(self.client | changes | {"error_cb": errors.append})
+        self.wait_for(reason, lambda: producer.poll(0) and any(reason in error.str() for error in errors))
+
+    def test_rolling_restart(self):
+        self.install()
+        self.check_rolling_restart()
+
+    def test_growing_and_shrinking_restart_no_node(self):
+        self.install()
+        founders = self.machine.running()
+        load = self.start_load()
+
+        self.roll_out(replicas=4)
+        self.tool("balance", "--apply")
+        with self.assertRaisesRegex(Refused, "ottla-check-drained"):
+            self.release.apply(replicas=3)
+        self.assertIn("node 3 still has replicas", list(self.machine.pods.values())[-1].log())
+        self.tool("drain", "3", "--apply")
+        self.roll_out(replicas=3)
+        self.tool("kafka-cluster", "unregister", "--id", "3")
+
+        load.check()
+        self.assertEqual(self.machine.running(), founders)
+
+    def test_users_of_an_existing_secret_log_in_from_outside(self):
+        self.release.call("POST", "secrets", {"metadata": {"name": "mine"}, "stringData": USERS})
+        host = "kafka-{id}.outside.test"
+        self.install(auth={"existingSecret": "mine", "acls": True},
+                     external={"enabled": True, "type": "LoadBalancer", "host": host, "port": 9095, "annotations": {"host": host}},
+                     config={"config.providers": "env",
+                             "config.providers.env.class": "org.apache.kafka.common.config.provider.EnvVarConfigProvider"})
+        self.client["bootstrap.servers"] = "kafka-0.outside.test:9095"
+        alice = {"sasl.username": "alice", "sasl.password": USERS["alice"]}
+
+        self.start_load().check()
+        self.assertEqual(self.metadata().brokers[0].host, "kafka-0.outside.test")
+        with self.assertRaisesRegex(KafkaException, "AUTHORIZATION_FAILED"):
+            self.admin("create_topics", NewTopic("of-alice", 1), self.client | alice)
+        self.assert_kept_out({"sasl.password": PASSWORD.strip()}, "Authentication failed")
+        self.assert_kept_out(alice | {"bootstrap.servers": "kafka-0.outside.test:9093"}, "Authentication failed")
+
+    def test_without_users_nodes_know_each_other_by_certificates(self):
+        self.install(auth={})
+        self.client["security.protocol"] = "SSL"
+
+        self.start_load().check()
+        self.assert_kept_out({"bootstrap.servers": self.bootstrap.replace(":9092", ":9093")}, "alert")
+
+    def test_nodes_change_their_user_while_they_serve(self):
+        self.install(auth={"users": USERS, "admins": ["alice", "admin"], "acls": True})
+        load = self.start_load()
+
+        self.roll_out(auth={"users": USERS, "admins": ["admin", "alice"], "acls": True})
+
+        load.check()

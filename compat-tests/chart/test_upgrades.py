@@ -1,0 +1,65 @@
+"""Tests upgrades at the API server. The pods stay pending."""
+
+import unittest
+
+from control_plane import Refused, Release, wait_for
+from test_values import render
+
+
+class Upgrades(unittest.TestCase):
+    def install(self, **values):
+        self.release = Release()
+        self.release.apply(**values)
+        wait_for("three pods are admitted", lambda: self.release.get("statefulsets/ottla")["status"]["replicas"] == 3)
+
+    def assert_refused(self, message, **changes):
+        with self.assertRaisesRegex(Refused, message):
+            self.release.apply(**changes)
+
+    def test_the_namespace_refuses_a_pod_beyond_the_restricted_level(self):
+        release = Release()
+        release.apply(securityContext={"allowPrivilegeEscalation": True})
+        wait_for("the refusal", lambda: "violates PodSecurity" in str(release.get("events")))
+
+    def test_the_same_values_restart_no_pod(self):
+        self.install(tls={"enabled": True}, auth={"users": {"admin": "a"}}, antiAffinity="required", podLabels={"a": "1"},
+                     podAnnotations={"b": "c\nd"}, tolerations=[{"operator": "Exists"}], storage={"className": "fast"})
+        before = self.release.get("statefulsets/ottla")["spec"]
+        self.release.apply()
+        self.assertEqual(self.release.get("statefulsets/ottla")["spec"], before)
+
+    def test_a_further_host_keeps_the_authority(self):
+        self.install(tls={"enabled": True})
+        [old] = self.release.get("secrets?fieldSelector=type=kubernetes.io/tls")["items"]
+        self.release.apply(tls={"enabled": True, "extraHosts": ["127.0.0.7"]})
+        [new] = self.release.get("secrets?fieldSelector=type=kubernetes.io/tls")["items"]
+        self.assertEqual(new["data"]["ca.crt"], old["data"]["ca.crt"])
+        self.assertNotEqual(new["data"]["tls.crt"], old["data"]["tls.crt"])
+
+    def test_the_id_and_the_controllers_never_change(self):
+        self.install()
+        self.assert_refused("controllers cannot change.*set it to 3", controllers=1)
+        self.assert_refused("clusterId cannot change", clusterId="5L6g3nShT-eMCtK--X86sw")
+
+    def test_rendered_objects_change_neither_controllers_nor_authority(self):
+        self.install(tls={"enabled": True})
+        objects = render("--namespace", self.release.namespace, controllers=1, tls={"enabled": True})
+        with self.assertRaisesRegex(Refused, "Forbidden"):
+            self.release.call("PATCH", "statefulsets/ottla", objects["StatefulSet/ottla"])
+        with self.assertRaisesRegex(Refused, "immutable"):
+            self.release.call("PATCH", "secrets/ottla-ca", objects["Secret/ottla-ca"])
+
+    def test_tls_is_turned_on_only_by_a_stop(self):
+        self.install()
+        self.assert_refused("from PLAINTEXT to SSL", tls={"enabled": True})
+        self.release.apply(tls={"enabled": True}, stopped=True)
+        self.release.apply(stopped=False)
+
+    def test_the_login_of_nodes_changes_only_in_steps(self):
+        self.install(auth={"users": {"admin": "a"}})
+        both = {"admin": "a", "next": "b"}
+        self.assert_refused("nodes log in as admin", auth={"users": {"admin": "b"}})
+        self.assert_refused("nodes log in as next", auth={"users": both, "admins": ["next", "admin"]})
+        self.release.apply(auth={"users": both, "admins": ["admin", "next"]})
+        self.release.apply(auth={"users": both, "admins": ["next", "admin"]})
+        self.release.apply(auth={"users": {"next": "b"}, "admins": ["next"]})
