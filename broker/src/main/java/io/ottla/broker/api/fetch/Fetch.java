@@ -275,8 +275,8 @@ final class Fetch {
 
     private void charge(List<FetchedRecords> fetched) {
         if (terms.fromFollower()) {
-            fetched.replaceAll(
-                    partition -> terms.throttle().charge(partition, home.turn().nowMs()));
+            fetched.replaceAll(partition -> terms.throttle()
+                    .charge(partition, terms.follower(), home.turn().nowMs()));
         }
         long bytes = 0;
         for (FetchedRecords partition : fetched) {

@@ -25,6 +25,7 @@ final class LeaderThrottle {
 
     private final ClusterViews views;
     private final AtomicReference<TokenBucket> bucket = new AtomicReference<>(TokenBucket.FULL);
+    private final WaitingFollowers waiting = new WaitingFollowers(RETRY_MS);
 
     LeaderThrottle(ClusterViews views) {
         this.views = views;
@@ -43,11 +44,13 @@ final class LeaderThrottle {
             return Throttling.COUNTED;
         }
         refill(bytesPerSecond(), nowMs);
-        return bucket.get().isOverdrawn() ? Throttling.WITHHELD : Throttling.LIMITED;
+        return bucket.get().isOverdrawn() && !waiting.askForTurn(follower.brokerId(), nowMs)
+                ? Throttling.WITHHELD
+                : Throttling.LIMITED;
     }
 
     /** Charges records that are about to be sent, or withholds them if others have used up the rate since the read. */
-    FetchedRecords charge(FetchedRecords fetched, long nowMs) {
+    FetchedRecords charge(FetchedRecords fetched, FollowerId follower, long nowMs) {
         int bytes = fetched.recordsSizeInBytes();
         if (fetched.throttling() == Throttling.NONE || bytes == 0) {
             return fetched;
@@ -60,7 +63,14 @@ final class LeaderThrottle {
             return fetched;
         }
         TokenBucket before = bucket.getAndUpdate(last -> last.isOverdrawn() ? last : last.minus(bytes));
-        return before.isOverdrawn() ? fetched.asWithheld() : fetched;
+        if (!before.isOverdrawn()) {
+            waiting.served(follower.brokerId());
+        } else if (waiting.takeTurn(follower.brokerId(), nowMs)) {
+            bucket.updateAndGet(last -> last.minus(bytes));
+        } else {
+            return fetched.asWithheld();
+        }
+        return fetched;
     }
 
     private void refill(double rate, long nowMs) {

@@ -1,8 +1,8 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.dispatch.quota.TokenBucket;
 import io.ottla.storage.TopicPartition;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -20,19 +20,11 @@ public final class CopyThrottle {
     private static final long PAUSE_MAX_MS = 500;
 
     private final Supplier<ClusterView> views;
-    private final AtomicReference<Debt> debt = new AtomicReference<>(new Debt(0, 0));
+    private final AtomicReference<TokenBucket> bucket = new AtomicReference<>(TokenBucket.FULL);
 
     /** @param views returns the newest view of the cluster, which has the limits */
     public CopyThrottle(Supplier<ClusterView> views) {
         this.views = views;
-    }
-
-    private record Debt(double bytes, long atMs) {
-        Debt after(int copiedBytes, double bytesPerSecond, long nowMs) {
-            long laterMs = Math.max(atMs, nowMs);
-            double paid = bytesPerSecond * (laterMs - atMs) / TimeUnit.SECONDS.toMillis(1);
-            return new Debt(Math.max(0, bytes - paid) + copiedBytes, laterMs);
-        }
     }
 
     /**
@@ -48,9 +40,9 @@ public final class CopyThrottle {
             return 0;
         }
         double bytesPerSecond = Math.max(1, view.copyBytesPerSecond());
-        double owed = debt.updateAndGet(last -> last.after(bytes, bytesPerSecond, nowMs))
-                .bytes();
-        return Math.min(PAUSE_MAX_MS, (long) Math.ceil(owed * TimeUnit.SECONDS.toMillis(1) / bytesPerSecond));
+        TokenBucket after = bucket.updateAndGet(
+                last -> last.refilled(bytesPerSecond, 0, nowMs).minus(bytes));
+        return Math.min(PAUSE_MAX_MS, after.debtMs(bytesPerSecond));
     }
 
     private static boolean names(String throttled, String replica) {

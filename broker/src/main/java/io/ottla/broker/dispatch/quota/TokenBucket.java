@@ -31,7 +31,7 @@ public record TokenBucket(double tokens, long atMs) {
     }
 
     /** The time until the debt is paid; 0 without a debt. */
-    int debtMs(double perSecond) {
+    public int debtMs(double perSecond) {
         return (int) Math.ceil(Math.max(0, -tokens) / perSecond * MS_PER_SECOND);
     }
 }

@@ -73,6 +73,23 @@ class LeaderThrottleTest {
 
         assertThat(sentBytes / 20.0).isBetween(0.85 * RATE, 1.15 * RATE);
         assertThat(fetches).as("throttled fetches wait").isLessThan(300);
+        assertThat(copiers)
+                .extracting(copier -> copier.position.fetchOffset())
+                .as("batches of each")
+                .allMatch(batches -> batches >= 8);
+    }
+
+    /** A replica that checks its leader before a repair sends such fetches, and gives up after 10 s without records. */
+    @Test
+    void fetchesThatDoNotWaitGetTheirTurn() {
+        Copier eager = new Copier(4, 50, true);
+        int delivered = 0;
+        for (int ms = 0; ms < 9_000; ms += 50) {
+            eager.step();
+            delivered += ms >= 1_000 && ms % 250 == 0 ? bytesFor(ReplicatedTopic.THREE) : 0;
+            broker.advance(50);
+        }
+        assertThat(delivered).isPositive();
     }
 
     @Test

@@ -71,6 +71,15 @@ class ThrottledCopyTest {
     }
 
     @Test
+    void aClockThatIsSetBackDoesNotProlongThePause() {
+        throttle("*");
+        copyOne(5);
+        broker.setClocksBack(600_000);
+        broker.advance(10_000);
+        assertThat(leader.fetches).isNotEmpty();
+    }
+
+    @Test
     void aHigherLimitAppliesSoon() {
         throttle("*");
         copyOne(5);
