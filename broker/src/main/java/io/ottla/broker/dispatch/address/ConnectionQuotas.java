@@ -9,25 +9,40 @@ import io.ottla.controller.image.ClientQuotaKey;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Enforces {@code connection_creation_rate} (KIP-612) for all listeners of a broker together. Safe from any thread. */
 public final class ConnectionQuotas implements ImageListener, AddressQuota {
     private final QuotaWindow window;
     private final LongSupplier steadyMs;
+    private final BiConsumer<String, Consumer<InetAddress>> lookup;
     /** A rate is touched only inside the map's atomic operations. */
     private final ConcurrentMap<InetAddress, WindowedRate> rates = new ConcurrentHashMap<>();
-    /** The empty key has the default. The addresses of host names are added when they have been looked up. */
-    private volatile Map<Optional<InetAddress>, Double> limits = Map.of();
+    /** The last known address of each host. It holds while the name service is slow or fails. */
+    private final ConcurrentMap<String, InetAddress> addresses = new ConcurrentHashMap<>();
+
+    private final AtomicReference<Map<Optional<InetAddress>, Double>> limits = new AtomicReference<>(Map.of());
+
+    /** The empty key has the default, here and in {@link #limits}. */
+    private volatile Map<Optional<String>, Double> limitsByHost = Map.of();
 
     private volatile long sweptMs;
 
     public ConnectionQuotas(QuotaWindow window, LongSupplier steadyMs) {
+        this(window, steadyMs, HostLookup::addressOf);
+    }
+
+    ConnectionQuotas(QuotaWindow window, LongSupplier steadyMs, BiConsumer<String, Consumer<InetAddress>> lookup) {
+        this.lookup = lookup;
         this.window = window;
         this.steadyMs = steadyMs;
     }
@@ -37,22 +52,40 @@ public final class ConnectionQuotas implements ImageListener, AddressQuota {
         if (!delta.quotas()) {
             return;
         }
-        Map<Optional<InetAddress>, Double> changed = new ConcurrentHashMap<>();
+        Map<Optional<String>, Double> changed = new HashMap<>();
         after.quotas().byEntity().forEach((entity, quotas) -> {
             Double limit = quotas.get(ClientQuotaKey.CONNECTION_CREATION_RATE.text());
             if (limit != null) {
-                Optional<String> host = entity.parts().getFirst().name();
-                host.ifPresentOrElse(
-                        name -> HostLookup.addressOf(name, address -> changed.put(Optional.of(address), limit)),
-                        () -> changed.put(Optional.empty(), limit));
+                changed.put(entity.parts().getFirst().name(), limit);
             }
         });
-        limits = changed;
+        limitsByHost = changed;
+        addresses.keySet().removeIf(host -> !changed.containsKey(Optional.of(host)));
+        changed.keySet().stream()
+                .flatMap(Optional::stream)
+                .forEach(host -> lookup.accept(host, address -> {
+                    if (!address.equals(addresses.put(host, address))) {
+                        limits.updateAndGet(outdated -> limitsByAddress());
+                    }
+                }));
+        limits.updateAndGet(outdated -> limitsByAddress());
+    }
+
+    /** An address with several names has the lowest of their limits. */
+    private Map<Optional<InetAddress>, Double> limitsByAddress() {
+        Map<Optional<InetAddress>, Double> found = new HashMap<>();
+        limitsByHost.forEach((host, limit) -> {
+            Optional<InetAddress> address = host.map(addresses::get);
+            if (host.isEmpty() || address.isPresent()) {
+                found.merge(address, limit, Math::min);
+            }
+        });
+        return found;
     }
 
     @Override
     public long charge(InetAddress address) {
-        Map<Optional<InetAddress>, Double> known = limits;
+        Map<Optional<InetAddress>, Double> known = limits.get();
         Double limit = known.getOrDefault(Optional.of(address), known.get(Optional.<InetAddress>empty()));
         if (limit == null) {
             return 0;
