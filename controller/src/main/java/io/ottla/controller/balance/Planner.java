@@ -40,6 +40,18 @@ public final class Planner {
     }
 
     /**
+     * Gives new brokers their share of the replicas and leaders. No other broker gets a replica, and no new one loses
+     * any. So plans that follow each other come to an end, however the logs grow.
+     */
+    public static List<Move> fill(Layout layout, Set<Integer> brokerIds) {
+        Planner planner = new Planner(layout);
+        new ReplicaSpread(planner.brokers).fill(brokerIds);
+        return planner.finish(planner.partitions.stream()
+                .filter(each -> each.replicas().stream().map(BrokerDraft::id).anyMatch(brokerIds::contains))
+                .toList());
+    }
+
+    /**
      * Moves all replicas of a broker, and no others.
      *
      * @throws BalanceException when the broker is unknown, or a replica has no other place
@@ -64,7 +76,8 @@ public final class Planner {
             if (takers.isEmpty()) {
                 throw new BalanceException(
                         partition.name() + " would be spread less well over the racks; first add a broker to rack "
-                                + drained.rack().orElseThrow());
+                                + drained.rack().orElseThrow() + ", or stop broker " + brokerId
+                                + " and unregister it to give that rack up");
             }
             partition.move(drained, best(partition, takers));
         }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
 
@@ -31,6 +32,16 @@ final class ReplicaSpread {
         boolean hasChanged;
         do {
             hasChanged = pass(BrokerDraft::replicas, ReplicaSpread::move) || evenBytes();
+        } while (hasChanged);
+    }
+
+    /** Moves replicas only to these brokers, and only from the others. */
+    void fill(Set<Integer> ids) {
+        boolean hasChanged;
+        do {
+            hasChanged = pass(
+                    BrokerDraft::replicas,
+                    (from, to) -> !ids.contains(from.id()) && ids.contains(to.id()) && move(from, to));
         } while (hasChanged);
     }
 

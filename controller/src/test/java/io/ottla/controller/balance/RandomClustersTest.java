@@ -22,29 +22,26 @@ class RandomClustersTest {
     private static final long MB = 1_000_000;
 
     /**
-     * Racks can force a detour over a third broker, which the bound leaves out. So with racks, the tenth holds for five
-     * clusters together. Without racks, each plan meets the bound. Sizes are too small for swaps.
+     * Without racks, each plan meets the bound. Racks can force a detour over a third broker, which only the slower
+     * bound of {@link FewestCopies} knows of. Sizes are too small for swaps.
      */
     @Test
-    @Seeded(100)
+    @Seeded(500)
     void brokersBecomeEvenWithAtMostATenthMoreMovesThanTheLowerBound(Seeds seeds) {
         seeds.forEach(seed -> {
-            Random random = new Random(seed);
-            long bounds = 0;
-            long copies = 0;
-            for (int i = 0; i < 5; i++) {
-                Layout layout = cluster(random, MB, Long.MAX_VALUE);
-                List<Move> moves = Planner.balance(layout);
-                assertRules(layout, moves);
-                assertThat(Planner.balance(layout.after(moves))).isEmpty();
-                long bound = lowerBound(layout, layout.after(moves));
-                if (layout.brokers().getFirst().rack().isEmpty()) {
-                    assertThat(Move.replicasToCopy(moves)).isEqualTo(bound);
-                }
-                bounds += bound;
-                copies += Move.replicasToCopy(moves);
+            Layout layout = cluster(new Random(seed), MB, Long.MAX_VALUE);
+            List<Move> moves = Planner.balance(layout);
+            Layout after = layout.after(moves);
+            assertRules(layout, moves);
+            assertThat(Planner.balance(after)).isEmpty();
+            long copies = Move.replicasToCopy(moves);
+            long bound = lowerBound(layout, after);
+            if (layout.brokers().getFirst().rack().isEmpty()) {
+                assertThat(copies).isEqualTo(bound);
+            } else if (copies > bound + bound / 10) {
+                bound = FewestCopies.of(layout, after);
             }
-            assertThat(copies).isBetween(bounds, bounds + bounds / 10);
+            assertThat(copies).isBetween(bound, bound + bound / 10);
         });
     }
 
@@ -105,6 +102,26 @@ class RandomClustersTest {
                     .allMatch(move -> move.from().contains(0) && move.added().size() == 1);
             assertThat(layout.after(moves).partitions())
                     .noneMatch(each -> each.replicas().contains(0));
+        });
+    }
+
+    @Test
+    @Seeded(100)
+    void fillingStepByStepEndsAndCopiesOnlyToTheNewBrokers(Seeds seeds) {
+        seeds.forEach(seed -> {
+            Layout layout = cluster(new Random(seed), 10_000 * MB, Long.MAX_VALUE);
+            Set<Integer> fresh =
+                    Set.of(layout.brokers().size() - 1, layout.brokers().size() - 2);
+            List<Move> moves = Planner.fill(layout, fresh);
+            for (int steps = 0; !moves.isEmpty(); steps++) {
+                assertThat(steps).isLessThan(50);
+                assertRules(layout, moves);
+                assertThat(moves)
+                        .allMatch(move -> fresh.containsAll(move.added())
+                                && move.from().stream().filter(fresh::contains).allMatch(move.to()::contains));
+                layout = layout.after(Steps.of(moves).getFirst());
+                moves = Planner.fill(layout, fresh);
+            }
         });
     }
 
