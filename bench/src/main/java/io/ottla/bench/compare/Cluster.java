@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A cluster of Kafka or Ottla, for benchmarks with replicated partitions. It has three nodes, each a broker and a
+ * A cluster of Kafka or Ottla, for benchmarks with replicated partitions. Each node is a broker and a
  * controller in a process of its own. {@link #close} ends the nodes and deletes their folders. For use by one thread.
  */
 final class Cluster implements AutoCloseable {
@@ -34,8 +34,12 @@ final class Cluster implements AutoCloseable {
 
     /** Creates the nodes with new folders below {@code parent}, and does not start them. */
     static Cluster create(TargetKind kind, Path parent) throws IOException {
+        return create(kind, parent, SIZE);
+    }
+
+    static Cluster create(TargetKind kind, Path parent, int size) throws IOException {
         List<TargetSettings> alone = new ArrayList<>();
-        for (int id = 1; id <= SIZE; id++) {
+        for (int id = 1; id <= size; id++) {
             alone.add(Brokers.settings(
                     parent,
                     Map.of(
@@ -91,12 +95,12 @@ final class Cluster implements AutoCloseable {
     void start() throws InterruptedException {
         nodes().forEach(Target::launch);
         for (Target node : nodes()) {
-            Brokers.await(node, Cluster::checkComplete);
+            Brokers.await(node, this::checkComplete);
         }
     }
 
-    private static void checkComplete(BrokerClient client) {
-        if (client.brokers().size() < SIZE) {
+    private void checkComplete(BrokerClient client) {
+        if (client.brokers().size() < nodes.size()) {
             throw new IllegalStateException("not all brokers have joined yet");
         }
     }
