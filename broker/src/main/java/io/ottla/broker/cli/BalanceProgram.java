@@ -1,10 +1,13 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.balance.Balancer;
-import io.ottla.broker.cli.balance.ClusterAdmin;
+import io.ottla.broker.cli.balance.CommandClock;
 import io.ottla.broker.cli.balance.Goal;
+import io.ottla.broker.cli.connect.AdminConnections;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.control.balance.ClusterAdmin;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.controller.balance.BalanceException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,7 +28,6 @@ public final class BalanceProgram {
     private static final String KEEP_FREE = "--keep-free";
     private static final String REPLICAS = "--replicas";
     private static final String TOPIC = "--topic";
-    private static final long KEEP_FREE_PERCENT = 10;
 
     private final PrintStream out;
     private final PrintStream err;
@@ -85,7 +87,8 @@ public final class BalanceProgram {
                         "PERCENT",
                         0,
                         100,
-                        "The part of each disk that copies leave free; " + KEEP_FREE_PERCENT + " by default."))
+                        "The part of each disk that copies leave free; " + ClusterAdmin.KEEP_FREE_PERCENT
+                                + " by default."))
                 .addOption(CommandLineModel.helpOption());
     }
 
@@ -136,15 +139,20 @@ public final class BalanceProgram {
     }
 
     private void pursue(Goal goal, ParseResult parsed) throws IOException, InterruptedException {
-        ClusterAdmin cluster = new ClusterAdmin(
-                new Connector(ClientCommand.security(parsed)),
-                ClientCommand.servers(parsed),
-                parsed.matchedOptionValue(KEEP_FREE, KEEP_FREE_PERCENT));
-        Balancer balancer = new Balancer(cluster, line -> out.println(ClientCommand.printable(line)));
-        if (parsed.matchedOptionValue(APPLY, false)) {
-            balancer.apply(goal, CommandLineModel.value(parsed, THROTTLE, Long.class));
-        } else {
-            balancer.show(goal);
+        try (var connections = new AdminConnections(new Connector(ClientCommand.security(parsed)))) {
+            ClusterAdmin cluster = new ClusterAdmin(
+                    connections,
+                    ClientCommand.servers(parsed).stream()
+                            .map(each -> new PeerAddress(each.host(), each.port()))
+                            .toList(),
+                    parsed.matchedOptionValue(KEEP_FREE, ClusterAdmin.KEEP_FREE_PERCENT));
+            Balancer balancer =
+                    new Balancer(cluster, CommandClock.REAL, line -> out.println(ClientCommand.printable(line)));
+            if (parsed.matchedOptionValue(APPLY, false)) {
+                balancer.apply(goal, CommandLineModel.value(parsed, THROTTLE, Long.class));
+            } else {
+                balancer.show(goal);
+            }
         }
     }
 

@@ -30,6 +30,9 @@ final class OttlaKeys {
     /** The offset at which a damaged metadata log ends. An operator sets it to accept the loss of later records. */
     static final String METADATA_ACCEPTED_END = MetadataCheck.ACCEPTED_END_KEY;
 
+    /** The throttle under which a cluster fills new brokers by itself; 0 for never. */
+    static final String BALANCE_BYTES_PER_SECOND = "ottla.balance.bytes.per.second";
+
     /** Which compressed batches are unpacked to check their records. */
     static final String COMPRESSION_CHECK = "ottla.compression.check";
 
@@ -44,6 +47,7 @@ final class OttlaKeys {
             CONSOLE_LISTENER,
             Writes.KEY,
             PORT_WATCH_ENABLE,
+            BALANCE_BYTES_PER_SECOND,
             METADATA_ACCEPTED_END,
             COMPRESSION_CHECK);
 

@@ -163,6 +163,7 @@ final class SettingsReader {
                     SecurityReader.ownLogins(given, listeners, quorum, network.interBrokerListenerName()));
         }
         PortWatchSettings.check(given);
+        BalanceSettings.of(given);
         BrokerSettings broker = BrokerSettings.of(values);
         OttlaKeys.compressionCheck(given);
         OttlaKeys.scrubIntervalMs(given);

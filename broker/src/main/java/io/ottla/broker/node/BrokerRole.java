@@ -72,6 +72,7 @@ final class BrokerRole {
                 replication,
                 repair,
                 scrub,
+                new BalanceWiring(node, network, replication.others()),
                 logReports,
                 telemetry,
                 network);

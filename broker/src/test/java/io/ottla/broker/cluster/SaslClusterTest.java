@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -25,6 +27,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -102,6 +105,39 @@ class SaslClusterTest {
                 assertThat(Scrapes.await(coordinator, "ottla_group_lag_seconds" + labels))
                         .contains("ottla_group_lag_records" + labels + "1.0");
             }
+        }
+    }
+
+    /** Broker 3 becomes a new one when it is taken off the list. */
+    @Test
+    @Tag("long")
+    void aBrokerIsFilledWithTlsLoginsAndRights() throws Exception {
+        Map<String, String> tls = tls();
+        Map<String, String> settings = new HashMap<>(tls);
+        settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        settings.put("super.users", "User:admin");
+        settings.put("broker.heartbeat.interval.ms", "200");
+        settings.put("ottla.balance.bytes.per.second", "1000000");
+        try (ThreeNodes cluster = cluster("PLAIN", "SASL_SSL", settings)) {
+            Map<String, Object> client = client(cluster, "PLAIN", "SASL_SSL");
+            client.putAll(tls);
+            try (Admin admin = Admin.create(client)) {
+                admin.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(1), 1, List.of(1), 2, List.of(2)))))
+                        .all()
+                        .get();
+                produce(client);
+                var change = new AlterConfigOp(
+                        new ConfigEntry("ottla.balance.settled.brokers", "1,2"), AlterConfigOp.OpType.SET);
+                while (admin.describeTopics(List.of("t")).allTopicNames().get().get("t").partitions().stream()
+                        .noneMatch(each ->
+                                each.isr().size() == 1 && each.isr().getFirst().id() == 3)) {
+                    admin.incrementalAlterConfigs(
+                                    Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(change)))
+                            .all()
+                            .get();
+                }
+            }
+            assertThat(produce(client)).containsExactly(1L, 1L, 1L);
         }
     }
 

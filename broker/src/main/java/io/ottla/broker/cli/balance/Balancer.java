@@ -1,7 +1,9 @@
 package io.ottla.broker.cli.balance;
 
+import io.ottla.broker.control.balance.ClusterAdmin;
+import io.ottla.broker.control.balance.Snapshot;
+import io.ottla.broker.control.balance.Throttle;
 import io.ottla.controller.balance.BalanceException;
-import io.ottla.controller.balance.Layout;
 import io.ottla.controller.balance.Move;
 import io.ottla.controller.balance.Planner;
 import io.ottla.storage.TopicPartition;
@@ -11,16 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Plans the moves to a goal, and shows or makes them. */
 public final class Balancer {
+    /** Lets another command that still runs begin its next step, so that this one waits for all its steps. */
+    private static final long YIELD_MS = 3_000;
+
     private final ClusterAdmin cluster;
+    private final CommandClock clock;
     private final Consumer<String> out;
 
-    public Balancer(ClusterAdmin cluster, Consumer<String> out) {
+    public Balancer(ClusterAdmin cluster, CommandClock clock, Consumer<String> out) {
         this.cluster = cluster;
+        this.clock = clock;
         this.out = out;
     }
 
@@ -38,12 +44,25 @@ public final class Balancer {
     /** Waits for the moves that are under way, and then plans and makes the rest. */
     public void apply(Goal goal, Optional<Long> bytesPerSecond) throws IOException, InterruptedException {
         Snapshot now = Snapshot.of(cluster);
-        Mover mover = new Mover(cluster, Throttle.takeOver(cluster, now.topics(), bytesPerSecond), out);
+        Mover mover = new Mover(cluster, new Throttle(cluster, bytesPerSecond), clock, out);
+        mover.takeOverThrottle(now.topics());
         while (!now.moving().isEmpty()) {
-            out.accept("Going on with the moves that are under way: "
-                    + now.moving().size() + ".");
-            mover.resume(now.moving());
-            now = Snapshot.of(cluster);
+            List<Move> contrary = now.moving().stream()
+                    .filter(move ->
+                            goal instanceof Goal.Drain drain && move.added().contains(drain.brokerId()))
+                    .toList();
+            if (contrary.isEmpty()) {
+                out.accept("Going on with the moves that are under way: "
+                        + now.moving().size() + "."
+                        + (bytesPerSecond.isEmpty() ? " They keep their rate; --throttle sets another." : ""));
+                mover.resume(now.moving());
+            } else {
+                out.accept("Cancelling the moves to this broker: " + contrary.size() + ".");
+                mover.cancel(contrary);
+            }
+            clock.sleep(YIELD_MS);
+            mover.takeOverThrottle(now.topics());
+            now = mover.snapshot();
         }
         mover.removeThrottle();
         List<Move> moves = plan(goal, now);
@@ -73,18 +92,15 @@ public final class Balancer {
     }
 
     private static List<Move> even(Snapshot now) {
-        if (!now.absent().isEmpty()) {
-            throw new BalanceException("the brokers " + now.absent()
+        List<Integer> missed = now.absent().stream()
+                .filter(id -> now.layout().partitions().stream()
+                        .anyMatch(each -> each.replicas().contains(id)))
+                .toList();
+        if (!missed.isEmpty()) {
+            throw new BalanceException("the brokers " + missed
                     + " have replicas and are not running; start them, or empty them by 'ottla drain'");
         }
-        Map<TopicPartition, Move> moves = new TreeMap<>();
-        Planner.balance(now.layout()).forEach(move -> moves.put(move.partition(), move));
-        for (Layout.Partition each : now.layout().partitions()) {
-            if (Snapshot.awaitsElection(now.states().get(each.name()))) {
-                moves.putIfAbsent(each.name(), new Move(each.name(), each.replicas(), each.replicas(), each.bytes()));
-            }
-        }
-        return List.copyOf(moves.values());
+        return now.withElections(Planner.balance(now.layout()));
     }
 
     private static Set<String> chosen(List<String> named, Set<String> all) {

@@ -1,40 +1,47 @@
 package io.ottla.broker.cli.balance;
 
+import io.ottla.broker.control.balance.ClusterAdmin;
+import io.ottla.broker.control.balance.Snapshot;
+import io.ottla.broker.control.balance.Throttle;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Move;
 import io.ottla.controller.balance.Steps;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Makes moves, step by step: check, throttle, begin, wait for the copies, remove the throttle, elect the leaders. */
 final class Mover {
-    private static final Duration POLL = Duration.ofMillis(250);
+    private static final long POLL_MS = 250;
     /** Long enough for the election of a controller, or the restart of a broker. */
     private static final long PATIENCE_MS = 60_000;
 
     private final ClusterAdmin cluster;
     private final Throttle throttle;
+    private final CommandClock clock;
     private final Consumer<String> out;
 
     /** Requests that may be repeated. */
     private interface Attempt {
-        /** Returns false to be called again. */
-        boolean run(Map<TopicPartition, MetadataResponsePartition> states) throws IOException;
+        void run(Map<TopicPartition, MetadataResponsePartition> states) throws IOException;
     }
 
-    Mover(ClusterAdmin cluster, Throttle throttle, Consumer<String> out) {
+    /** Like an {@link Attempt}, with a result. */
+    private interface Question<R> {
+        R ask() throws IOException;
+    }
+
+    Mover(ClusterAdmin cluster, Throttle throttle, CommandClock clock, Consumer<String> out) {
         this.cluster = cluster;
         this.throttle = throttle;
+        this.clock = clock;
         this.out = out;
     }
 
@@ -42,31 +49,63 @@ final class Mover {
         List<List<Move>> steps = Steps.of(moves);
         Progress progress = new Progress(steps);
         for (List<Move> step : steps) {
-            repeat(step, states -> {
+            retry(step, states -> {
                 checkUnchanged(step, states);
                 checkRoom(step);
-                return true;
             });
-            repeat(step, states -> {
-                throttle.cover(step);
-                cluster.begin(step);
-                return true;
-            });
-            finish(step, progress);
+            retry(step, states -> begin(step));
+            awaitCopies(step, progress);
+            removeThrottle();
+            retry(step, states -> settle(step, states));
+            progress.endStep();
         }
     }
 
-    /** Finishes moves that have begun already. */
-    void resume(List<Move> moves) throws IOException, InterruptedException {
-        throttle.cover(moves);
-        finish(moves, new Progress(List.of(moves)));
+    private void begin(List<Move> step) throws IOException {
+        try {
+            throttle.cover(step);
+            cluster.begin(step);
+        } catch (BalanceException refused) {
+            removeIdleThrottle();
+            throw refused;
+        }
     }
 
+    /** Waits for moves that have begun already. They may be another operator's, so any outcome is accepted. */
+    void resume(List<Move> moves) throws IOException, InterruptedException {
+        retry(moves, states -> throttle.cover(moves));
+        awaitCopies(moves, new Progress(List.of(moves)));
+        retry(moves, states -> cluster.electPreferred(moves));
+    }
+
+    void cancel(List<Move> moves) throws IOException, InterruptedException {
+        retry(moves, states -> cluster.cancel(moves));
+    }
+
+    Snapshot snapshot() throws IOException, InterruptedException {
+        return ask(() -> Snapshot.of(cluster));
+    }
+
+    void takeOverThrottle(Set<String> topics) throws IOException, InterruptedException {
+        retry(List.of(), states -> throttle.takeOver(topics));
+    }
+
+    /** First waits for the moves that others have begun meanwhile, since they may rely on the same settings. */
     void removeThrottle() throws IOException, InterruptedException {
-        repeat(List.of(), states -> {
+        for (int polls = 0; !ask(this::removeIdleThrottle); polls++) {
+            if (polls == 0) {
+                out.accept("Waiting for moves that this command has not begun.");
+            }
+            clock.sleep(POLL_MS);
+        }
+    }
+
+    private boolean removeIdleThrottle() throws IOException {
+        boolean isIdle = cluster.moving().isEmpty();
+        if (isIdle) {
             throttle.remove();
-            return true;
-        });
+        }
+        return isIdle;
     }
 
     private static void checkUnchanged(List<Move> step, Map<TopicPartition, MetadataResponsePartition> states) {
@@ -89,19 +128,19 @@ final class Mover {
         }
     }
 
-    private void finish(List<Move> step, Progress progress) throws IOException, InterruptedException {
+    private void awaitCopies(List<Move> step, Progress progress) throws IOException, InterruptedException {
+        while (ask(() -> isCopying(step, progress))) {
+            clock.sleep(POLL_MS);
+        }
+    }
+
+    private boolean isCopying(List<Move> step, Progress progress) throws IOException {
         Set<TopicPartition> names = step.stream().map(Move::partition).collect(Collectors.toSet());
-        repeat(step, states -> {
-            boolean isCopying =
-                    cluster.moving(name -> 0).stream().map(Move::partition).anyMatch(names::contains);
-            if (isCopying && progress.isDue(nowMs())) {
-                out.accept(progress.report(copiedBytes(step), nowMs()));
-            }
-            return !isCopying;
-        });
-        removeThrottle();
-        repeat(step, states -> settle(step, states));
-        progress.endStep();
+        boolean isCopying = cluster.moving().stream().map(Move::partition).anyMatch(names::contains);
+        if (isCopying && progress.isDue(clock.steadyMs())) {
+            out.accept(progress.report(copiedBytes(step), clock.steadyMs()));
+        }
+        return isCopying;
     }
 
     private long copiedBytes(List<Move> step) throws IOException {
@@ -116,7 +155,7 @@ final class Mover {
     }
 
     /** Elects the leaders, and fails until the metadata shows the outcome: a broker learns it after the controller. */
-    private boolean settle(List<Move> step, Map<TopicPartition, MetadataResponsePartition> states) throws IOException {
+    private void settle(List<Move> step, Map<TopicPartition, MetadataResponsePartition> states) throws IOException {
         for (Move move : step) {
             var state = states.get(move.partition());
             if (state != null && (!state.replicaNodes().equals(move.to()) || Snapshot.awaitsElection(state))) {
@@ -125,7 +164,6 @@ final class Mover {
                         + state.leaderId() + ", while the plan says " + move.to());
             }
         }
-        return true;
     }
 
     private static Map<Integer, List<Move>> byTaker(List<Move> step) {
@@ -136,25 +174,26 @@ final class Mover {
         return moves;
     }
 
-    /** Repeats an attempt, each time with fresh metadata, until it succeeds or has only thrown for too long. */
-    private void repeat(List<Move> step, Attempt attempt) throws IOException, InterruptedException {
-        long answeredMs = nowMs();
+    private void retry(List<Move> step, Attempt attempt) throws IOException, InterruptedException {
+        ask(() -> {
+            attempt.run(cluster.partitions(step));
+            return true;
+        });
+    }
+
+    /** Repeats a question until it has an answer, or has failed for too long. */
+    private <R> R ask(Question<R> question) throws IOException, InterruptedException {
+        long beganMs = clock.steadyMs();
         while (true) {
             try {
-                if (attempt.run(cluster.partitions(step))) {
-                    return;
-                }
-                answeredMs = nowMs();
+                cluster.findBrokers();
+                return question.ask();
             } catch (IOException e) {
-                if (nowMs() - answeredMs > PATIENCE_MS) {
+                if (clock.steadyMs() - beganMs > PATIENCE_MS) {
                     throw new IOException(e.getMessage() + ". Run the same command again to go on", e);
                 }
             }
-            Thread.sleep(POLL);
+            clock.sleep(POLL_MS);
         }
-    }
-
-    private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.cli.balance;
 
+import io.ottla.broker.control.balance.Snapshot;
 import io.ottla.controller.balance.Layout;
 import io.ottla.controller.balance.Move;
 import io.ottla.storage.TopicPartition;

@@ -4,7 +4,7 @@
  *
  * <pre>
  *   Balancer: Snapshot ──► Goal ──► moves ──► PlanReport
- *                                     └─────► Mover, with Throttle and Progress ──► ClusterAdmin
+ *                                     └─────► Mover, with Progress ──► control.balance
  * </pre>
  */
 package io.ottla.broker.cli.balance;

@@ -39,10 +39,24 @@ public final class Connector {
      * @throws IOException when none does; the message is for the user
      */
     public <R> R askAny(List<Endpoint> addresses, Question<R> question) throws IOException {
-        List<String> problems = new ArrayList<>();
-        for (Endpoint address : addresses) {
+        return firstOf(addresses, address -> {
             try (BrokerConnection broker = connect(address)) {
                 return question.ask(broker);
+            }
+        });
+    }
+
+    /** A use of one address. */
+    interface Attempt<R> {
+        R at(Endpoint address) throws IOException, LoginException;
+    }
+
+    /** Like {@link #askAny}, for a caller that makes its own connections. */
+    static <R> R firstOf(List<Endpoint> addresses, Attempt<R> attempt) throws IOException {
+        List<String> problems = new ArrayList<>();
+        for (Endpoint address : addresses) {
+            try {
+                return attempt.at(address);
             } catch (UnknownHostException e) {
                 problems.add(address + ": the host is unknown");
             } catch (IOException | LoginException | MalformedMessage e) {

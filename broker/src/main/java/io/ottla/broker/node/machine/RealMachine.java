@@ -7,6 +7,7 @@ import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.shard.Shards;
+import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.Controller;
 import io.ottla.controller.ControllerEnvironment;
 import io.ottla.controller.ControllerSettings;
@@ -111,6 +112,11 @@ public final class RealMachine implements Machine, Threads {
     public Worker startWorker(String name) {
         ExecutorService thread = Executors.newSingleThreadExecutor(task -> new Thread(task, "ottla-" + name));
         return new Worker(thread, thread::shutdown);
+    }
+
+    @Override
+    public void startWaiter(String name, Consumer<Waiting> task) {
+        new Thread(() -> task.accept(this), "ottla-" + name).start();
     }
 
     @Override

@@ -29,6 +29,9 @@ public interface Threads extends Waiting {
     /** Starts a thread for occasional work. */
     Worker startWorker(String name);
 
+    /** Starts a thread that ends with its task. The task blocks only by the {@link Waiting} that it gets. */
+    void startWaiter(String name, Consumer<Waiting> task);
+
     /**
      * Opens and starts a controller whose quorum may have other members.
      *

@@ -28,8 +28,9 @@ import java.util.stream.IntStream;
  * The shape of a simulated cluster. The first three nodes are the voters, and all nodes are brokers.
  *
  * @param minInSync {@code min.insync.replicas}
+ * @param more returns further lines for the settings of a node
  */
-record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits) {
+record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFunction<String> more) {
     static final int VOTERS = 3;
     static final String CLUSTER_ID = new Uuid(7, 7).toString();
     static final String HOST = "host";
@@ -61,6 +62,10 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits) {
         Trait(int oneIn) {
             this.oneIn = oneIn;
         }
+    }
+
+    ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits) {
+        this(pace, nodes, minInSync, traits, id -> "");
     }
 
     static ClusterPlan random(Pace pace, RandomGenerator random) {
@@ -125,7 +130,7 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits) {
                 "transaction.state.log.num.partitions=1",
                 "share.coordinator.state.topic.num.partitions=2",
                 "group.share.min.record.lock.duration.ms=1000",
-                pace.settings);
+                pace.settings + more.apply(id));
         return READ.computeIfAbsent(text, ClusterPlan::read);
     }
 

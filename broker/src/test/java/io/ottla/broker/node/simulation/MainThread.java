@@ -1,10 +1,15 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.broker.shard.Waiting;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** The thread that starts a simulated node, and later the one that stops it. */
-final class MainThread extends Owner {
+/** A thread that blocks, such as the one that starts a simulated node, and later stops it. */
+final class MainThread extends Owner implements Waiting {
     private final LongSupplier clockMs;
     private Coroutine running;
     private BooleanSupplier awaited;
@@ -26,6 +31,13 @@ final class MainThread extends Owner {
             deadlineMs = patienceMs == NEVER ? NEVER : clockMs.getAsLong() + patienceMs;
             running.suspend();
         }
+    }
+
+    @Override
+    public void await(CompletableFuture<?> done, long patienceMs)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        await(done::isDone, patienceMs);
+        done.get(0, TimeUnit.MILLISECONDS);
     }
 
     void kill() {

@@ -98,6 +98,11 @@ record Operator(SimulatedCluster cluster) {
         elect(ElectLeaders.Kind.PREFERRED, id);
     }
 
+    void cancelMove(PartitionId id) {
+        submit(new AlterPartitionReassignments(
+                List.of(new AlterPartitionReassignments.Target(id.topic(), id.partition(), Optional.empty())), true));
+    }
+
     /** Makes a replica the leader, if it is in sync. */
     void prefer(PartitionId id, int leader) {
         PartitionRegistration now = cluster.metadata().of(id);

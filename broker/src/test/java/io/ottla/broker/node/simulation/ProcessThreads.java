@@ -6,6 +6,7 @@ import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.node.machine.Threads;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
+import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.Controller;
 import io.ottla.controller.ControllerEnvironment;
 import io.ottla.controller.ControllerSettings;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
@@ -32,6 +32,7 @@ final class ProcessThreads implements Threads {
     private final int shardCount;
     private final List<Owner> owners = new ArrayList<>();
     private final List<ShardOwner> dataShards = new ArrayList<>();
+    private final List<MainThread> waiters = new ArrayList<>();
     private final TaskQueue keeper;
     private final TaskQueue pools;
     private Optional<ControllerOwner> controller = Optional.empty();
@@ -131,6 +132,7 @@ final class ProcessThreads implements Threads {
 
     void kill() {
         main.kill();
+        waiters.forEach(MainThread::kill);
         dataShards.forEach(ShardOwner::kill);
     }
 
@@ -158,6 +160,13 @@ final class ProcessThreads implements Threads {
     }
 
     @Override
+    public void startWaiter(String name, Consumer<Waiting> task) {
+        MainThread thread = add(new MainThread(machine::steadyMs));
+        waiters.add(thread);
+        thread.begin(() -> task.accept(thread));
+    }
+
+    @Override
     public Controller startController(
             ControllerSettings settings,
             ControllerEnvironment environment,
@@ -177,7 +186,6 @@ final class ProcessThreads implements Threads {
     @Override
     public void await(CompletableFuture<?> done, long patienceMs)
             throws InterruptedException, ExecutionException, TimeoutException {
-        main.await(done::isDone, patienceMs);
-        done.get(0, TimeUnit.MILLISECONDS);
+        main.await(done, patienceMs);
     }
 }

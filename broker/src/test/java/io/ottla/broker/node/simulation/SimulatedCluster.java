@@ -48,6 +48,14 @@ final class SimulatedCluster implements AutoCloseable {
         }
     }
 
+    /** Formats and starts one more broker. */
+    void grow() {
+        SimulatedHost host = new SimulatedHost(hosts.size() + 1, this);
+        hosts.add(host);
+        host.start();
+        runUntil("the new broker serves", FOUNDING_MAX_MS, host.process().orElseThrow()::isServing);
+    }
+
     /** Creates a topic unless it exists, and returns its partitions. */
     List<PartitionId> create(String topic, int partitions) {
         runUntil(topic + " exists", FOUNDING_MAX_MS, () -> {

@@ -16,7 +16,10 @@ import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.node.machine.Server;
 import io.ottla.broker.peer.PeerLoop;
+import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.Encoder;
+import io.ottla.wire.io.WireReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -82,8 +85,12 @@ final class SimulatedListener implements Server {
                 100,
                 process.nowMs(),
                 Access.UNLIMITED);
-        PermittedCall.handle(
-                (ApiHandler<ApiMessage, ApiMessage>) handlers.find(request.api()), context, request.body(), responder);
+        var handler = (ApiHandler<ApiMessage, ApiMessage>) handlers.find(request.api());
+        // An envelope is opened as it is read.
+        ApiMessage body = request.api() == ApiKey.ENVELOPE
+                ? handler.read(new WireReader(Encoder.encode(request.body(), request.version())), request.version())
+                : request.body();
+        PermittedCall.handle(handler, context, body, responder);
     }
 
     @Override

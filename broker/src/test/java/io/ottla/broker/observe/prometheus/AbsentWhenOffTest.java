@@ -33,6 +33,7 @@ class AbsentWhenOffTest {
                         || line.contains("io.ottla.broker.data.traffic")
                         || line.contains("io.prometheus")
                         || line.contains("httpserver")
+                        || line.contains(".balance.")
                         || line.contains("org.jose4j")
                         || line.contains("com.google.protobuf")
                         || line.contains("io.ottla.broker.api.telemetry")

@@ -1,7 +1,6 @@
-package io.ottla.broker.cli.balance;
+package io.ottla.broker.control.balance;
 
-import io.ottla.broker.cli.connect.Connector;
-import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Layout;
@@ -11,11 +10,13 @@ import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.Message;
+import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.AlterPartitionReassignmentsRequest;
 import io.ottla.wire.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.ottla.wire.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
 import io.ottla.wire.message.AlterPartitionReassignmentsResponse;
+import io.ottla.wire.message.DescribeClusterRequest;
+import io.ottla.wire.message.DescribeClusterResponse;
 import io.ottla.wire.message.DescribeConfigsRequest;
 import io.ottla.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.ottla.wire.message.DescribeConfigsResponse;
@@ -46,7 +47,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -54,42 +56,69 @@ import java.util.stream.Collectors;
  * {@link BalanceException}.
  */
 public final class ClusterAdmin {
+    /** The part of each disk that copies leave free by default. */
+    public static final long KEEP_FREE_PERCENT = 10;
+
     private static final int TIMEOUT_MS = 20_000;
+    private static final int ANSWER_TIMEOUT_MS = TIMEOUT_MS + 10_000;
     private static final int RESOURCES_A_REQUEST = 500;
-    private static final byte SET = 0;
-    private static final byte DELETE = 1;
-    /** A topic may be deleted at any time, and the metadata shows the outcome of an election. */
+    private static final int FIRST_VERSION_WITH_FENCED = 2;
+    private static final int FIRST_VERSION_WITH_FIXED_FACTOR = 1;
+    /** A topic or a move may end at any time, and the metadata shows the outcome of an election. */
     private static final Set<ErrorCode> HARMLESS = Set.of(
             ErrorCode.NONE,
             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+            ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
             ErrorCode.ELECTION_NOT_NEEDED,
             ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE);
 
-    private final Connector connector;
-    private final Set<Endpoint> addresses;
+    private final AdminCalls calls;
+    private final Set<PeerAddress> addresses;
     private final long keepFreePercent;
     private final Map<Integer, MetadataResponseBroker> running = new TreeMap<>();
+    private String clusterId;
 
     /** @param roomBytes as in {@link Layout.Broker} */
-    record Disks(long roomBytes, Map<TopicPartition, Long> sizes) {}
+    public record Disks(long roomBytes, Map<TopicPartition, Long> sizes) {}
 
-    public ClusterAdmin(Connector connector, List<Endpoint> bootstrapServers, long keepFreePercent) {
-        this.connector = connector;
+    /** An operation of IncrementalAlterConfigs. */
+    enum Edit {
+        SET(0),
+        DELETE(1),
+        APPEND(2);
+
+        private final byte code;
+
+        Edit(int code) {
+            this.code = (byte) code;
+        }
+
+        AlterableConfig of(String key, String value) {
+            return new AlterableConfig().name(key).configOperation(code).value(value);
+        }
+    }
+
+    public ClusterAdmin(AdminCalls calls, List<PeerAddress> bootstrapServers, long keepFreePercent) {
+        this.calls = calls;
         this.addresses = new LinkedHashSet<>(bootstrapServers);
         this.keepFreePercent = keepFreePercent;
     }
 
-    /** The brokers that ran when partitions were last asked for. */
-    Map<Integer, MetadataResponseBroker> running() {
+    /** Brings {@link #running} up to date, as each request for partitions does. */
+    public void findBrokers() throws IOException {
+        learn(new MetadataRequest().topics(List.of()));
+    }
+
+    public Map<Integer, MetadataResponseBroker> running() {
         return Collections.unmodifiableMap(running);
     }
 
-    Map<TopicPartition, MetadataResponsePartition> partitions() throws IOException {
+    public Map<TopicPartition, MetadataResponsePartition> partitions() throws IOException {
         return learn(new MetadataRequest().topics(null));
     }
 
     /** Returns the partitions of the moves' topics. */
-    Map<TopicPartition, MetadataResponsePartition> partitions(List<Move> moves) throws IOException {
+    public Map<TopicPartition, MetadataResponsePartition> partitions(List<Move> moves) throws IOException {
         return learn(new MetadataRequest()
                 .topics(byTopic(moves).keySet().stream()
                         .map(name -> new MetadataRequestTopic().name(name))
@@ -99,6 +128,7 @@ public final class ClusterAdmin {
     private Map<TopicPartition, MetadataResponsePartition> learn(MetadataRequest request) throws IOException {
         MetadataResponse answer =
                 ask(addresses, ApiKey.METADATA, request.allowAutoTopicCreation(false), MetadataResponse::read);
+        clusterId = answer.clusterId();
         running.clear();
         for (var broker : answer.brokers()) {
             running.put(broker.nodeId(), broker);
@@ -113,8 +143,21 @@ public final class ClusterAdmin {
         return partitions;
     }
 
+    /** Returns the rack of each registered broker. Before Kafka 4.0, those that are down are missing. */
+    Map<Integer, Optional<String>> racks() throws IOException {
+        var answer = askByVersion(
+                addresses,
+                ApiKey.DESCRIBE_CLUSTER,
+                version -> new DescribeClusterRequest().includeFencedBrokers(version >= FIRST_VERSION_WITH_FENCED),
+                DescribeClusterResponse::read);
+        check("describe the brokers", answer.errorCode(), answer.errorMessage());
+        Map<Integer, Optional<String>> racks = new TreeMap<>();
+        answer.brokers().forEach(broker -> racks.put(broker.brokerId(), Optional.ofNullable(broker.rack())));
+        return racks;
+    }
+
     /** The broker chooses the folder of a new replica, so its room is that of its fullest folder. */
-    Disks disks(int brokerId) throws IOException {
+    public Disks disks(int brokerId) throws IOException {
         var answer = ask(
                 addressOf(brokerId),
                 ApiKey.DESCRIBE_LOG_DIRS,
@@ -139,8 +182,8 @@ public final class ClusterAdmin {
         return new Disks(roomBytes, sizes);
     }
 
-    /** Returns the reassignments in progress, with the sizes that {@code bytes} gives. */
-    List<Move> moving(ToLongFunction<TopicPartition> bytes) throws IOException {
+    /** Returns the reassignments in progress, without their sizes. */
+    public List<Move> moving() throws IOException {
         var request =
                 new ListPartitionReassignmentsRequest().timeoutMs(TIMEOUT_MS).topics(null);
         var answer =
@@ -154,7 +197,7 @@ public final class ClusterAdmin {
                         name,
                         without(each.replicas(), each.addingReplicas()),
                         without(each.replicas(), each.removingReplicas()),
-                        bytes.applyAsLong(name)));
+                        0));
             }
         }
         return moves;
@@ -164,7 +207,15 @@ public final class ClusterAdmin {
         return all.stream().filter(id -> !some.contains(id)).toList();
     }
 
-    void begin(List<Move> moves) throws IOException {
+    public void begin(List<Move> moves) throws IOException {
+        reassign(moves, Move::to);
+    }
+
+    public void cancel(List<Move> moves) throws IOException {
+        reassign(moves, move -> null);
+    }
+
+    private void reassign(List<Move> moves, Function<Move, List<Integer>> replicas) throws IOException {
         List<ReassignableTopic> topics = new ArrayList<>();
         byTopic(moves)
                 .forEach((name, own) -> topics.add(new ReassignableTopic()
@@ -172,11 +223,16 @@ public final class ClusterAdmin {
                         .partitions(own.stream()
                                 .map(move -> new ReassignablePartition()
                                         .partitionIndex(move.partition().partition())
-                                        .replicas(move.to()))
+                                        .replicas(replicas.apply(move)))
                                 .toList())));
-        var request =
-                new AlterPartitionReassignmentsRequest().timeoutMs(TIMEOUT_MS).topics(topics);
-        var answer = ask(
+        // Outdated metadata lists the old and the new replicas of a move. A plan from it would keep too many.
+        boolean changesFactor =
+                moves.stream().anyMatch(move -> move.from().size() != move.to().size());
+        IntFunction<ApiMessage> request = version -> new AlterPartitionReassignmentsRequest()
+                .timeoutMs(TIMEOUT_MS)
+                .allowReplicationFactorChange(changesFactor || version < FIRST_VERSION_WITH_FIXED_FACTOR)
+                .topics(topics);
+        var answer = askByVersion(
                 addresses, ApiKey.ALTER_PARTITION_REASSIGNMENTS, request, AlterPartitionReassignmentsResponse::read);
         check("move partitions", answer.errorCode(), answer.errorMessage());
         for (var topic : answer.responses()) {
@@ -186,7 +242,7 @@ public final class ClusterAdmin {
         }
     }
 
-    void electPreferred(List<Move> moves) throws IOException {
+    public void electPreferred(List<Move> moves) throws IOException {
         List<ElectLeadersRequest.TopicPartitions> topics = new ArrayList<>();
         byTopic(moves)
                 .forEach((name, own) -> topics.add(new ElectLeadersRequest.TopicPartitions()
@@ -209,8 +265,9 @@ public final class ClusterAdmin {
      *
      * @param resources topics, or a single broker
      */
-    Map<ConfigResource, List<String>> ownValues(List<ConfigResource> resources, List<String> keys) throws IOException {
-        Map<ConfigResource, List<String>> values = new TreeMap<>();
+    Map<ConfigResource, Map<String, String>> ownValues(List<ConfigResource> resources, List<String> keys)
+            throws IOException {
+        Map<ConfigResource, Map<String, String>> values = new TreeMap<>();
         for (int from = 0; from < resources.size(); from += RESOURCES_A_REQUEST) {
             var request = new DescribeConfigsRequest()
                     .resources(resources.stream()
@@ -232,23 +289,16 @@ public final class ClusterAdmin {
                 result.configs().stream()
                         .filter(each -> each.configSource() == ConfigSource.TOPIC.id()
                                 || each.configSource() == ConfigSource.DYNAMIC_BROKER.id())
-                        .map(each -> each.value() == null ? "?" : each.value())
-                        .filter(value -> !value.isEmpty())
-                        .forEach(value -> values.computeIfAbsent(resource, unused -> new ArrayList<>())
-                                .add(value));
+                        .filter(each -> !"".equals(each.value()))
+                        .forEach(each -> values.computeIfAbsent(resource, unused -> new TreeMap<>())
+                                .put(each.name(), each.value() == null ? "?" : each.value()));
             }
         }
         return values;
     }
 
-    /** Gives all keys the same value, or deletes them if it is empty. */
-    void configure(ConfigResource resource, List<String> keys, Optional<String> value) throws IOException {
-        List<AlterableConfig> changes = keys.stream()
-                .map(key -> new AlterableConfig()
-                        .name(key)
-                        .configOperation(value.isPresent() ? SET : DELETE)
-                        .value(value.orElse(null)))
-                .toList();
+    /** Makes all changes at once. */
+    void configure(ConfigResource resource, List<AlterableConfig> changes) throws IOException {
         var request = new IncrementalAlterConfigsRequest()
                 .resources(List.of(new AlterConfigsResource()
                         .resourceType(resource.type().id())
@@ -265,7 +315,9 @@ public final class ClusterAdmin {
     }
 
     static String label(ConfigResource resource) {
-        return resource.type().name().toLowerCase(Locale.ROOT) + " " + resource.name();
+        return resource.equals(ConfigResource.CLUSTER_DEFAULT)
+                ? "the cluster"
+                : resource.type().name().toLowerCase(Locale.ROOT) + " " + resource.name();
     }
 
     static Map<String, List<Move>> byTopic(List<Move> moves) {
@@ -273,24 +325,32 @@ public final class ClusterAdmin {
                 .collect(Collectors.groupingBy(move -> move.partition().topic(), TreeMap::new, Collectors.toList()));
     }
 
-    private Collection<Endpoint> addressesFor(ConfigResource resource) throws IOException {
-        return resource.type() == ConfigResource.Type.BROKER ? addressOf(Integer.parseInt(resource.name())) : addresses;
+    private Collection<PeerAddress> addressesFor(ConfigResource resource) throws IOException {
+        return resource.type() == ConfigResource.Type.BROKER && !resource.name().isEmpty()
+                ? addressOf(Integer.parseInt(resource.name()))
+                : addresses;
     }
 
-    private List<Endpoint> addressOf(int brokerId) throws IOException {
+    private List<PeerAddress> addressOf(int brokerId) throws IOException {
         MetadataResponseBroker broker = running.get(brokerId);
         if (broker == null) {
-            throw new IOException("broker " + brokerId + " is not running; start it");
+            throw new IOException("broker " + brokerId + " is not running; start it, or drain it");
         }
-        return List.of(new Endpoint(broker.host(), broker.port()));
+        return List.of(new PeerAddress(clusterId, brokerId, broker.host(), broker.port()));
     }
 
-    private <R> R ask(Collection<Endpoint> anyOf, ApiKey api, Message request, PeerCall.ResponseReader<R> body)
+    private <R> R ask(Collection<PeerAddress> anyOf, ApiKey api, ApiMessage request, PeerCall.ResponseReader<R> body)
             throws IOException {
-        return connector.askAny(List.copyOf(anyOf), broker -> broker.ask(api, request, body));
+        return askByVersion(anyOf, api, version -> request, body);
     }
 
-    private static void check(String action, short code, String detail) throws IOException {
+    private <R> R askByVersion(
+            Collection<PeerAddress> anyOf, ApiKey api, IntFunction<ApiMessage> request, PeerCall.ResponseReader<R> body)
+            throws IOException {
+        return calls.ask(List.copyOf(anyOf), new PeerCall<>(api, api.versions(), request, body, ANSWER_TIMEOUT_MS));
+    }
+
+    private void check(String action, short code, String detail) throws IOException {
         ErrorCode error = ErrorCode.forCode(code);
         if (HARMLESS.contains(error)) {
             return;
@@ -301,7 +361,6 @@ public final class ClusterAdmin {
         }
         boolean lacksRight =
                 error == ErrorCode.CLUSTER_AUTHORIZATION_FAILED || error == ErrorCode.TOPIC_AUTHORIZATION_FAILED;
-        throw new BalanceException(
-                lacksRight ? "no right to " + action + "; name an administrator in --command-config" : message);
+        throw new BalanceException(lacksRight ? "no right to " + action + "; " + calls.adviceOnRights() : message);
     }
 }

@@ -1,4 +1,4 @@
-package io.ottla.broker.cli.balance;
+package io.ottla.broker.control.balance;
 
 import io.ottla.controller.balance.Layout;
 import io.ottla.controller.balance.Move;
@@ -11,18 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * The cluster at one time.
  *
- * @param absent the brokers that have replicas and are not running
+ * @param absent the brokers that are not running
  * @param moving the reassignments in progress
  */
-record Snapshot(
+public record Snapshot(
         Layout layout, Map<TopicPartition, MetadataResponsePartition> states, Set<Integer> absent, List<Move> moving) {
-    static Snapshot of(ClusterAdmin cluster) throws IOException {
+    public static Snapshot of(ClusterAdmin cluster) throws IOException {
+        // Asked first: a move that ends in between must not go unseen, with its surplus replicas in the states.
+        List<Move> moving = cluster.moving();
         Map<TopicPartition, MetadataResponsePartition> states = cluster.partitions();
         List<Layout.Broker> brokers = new ArrayList<>();
         Map<TopicPartition, Long> sizes = new HashMap<>();
@@ -32,23 +35,43 @@ record Snapshot(
             brokers.add(new Layout.Broker(broker.nodeId(), Optional.ofNullable(broker.rack()), disks.roomBytes()));
         }
         List<Layout.Partition> partitions = new ArrayList<>();
-        Set<Integer> absent = new TreeSet<>();
+        Map<Integer, Optional<String>> racks = cluster.racks();
+        Set<Integer> absent = new TreeSet<>(racks.keySet());
         states.forEach((name, state) -> {
             partitions.add(new Layout.Partition(name, state.replicaNodes(), sizes.getOrDefault(name, 0L)));
             absent.addAll(state.replicaNodes());
         });
         absent.removeAll(cluster.running().keySet());
-        absent.forEach(id -> brokers.add(new Layout.Broker(id, Optional.empty(), Layout.Broker.CLOSED)));
+        absent.forEach(id ->
+                brokers.add(new Layout.Broker(id, racks.getOrDefault(id, Optional.empty()), Layout.Broker.CLOSED)));
         return new Snapshot(
-                new Layout(brokers, partitions), states, absent, cluster.moving(name -> sizes.getOrDefault(name, 0L)));
+                new Layout(brokers, partitions),
+                states,
+                absent,
+                moving.stream()
+                        .map(move -> new Move(
+                                move.partition(), move.from(), move.to(), sizes.getOrDefault(move.partition(), 0L)))
+                        .toList());
     }
 
-    Set<String> topics() {
+    public Set<String> topics() {
         return states.keySet().stream().map(TopicPartition::topic).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Returns the moves, and one for each other partition that {@link #awaitsElection}. */
+    public List<Move> withElections(List<Move> planned) {
+        Map<TopicPartition, Move> moves = new TreeMap<>();
+        planned.forEach(move -> moves.put(move.partition(), move));
+        for (Layout.Partition each : layout.partitions()) {
+            if (awaitsElection(states.get(each.name()))) {
+                moves.putIfAbsent(each.name(), new Move(each.name(), each.replicas(), each.replicas(), each.bytes()));
+            }
+        }
+        return List.copyOf(moves.values());
+    }
+
     /** Tells if the preferred replica could lead, while another one does. */
-    static boolean awaitsElection(MetadataResponsePartition state) {
+    public static boolean awaitsElection(MetadataResponsePartition state) {
         int preferred = state.replicaNodes().getFirst();
         return state.leaderId() != preferred && state.isrNodes().contains(preferred);
     }

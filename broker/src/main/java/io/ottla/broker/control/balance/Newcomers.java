@@ -1,0 +1,86 @@
+package io.ottla.broker.control.balance;
+
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ImageDelta;
+import io.ottla.controller.image.ImageDelta.ChangedPartition;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Knows which brokers are still to be filled. An empty broker may be new or drained, so the cluster's settings list the
+ * brokers that are settled. The first list has all brokers. Owned by the {@link Filler}.
+ */
+final class Newcomers {
+    static final String SETTLED_KEY = "ottla.balance.settled.brokers";
+
+    /** The brokers that have settled, until the list shows it. */
+    private final Set<Integer> settled = new TreeSet<>();
+
+    private ClusterImage image;
+
+    Newcomers(ClusterImage image) {
+        this.image = image;
+    }
+
+    /**
+     * Notes a newer image. A broker that loses a replica is settled: filling takes none from it, so an operator has
+     * taken over.
+     *
+     * @return the changed partitions; none while no broker is new, since the comparison reads all partitions
+     */
+    List<ChangedPartition> follow(ClusterImage newer) {
+        List<ChangedPartition> found = unlisted().isEmpty()
+                ? List.of()
+                : ImageDelta.between(image, newer).changedPartitions();
+        image = newer;
+        for (var change : found) {
+            settled.addAll(change.after().removingReplicas().toList());
+            settled.addAll(change.before()
+                    .replicas()
+                    .filter(id -> !change.after().replicas().contains(id))
+                    .toList());
+        }
+        settled.retainAll(unlisted());
+        return found;
+    }
+
+    void settle(Set<Integer> ids) {
+        settled.addAll(ids);
+    }
+
+    /** The new brokers that can take replicas now. */
+    Set<Integer> open() {
+        Set<Integer> ids = pending();
+        ids.removeIf(
+                id -> !image.nodes().isActive(id) || !image.nodes().broker(id).hasUncordonedDirectory());
+        return ids;
+    }
+
+    /** The list that the cluster should have, if it has another. An unregistered broker drops out of it. */
+    Optional<String> changedList() {
+        Set<Integer> ids = new TreeSet<>(image.nodes().brokers().keySet());
+        ids.removeAll(pending());
+        Optional<String> wanted = Optional.of(ids.stream().map(String::valueOf).collect(Collectors.joining(",")));
+        return wanted.equals(list()) ? Optional.empty() : wanted;
+    }
+
+    private Set<Integer> pending() {
+        Set<Integer> ids = unlisted();
+        ids.removeAll(settled);
+        return ids;
+    }
+
+    private Set<Integer> unlisted() {
+        Optional<List<String>> listed = list().map(text -> List.of(text.split("\\D+", -1)));
+        Set<Integer> ids = new TreeSet<>(image.nodes().brokers().keySet());
+        ids.removeIf(id -> listed.isEmpty() || listed.get().contains(id.toString()));
+        return ids;
+    }
+
+    private Optional<String> list() {
+        return Optional.ofNullable(image.configs().ofCluster().get(SETTLED_KEY));
+    }
+}

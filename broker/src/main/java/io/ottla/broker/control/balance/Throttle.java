@@ -1,0 +1,121 @@
+package io.ottla.broker.control.balance;
+
+import io.ottla.broker.control.balance.ClusterAdmin.Edit;
+import io.ottla.controller.balance.BalanceException;
+import io.ottla.controller.balance.Move;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The limit on the copies of one step: lists of replicas on each topic, and rates on each broker in these lists.
+ *
+ * <p>Each topic and each broker gets a mark in the same change. So a later command finds all that a killed one has
+ * left, and tells it from an operator's own throttle.
+ */
+public final class Throttle {
+    private static final String SENDERS = "leader.replication.throttled.replicas";
+    private static final String RECEIVERS = "follower.replication.throttled.replicas";
+    /** A replica on a broker that does not exist. Topics accept no unknown keys, while brokers do. */
+    private static final String TOPIC_MARK = "0:" + Integer.MAX_VALUE;
+
+    private static final String BROKER_MARK = "ottla.balance.throttled";
+    private static final List<String> TOPIC_KEYS = List.of(SENDERS, RECEIVERS);
+    private static final List<String> BROKER_KEYS =
+            List.of("leader.replication.throttled.rate", "follower.replication.throttled.rate", BROKER_MARK);
+
+    private final ClusterAdmin cluster;
+    private final Optional<Long> bytesPerSecond;
+    private final Set<ConfigResource> marked = new TreeSet<>();
+
+    public Throttle(ClusterAdmin cluster, Optional<Long> bytesPerSecond) {
+        this.cluster = cluster;
+        this.bytesPerSecond = bytesPerSecond;
+    }
+
+    static boolean isMarked(Map<String, String> configs) {
+        return configs.containsKey(BROKER_MARK)
+                || configs.getOrDefault(SENDERS, "").contains(TOPIC_MARK);
+    }
+
+    /**
+     * Finds the marks on these topics and on the running brokers.
+     *
+     * @throws BalanceException when a rate is given, and there is a throttle without a mark, which it could overwrite
+     */
+    public void takeOver(Set<String> topics) throws IOException {
+        var found = cluster.ownValues(topics.stream().map(ConfigResource::topic).toList(), TOPIC_KEYS);
+        for (int id : cluster.running().keySet()) {
+            found.putAll(cluster.ownValues(List.of(ConfigResource.broker(id)), BROKER_KEYS));
+        }
+        found.forEach((resource, values) -> {
+            if (isMarked(values)) {
+                marked.add(resource);
+            } else if (bytesPerSecond.isPresent()) {
+                throw new BalanceException(ClusterAdmin.label(resource) + " has a throttle already; delete its "
+                        + String.join(" and ", values.keySet())
+                        + " by 'ottla configs', or move replicas without --throttle");
+            }
+        });
+    }
+
+    /** Limits the copies of these moves, if a rate is given. */
+    public void cover(List<Move> moves) throws IOException {
+        List<Move> copies =
+                moves.stream().filter(move -> !move.added().isEmpty()).toList();
+        if (bytesPerSecond.isEmpty() || copies.isEmpty()) {
+            return;
+        }
+        Map<String, List<Move>> byTopic = ClusterAdmin.byTopic(copies);
+        takeOver(byTopic.keySet());
+        for (var topic : byTopic.entrySet()) {
+            // Any replica may come to lead. Appending keeps the entries of another command.
+            mark(
+                    ConfigResource.topic(topic.getKey()),
+                    List.of(
+                            Edit.APPEND.of(SENDERS, TOPIC_MARK + "," + entries(topic.getValue(), Move::involved)),
+                            Edit.APPEND.of(RECEIVERS, entries(topic.getValue(), Move::added))));
+        }
+        String rate = bytesPerSecond.get().toString();
+        for (int id : cluster.running().keySet()) {
+            if (copies.stream().anyMatch(move -> move.involved().contains(id))) {
+                mark(
+                        ConfigResource.broker(id),
+                        BROKER_KEYS.stream().map(key -> Edit.SET.of(key, rate)).toList());
+            }
+        }
+    }
+
+    private void mark(ConfigResource resource, List<AlterableConfig> changes) throws IOException {
+        cluster.configure(resource, changes);
+        marked.add(resource);
+    }
+
+    private static String entries(List<Move> moves, Function<Move, List<Integer>> brokers) {
+        return moves.stream()
+                .flatMap(move ->
+                        brokers.apply(move).stream().map(id -> move.partition().partition() + ":" + id))
+                .collect(Collectors.joining(","));
+    }
+
+    /** A broker that is down keeps its rates until a later call. Without the lists, they limit nothing. */
+    public void remove() throws IOException {
+        for (ConfigResource resource : List.copyOf(marked)) {
+            boolean isTopic = resource.type() == ConfigResource.Type.TOPIC;
+            if (isTopic || cluster.running().containsKey(Integer.valueOf(resource.name()))) {
+                List<String> keys = isTopic ? TOPIC_KEYS : BROKER_KEYS;
+                cluster.configure(
+                        resource,
+                        keys.stream().map(key -> Edit.DELETE.of(key, null)).toList());
+                marked.remove(resource);
+            }
+        }
+    }
+}

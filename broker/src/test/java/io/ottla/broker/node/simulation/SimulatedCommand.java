@@ -1,0 +1,100 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.broker.cli.balance.Balancer;
+import io.ottla.broker.cli.balance.CommandClock;
+import io.ottla.broker.cli.balance.Goal;
+import io.ottla.broker.control.balance.AdminCalls;
+import io.ottla.broker.control.balance.ClusterAdmin;
+import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.PeerCall;
+import io.ottla.controller.balance.BalanceException;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.io.ApiMessage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code ottla balance --apply} or {@code ottla drain --apply}, which runs while the cluster's time passes. */
+final class SimulatedCommand implements AdminCalls, CommandClock {
+    private final SimulatedCluster cluster;
+    private final Coroutine code;
+    private final List<String> output = new ArrayList<>();
+    private Optional<String> failure = Optional.empty();
+    private Optional<ApiKey> forbidden = Optional.empty();
+
+    SimulatedCommand(SimulatedCluster cluster, Goal goal, Optional<Long> bytesPerSecond) {
+        this.cluster = cluster;
+        var admin = new ClusterAdmin(this, List.of(new PeerAddress(ClusterPlan.HOST + 1, ClusterPlan.BROKER_PORT)), 0);
+        code = new Coroutine(() -> {
+            try {
+                new Balancer(admin, this, output::add).apply(goal, bytesPerSecond);
+            } catch (BalanceException | IOException | InterruptedException e) {
+                failure = Optional.of(e.getMessage());
+            }
+        });
+        resumeIn(0);
+    }
+
+    /** Waits for the end, and returns the last line or the error. */
+    String result() {
+        cluster.runUntil("the command ends", 200_000, code::isOver);
+        return failure.orElseGet(output::getLast);
+    }
+
+    void kill() {
+        code.kill();
+    }
+
+    SimulatedCommand withoutRightTo(ApiKey api) {
+        forbidden = Optional.of(api);
+        return this;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public <R> R ask(List<PeerAddress> anyOf, PeerCall<R> call) throws IOException {
+        if (forbidden.equals(Optional.of(call.api()))) {
+            throw new BalanceException("no right");
+        }
+        SimulatedProcess node = anyOf.stream()
+                .flatMap(address -> cluster.running(cluster.portAt(address).address).stream())
+                .filter(SimulatedProcess::isServing)
+                .findFirst()
+                .orElseThrow(() -> new IOException("connection refused"));
+        List<ApiMessage> answers = new ArrayList<>();
+        int version = call.versions().highest();
+        node.handle(call.api(), version, call.body().apply(version), answers::add);
+        for (int ms = 4; answers.isEmpty(); ms *= 2) {
+            if (node.hasEnded() || ms > call.timeoutMs()) {
+                throw new IOException("no answer");
+            }
+            sleep(ms);
+        }
+        return (R) answers.getFirst();
+    }
+
+    @Override
+    public long steadyMs() {
+        return cluster.network().nowMs();
+    }
+
+    @Override
+    public void sleep(long ms) {
+        resumeIn(ms);
+        code.suspend();
+    }
+
+    private void resumeIn(long ms) {
+        cluster.network().later(ms, () -> {
+            if (!code.isOver()) {
+                code.resume();
+            }
+        });
+    }
+
+    @Override
+    public String adviceOnRights() {
+        return "ask an administrator";
+    }
+}
