@@ -2,12 +2,14 @@ package io.ottla.broker;
 
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.TestListener;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.node.NodeStart;
 import io.ottla.broker.node.RunningBroker;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,10 +28,16 @@ import org.slf4j.LoggerFactory;
 public final class Ottla implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Ottla.class);
 
-    private final RunningBroker broker;
+    /** The latest run. A test can kill the broker and start it again. */
+    private final Supplier<RunningBroker> broker;
 
-    private Ottla(RunningBroker broker) {
+    private final Optional<Endpoint> testEndpoint;
+    private final Runnable stop;
+
+    Ottla(Supplier<RunningBroker> broker, Optional<Endpoint> testEndpoint, Runnable stop) {
         this.broker = broker;
+        this.testEndpoint = testEndpoint;
+        this.stop = stop;
     }
 
     /**
@@ -58,8 +66,12 @@ public final class Ottla implements AutoCloseable {
      * @throws BrokerStartException when it cannot start; nothing is left running then
      */
     public static Ottla start(Settings settings, Consumer<Throwable> onFatal) {
+        if (settings.configs().given().containsKey(TestListener.KEY)) {
+            return TestedBrokers.startAlone(settings, onFatal);
+        }
         settings.warnings().forEach(LOG::warn);
-        return new Ottla(NodeStart.start(settings, onFatal));
+        RunningBroker only = NodeStart.start(settings, onFatal);
+        return new Ottla(() -> only, Optional.empty(), only::close);
     }
 
     /** The addresses for clients, in the form of {@code bootstrap.servers}. */
@@ -69,22 +81,27 @@ public final class Ottla implements AutoCloseable {
 
     /** The addresses for clients, with the bound ports, in the order of the settings' listeners. */
     public List<Endpoint> endpoints() {
-        return broker.endpoints();
+        return broker.get().endpoints();
     }
 
     /** The broker's counters and gauges. */
     public Metrics metrics() {
-        return broker.metrics();
+        return broker.get().metrics();
     }
 
     /** The address of the metrics, which can be read over HTTP. Empty unless {@code ottla.metrics.listener} is set. */
     public Optional<Endpoint> metricsEndpoint() {
-        return broker.metricsEndpoint();
+        return broker.get().metricsEndpoint();
     }
 
     /** The address of the console, for a browser. Empty unless {@code ottla.console.listener} is set. */
     public Optional<Endpoint> consoleEndpoint() {
-        return broker.consoleEndpoint();
+        return broker.get().consoleEndpoint();
+    }
+
+    /** The address of the control for tests, over HTTP. Empty unless {@code ottla.test.listener} is set. */
+    public Optional<Endpoint> testEndpoint() {
+        return testEndpoint;
     }
 
     /**
@@ -93,6 +110,6 @@ public final class Ottla implements AutoCloseable {
      */
     @Override
     public void close() {
-        broker.close();
+        stop.run();
     }
 }

@@ -28,6 +28,7 @@ class ArrowsTest {
             "cli",
             "cluster",
             "",
+            "testing",
             "node",
             "config",
             "api",
@@ -121,7 +122,7 @@ class ArrowsTest {
     @CsvSource({
         "io.netty.., io.ottla.broker.[net|peer|cli.certificate]..",
         "io.prometheus.., io.ottla.broker.observe.prometheus..",
-        "com.sun.net.httpserver.., io.ottla.broker.observe.[console|prometheus]..",
+        "com.sun.net.httpserver.., io.ottla.broker.[observe.console|observe.prometheus|testing.http]..",
         "com.google.protobuf.., io.ottla.broker.observe.telemetry",
         "org.jose4j.., io.ottla.broker.security.oauth",
         "org.apache.kafka.., nobody"

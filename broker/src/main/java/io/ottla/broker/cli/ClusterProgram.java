@@ -1,6 +1,11 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.cluster.TestedCluster;
+import io.ottla.broker.config.PropertiesFile;
+import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.config.TestListener;
 import io.ottla.controller.decide.Ids;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -33,6 +38,8 @@ public final class ClusterProgram {
     private static final int PORT = 9092;
     private static final String SECURE = "--secure";
     private static final String CONSOLE_WRITES = "--console-writes";
+    private static final String TEST = "--test";
+    private static final int PORT_MAX = 65_535;
 
     private final Path launcher;
     private final InputStream in;
@@ -88,6 +95,11 @@ public final class ClusterProgram {
         cluster.addOption(OptionSpec.builder(CONSOLE_WRITES)
                 .description("With --console: lets its users create topics, change settings and reset offsets.")
                 .build());
+        cluster.addOption(option(
+                TEST,
+                "PORT",
+                Integer.class,
+                "Serves the control for tests at this port, without any login. All nodes then run in this process."));
         cluster.addOption(OptionSpec.builder(SECURE)
                 .description("Uses TLS for all connections, and lets in only clients with a certificate. Makes the"
                         + " certificates at the first start, and tells where the settings for clients are.")
@@ -125,12 +137,16 @@ public final class ClusterProgram {
             if (parsed.hasMatchedOption(CONSOLE_WRITES)) {
                 cluster.allowChanges();
             }
-            return serve(cluster, parsed.hasMatchedOption(LocalCluster.REPLACE_LOST));
+            boolean replacesLost = parsed.hasMatchedOption(LocalCluster.REPLACE_LOST);
+            Optional<Integer> testPort = CommandLineModel.value(parsed, TEST, Integer.class);
+            return testPort.isPresent()
+                    ? serveTests(cluster, replacesLost, testPort.get())
+                    : serve(cluster, replacesLost);
         } catch (ParameterException e) {
             return fail(CommandLineModel.reason(e) + "; see 'ottla cluster --help'", ExitCode.WRONG_USE);
         } catch (SettingsException e) {
             return fail(e.getMessage(), ExitCode.WRONG_USE);
-        } catch (IOException e) {
+        } catch (IOException | BrokerStartException e) {
             return fail("cannot start the cluster: " + Program.reason(e), ExitCode.FAILED);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -162,6 +178,10 @@ public final class ClusterProgram {
             throw new SettingsException("--console does not work with " + SECURE
                     + ", whose clients need a certificate; use one of the two options");
         }
+        if (isSecure && parsed.hasMatchedOption(TEST)) {
+            throw new SettingsException(TEST + " would let in clients without the certificates of " + SECURE
+                    + "; use one of the two options");
+        }
         return new LocalCluster(count, port, firstPorts, folder, launcher, isSecure);
     }
 
@@ -169,15 +189,11 @@ public final class ClusterProgram {
         Instant since = Instant.now();
         List<LocalNode> empty = cluster.prepare(replacesLost);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(cluster), "stop"));
-        List<LocalNode> kept =
-                cluster.nodes().stream().filter(LocalNode::isFormatted).toList();
-        if (!format(empty, kept) || !start(cluster, cluster.nodes())) {
+        if (!format(empty, cluster) || !start(cluster, cluster.nodes())) {
             return ExitCode.FAILED;
         }
         isServing = true;
-        out.println("The cluster is ready after "
-                + Duration.between(since, Instant.now()).toMillis() + " ms. Clients reach it at "
-                + cluster.addresses());
+        sayReady(cluster, since);
         cluster.clientSettings()
                 .ifPresent(settings -> out.println("Clients need the settings in " + settings
                         + ", as in: ottla topics --bootstrap-server " + cluster.addresses() + " --command-config "
@@ -193,6 +209,40 @@ public final class ClusterProgram {
         return ExitCode.OK;
     }
 
+    private int serveTests(LocalCluster cluster, boolean replacesLost, int port)
+            throws IOException, InterruptedException {
+        if (port < 1 || port > PORT_MAX) {
+            throw new SettingsException(TEST + " " + port + " is wrong: ports go from 1 to " + PORT_MAX);
+        }
+        Instant since = Instant.now();
+        if (!format(cluster.prepare(replacesLost), cluster)) {
+            return ExitCode.FAILED;
+        }
+        String address = "localhost:" + port;
+        List<Settings> settings = cluster.nodes().stream()
+                .map(node -> Settings.builder(PropertiesFile.read(node.settings()))
+                        .set(TestListener.KEY, address)
+                        .build())
+                .toList();
+        TestedCluster nodes = new TestedCluster(settings, Main.EmbeddedBroker::giveUp);
+        Runnable stop = () -> {
+            nodes.close();
+            Runtime.getRuntime().halt(ExitCode.OK);
+        };
+        Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
+        sayReady(cluster, since);
+        out.println(
+                "Tests control it at http://" + address + ". Data is in " + cluster.folder() + ". Ctrl-C stops all.");
+        Thread.currentThread().join();
+        return ExitCode.OK;
+    }
+
+    private void sayReady(LocalCluster cluster, Instant since) {
+        out.println("The cluster is ready after "
+                + Duration.between(since, Instant.now()).toMillis() + " ms. Clients reach it at "
+                + cluster.addresses());
+    }
+
     /** Starts nodes, and tells if all of them serve. */
     private boolean start(LocalCluster cluster, List<LocalNode> nodes) throws IOException, InterruptedException {
         Optional<String> failure = cluster.start(nodes);
@@ -203,8 +253,10 @@ public final class ClusterProgram {
         return failure.isEmpty();
     }
 
-    /** Formats the {@code empty} nodes for the cluster of the {@code kept} ones, or else for a new cluster. */
-    private boolean format(List<LocalNode> empty, List<LocalNode> kept) {
+    /** Formats the {@code empty} nodes for the cluster of the other nodes, or else for a new cluster. */
+    private boolean format(List<LocalNode> empty, LocalCluster cluster) {
+        List<LocalNode> kept =
+                cluster.nodes().stream().filter(LocalNode::isFormatted).toList();
         String clusterId = kept.isEmpty()
                 ? Ids.random(new SecureRandom()).toString()
                 : kept.getFirst().clusterId();

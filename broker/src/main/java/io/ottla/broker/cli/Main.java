@@ -69,7 +69,7 @@ public final class Main {
         }
 
         /** Ends the process, so that its supervisor can start it again. The last line on standard error says why. */
-        private static void giveUp(Throwable cause) {
+        static void giveUp(Throwable cause) {
             LoggerFactory.getLogger(Main.class).error("The broker has failed and ends", cause);
             System.err.println("ottla: the broker has failed: " + Program.reason(cause));
             Runtime.getRuntime().halt(ExitCode.FAILED);

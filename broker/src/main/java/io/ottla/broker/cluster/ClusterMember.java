@@ -1,17 +1,26 @@
 package io.ottla.broker.cluster;
 
 import io.ottla.broker.Ottla;
+import io.ottla.broker.TestedBrokers;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.testing.bed.Testbed;
+import io.ottla.broker.testing.run.Member;
+import io.ottla.broker.testing.run.TestedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * One broker of an {@link OttlaCluster}. {@link #holdPorts} reserves the ports of a stopped broker, so that it can
+ * One broker of an {@link OttlaCluster}. {@link #suspend} reserves the ports of a stopped broker, so that it can
  * start again at the same address. Started and stopped by one thread at a time.
  */
-final class ClusterMember {
+final class ClusterMember implements Member {
+    private static final Logger LOG = LoggerFactory.getLogger(Ottla.class);
+
+    private final Testbed testbed;
     private final int id;
     private final IntFunction<Settings> settings;
 
@@ -23,13 +32,16 @@ final class ClusterMember {
 
     private final List<HeldPort> held = new ArrayList<>();
     private volatile Ottla running;
+    private volatile TestedNode node;
 
     /**
      * @param port the port for clients, or 0 for any free one
      * @param controllerPort the reserved port for the controller; empty if this is the only broker
      * @param settings makes the broker's settings, given its port for clients
      */
-    ClusterMember(int id, int port, Optional<HeldPort> controllerPort, IntFunction<Settings> settings) {
+    ClusterMember(
+            Testbed testbed, int id, int port, Optional<HeldPort> controllerPort, IntFunction<Settings> settings) {
+        this.testbed = testbed;
         this.id = id;
         this.port = port;
         this.settings = settings;
@@ -37,8 +49,18 @@ final class ClusterMember {
         controllerPort.ifPresent(held::add);
     }
 
-    /** Starts the broker, and returns when it serves clients. */
-    void start() {
+    @Override
+    public int id() {
+        return id;
+    }
+
+    @Override
+    public Optional<TestedNode> node() {
+        return Optional.ofNullable(node);
+    }
+
+    @Override
+    public void start() {
         if (running != null) {
             throw new IllegalStateException("broker " + id + " runs already");
         }
@@ -53,8 +75,11 @@ final class ClusterMember {
             // On this system, a broker cannot listen at a reserved port.
             releasePorts();
         }
-        running = Ottla.start(checked);
-        port = running.endpoints().getFirst().port();
+        node = testbed.start(checked, cause -> LOG.error("The broker has failed and should be closed", cause));
+        running = TestedBrokers.of(node, testbed);
+        if (port == 0) {
+            port = running.endpoints().getFirst().port();
+        }
     }
 
     /** Stops the broker, if it runs. Its data stays. */
@@ -62,11 +87,14 @@ final class ClusterMember {
         if (running != null) {
             running.close();
             running = null;
+            node = null;
         }
     }
 
-    /** Keeps the ports of the stopped broker from other programs. Skips a port that is already held. */
-    void holdPorts() {
+    /** Stops the broker, and keeps its ports from other programs. Skips a port that is already held. */
+    @Override
+    public void suspend() {
+        stop();
         hold(port);
         if (controllerPort != 0) {
             hold(controllerPort);

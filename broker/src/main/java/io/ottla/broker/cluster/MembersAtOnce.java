@@ -18,7 +18,7 @@ final class MembersAtOnce {
      * Runs {@code work} for all brokers at the same time, and waits for its end. After a failure, interrupts the work
      * for the other brokers, and throws the failure when all have ended.
      */
-    static void run(List<ClusterMember> members, Consumer<ClusterMember> work) {
+    static <M> void run(List<M> members, Consumer<M> work) {
         if (members.size() <= 1) {
             members.forEach(work);
             return;
@@ -26,7 +26,7 @@ final class MembersAtOnce {
         try (ExecutorService threads =
                 Executors.newFixedThreadPool(members.size(), task -> new Thread(task, "ottla-cluster"))) {
             CompletionService<Void> done = new ExecutorCompletionService<>(threads);
-            for (ClusterMember member : members) {
+            for (M member : members) {
                 var unused = done.submit(() -> work.accept(member), null);
             }
             try {

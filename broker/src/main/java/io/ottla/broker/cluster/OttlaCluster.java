@@ -4,6 +4,8 @@ import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.node.TemporaryFolders;
+import io.ottla.broker.testing.OttlaControl;
+import io.ottla.broker.testing.bed.Testbed;
 import io.ottla.controller.decide.Ids;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,6 +42,7 @@ public final class OttlaCluster implements AutoCloseable {
     private static final String ELECTION_MS = "100";
 
     private final Path folder;
+    private final Testbed testbed = new Testbed();
     private final List<ClusterMember> members = new ArrayList<>();
     private String bootstrapServers;
 
@@ -85,6 +88,7 @@ public final class OttlaCluster implements AutoCloseable {
             cluster.bootstrapServers = cluster.members.stream()
                     .map(member -> member.running().bootstrapServers())
                     .collect(Collectors.joining(","));
+            cluster.testbed.open(cluster.members);
             return cluster;
         } catch (RuntimeException | Error e) {
             try {
@@ -105,7 +109,7 @@ public final class OttlaCluster implements AutoCloseable {
     }
 
     private void planSingle(int wantedPort, BiConsumer<Integer, Settings.Builder> settings) {
-        members.add(new ClusterMember(1, wantedPort, Optional.empty(), port -> {
+        members.add(new ClusterMember(testbed, 1, wantedPort, Optional.empty(), port -> {
             Settings.Builder builder = Settings.builder().listen("localhost", port);
             settings.accept(1, builder);
             return builder.data(folder).build();
@@ -123,7 +127,7 @@ public final class OttlaCluster implements AutoCloseable {
             int nodeId = id;
             HeldPort controller = controllers.get(id - 1);
             int controllerPort = controller.port();
-            members.add(new ClusterMember(id, ports.get(id - 1), Optional.of(controller), port -> {
+            members.add(new ClusterMember(testbed, id, ports.get(id - 1), Optional.of(controller), port -> {
                 Settings.Builder builder = Settings.builder()
                         .set("default.replication.factor", Integer.toString(replicas))
                         .set("controller.quorum.election.timeout.ms", ELECTION_MS)
@@ -143,6 +147,11 @@ public final class OttlaCluster implements AutoCloseable {
     /** The value of {@code bootstrap.servers} for clients: the addresses of all brokers, running or stopped. */
     public String bootstrapServers() {
         return bootstrapServers;
+    }
+
+    /** Causes faults in these brokers, looks into them, and resets them between tests. */
+    public OttlaControl control() {
+        return testbed.control();
     }
 
     /** The number of brokers, with those that are stopped. */
@@ -176,8 +185,7 @@ public final class OttlaCluster implements AutoCloseable {
     public void stop(int id) {
         ClusterMember member = member(id);
         member.running();
-        member.stop();
-        member.holdPorts();
+        member.suspend();
     }
 
     /** Starts a stopped broker again, at the same address and with its data. Returns when it serves clients. */
@@ -198,6 +206,7 @@ public final class OttlaCluster implements AutoCloseable {
         // An interrupt, such as that of a test's timeout, must not keep the brokers running.
         boolean interrupted = Thread.interrupted();
         try {
+            testbed.close();
             MembersAtOnce.run(members, ClusterMember::stop);
         } finally {
             members.forEach(ClusterMember::releasePorts);

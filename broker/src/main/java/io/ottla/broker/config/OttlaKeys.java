@@ -48,6 +48,8 @@ final class OttlaKeys {
             Writes.KEY,
             PORT_WATCH_ENABLE,
             BALANCE_BYTES_PER_SECOND,
+            TestListener.KEY,
+            TestListener.BYPASS_KEY,
             METADATA_ACCEPTED_END,
             COMPRESSION_CHECK);
 

@@ -164,6 +164,9 @@ final class SettingsReader {
         }
         PortWatchSettings.check(given);
         BalanceSettings.of(given);
+        if (given.containsKey(TestListener.KEY)) {
+            TestListener.check(given, node, network);
+        }
         BrokerSettings broker = BrokerSettings.of(values);
         OttlaKeys.compressionCheck(given);
         OttlaKeys.scrubIntervalMs(given);

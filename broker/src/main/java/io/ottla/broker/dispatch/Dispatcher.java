@@ -223,7 +223,7 @@ public final class Dispatcher implements RequestHandler {
     private <Q extends ApiMessage, R extends ApiMessage> void handle(
             ApiHandler<Q, R> handler, RequestContext context, Q request, Reply<Q, R> reply, long begunNs) {
         try {
-            PermittedCall.handle(handler, context, request, reply);
+            handlers.call().handle(handler, context, request, reply);
         } catch (RuntimeException e) {
             reply.fail(e);
         }

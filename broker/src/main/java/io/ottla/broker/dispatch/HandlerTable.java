@@ -1,6 +1,7 @@
 package io.ottla.broker.dispatch;
 
 import io.ottla.wire.api.ApiKey;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -8,14 +9,29 @@ import java.util.Map;
 /** The APIs that the broker offers, each with its handler. Immutable. */
 public final class HandlerTable {
     private final Map<ApiKey, ApiHandler<?, ?>> byKey = new EnumMap<>(ApiKey.class);
+    private final HandlerCall call;
 
     /** @throws IllegalArgumentException when two handlers claim the same API */
     public HandlerTable(List<? extends ApiHandler<?, ?>> handlers) {
+        this(handlers, PermittedCall::handle);
+    }
+
+    private HandlerTable(Collection<? extends ApiHandler<?, ?>> handlers, HandlerCall call) {
+        this.call = call;
         for (ApiHandler<?, ?> handler : handlers) {
             if (byKey.putIfAbsent(handler.key(), handler) != null) {
                 throw new IllegalArgumentException("two handlers for " + handler.key());
             }
         }
+    }
+
+    /** The same handlers, which get their requests through {@code other}. */
+    public HandlerTable calledBy(HandlerCall other) {
+        return new HandlerTable(byKey.values(), other);
+    }
+
+    public HandlerCall call() {
+        return call;
     }
 
     /** The handler of {@code key}; null when the API is not offered. */

@@ -10,6 +10,7 @@ import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.observe.console.Findings;
 import io.ottla.broker.observe.lag.GroupLags;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.client.NodeClient;
 import io.ottla.controller.Controller;
@@ -159,9 +160,17 @@ final class BrokerRole {
         // Under this name, its errors are not shown as those of clients.
         PeerCalls peers = network.connections(network.toBrokers().named(RequestErrors.CONSOLE_CLIENT_ID));
         node.parts().add("The connections for the lags of groups", peers::close);
-        var brokers = new NodeClient(
-                peers, id -> replication.others().flatMap(others -> others.addressOf(id)), GroupLags.ANSWER_TIMEOUT_MS);
+        var brokers = new NodeClient(peers, this::addressOf, GroupLags.ANSWER_TIMEOUT_MS);
         return new GroupLags(groups.coordinators(), shareStates::states, partitions(), brokers);
+    }
+
+    /** Where a broker listens for other brokers; empty if that is unknown. */
+    Optional<PeerAddress> addressOf(int brokerId) {
+        return replication.others().flatMap(others -> others.addressOf(brokerId));
+    }
+
+    GroupWiring groups() {
+        return groups;
     }
 
     /** The registration of the broker. Called after {@link #serve}. */

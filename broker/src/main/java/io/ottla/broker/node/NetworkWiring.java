@@ -94,6 +94,11 @@ final class NetworkWiring implements BrokerPart {
         server.drain(DRAIN_PATIENCE);
     }
 
+    /** This node's own controller. Called after {@link #follow}. */
+    Controller controller() {
+        return controller;
+    }
+
     Shards shards() {
         return shards;
     }

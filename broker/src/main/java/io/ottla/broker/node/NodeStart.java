@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,8 +85,12 @@ public final class NodeStart {
     }
 
     public static RunningBroker start(Settings settings, Consumer<Throwable> onFatal) {
+        return onRealMachine(settings, onFatal, real -> new NodeStart(settings, real, onFatal).start());
+    }
+
+    static <T> T onRealMachine(Settings settings, Consumer<Throwable> onFatal, Function<Machine, T> start) {
         try {
-            return new NodeStart(settings, new RealMachine(StallWiring.isNeeded(settings), onFatal), onFatal).start();
+            return start.apply(new RealMachine(StallWiring.isNeeded(settings), onFatal));
         } catch (RuntimeException | Error e) {
             if (settings.storage().deleteOnClose()) {
                 // Another broker may use the folder, if this start failed before locking it. Then it is not empty.

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
  * @param brokerEpoch the epoch; empty when the file has none
  */
 public record CleanShutdownMarker(OptionalLong brokerEpoch) {
-    static final String FILE_NAME = ".kafka_cleanshutdown";
+    public static final String FILE_NAME = ".kafka_cleanshutdown";
 
     static void write(Disk disk, Path logDir, long brokerEpoch) throws IOException {
         JsonObject json = new JsonObject().put("version", 0).put("brokerEpoch", brokerEpoch);

@@ -42,6 +42,7 @@ import io.ottla.wire.message.LeaveGroupRequest;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.OffsetCommitRequest;
 import io.ottla.wire.message.OffsetDeleteRequest;
+import io.ottla.wire.message.OffsetDeleteResponse;
 import io.ottla.wire.message.OffsetFetchRequest;
 import io.ottla.wire.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.ottla.wire.message.OffsetFetchResponse;
@@ -92,6 +93,10 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             case GroupCommand.Request<?> request -> withLosses(decide(request, nowMs), nowMs);
             case GroupCommand.TransactionalCommit commit -> commit(commit, nowMs);
             case GroupCommand.ClusterChanged change -> clusterChanged(change, nowMs);
+            case GroupCommand.DropOffsets drop ->
+                CoordinatorDecision.<GroupEvent, ApiMessage>reply(
+                                removal.allOf(drop.groupId()), new OffsetDeleteResponse())
+                        .divisible();
             case GroupCommand.OfPart own -> groups.use(own.type()).decide(own, nowMs);
         };
     }

@@ -1,9 +1,9 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.web.KnownHosts;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Decides which requests the console answers. Pages of other sites must not use the console through a user's browser.
@@ -23,12 +23,10 @@ final class Guard {
     /** Sent by the console's own page and by users' scripts, but never by pages of other sites. */
     static final String OWN_HEADER = "X-Ottla-Console";
 
-    private static final Pattern HOST = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:\\[\\]/@\\s]+)(?::[0-9]{1,5})?");
-    private static final Pattern IP_V4 = Pattern.compile("[0-9]{1,3}(?:\\.[0-9]{1,3}){3}");
     private static final int FORBIDDEN = 403;
     private static final int MISDIRECTED = 421;
 
-    private final Set<String> names;
+    private final KnownHosts hosts;
 
     /**
      * The parts of a request that decide if it is answered. A header that the request lacks is null.
@@ -42,7 +40,7 @@ final class Guard {
 
     /** @param names the names, in lower case, that lead to this console; {@code localhost} always does */
     Guard(Set<String> names) {
-        this.names = Set.copyOf(names);
+        this.hosts = new KnownHosts(Set.copyOf(names));
     }
 
     void check(Sender sender) throws Refusal {
@@ -60,20 +58,12 @@ final class Guard {
     }
 
     private void checkHost(String host) throws Refusal {
-        var matcher = HOST.matcher(host == null ? "" : host);
-        if (!matcher.matches() || !isKnown(matcher.group(1).toLowerCase(Locale.ROOT))) {
+        if (!hosts.contain(host)) {
             throw new Refusal(
                     MISDIRECTED,
                     "this console does not know the name that you used for it: use its address, or set the name in"
                             + " ottla.console.listener");
         }
-    }
-
-    private boolean isKnown(String name) {
-        return name.equals("localhost")
-                || name.startsWith("[")
-                || IP_V4.matcher(name).matches()
-                || names.contains(name);
     }
 
     /** Accepts both schemes, because browsers may reach the console through a proxy that speaks TLS. */

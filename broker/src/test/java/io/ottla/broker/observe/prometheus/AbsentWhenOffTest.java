@@ -34,6 +34,7 @@ class AbsentWhenOffTest {
                         || line.contains("io.prometheus")
                         || line.contains("httpserver")
                         || line.contains(".balance.")
+                        || line.contains("io.ottla.broker.testing")
                         || line.contains("org.jose4j")
                         || line.contains("com.google.protobuf")
                         || line.contains("io.ottla.broker.api.telemetry")

@@ -34,6 +34,9 @@ public sealed interface GroupCommand {
     record ClusterChanged(ClusterImage image, Optional<ImageDelta> delta, BrokerConfigs configs)
             implements GroupCommand {}
 
+    /** Deletes all offsets of a group, even while it has members. Only the control for tests asks for that. */
+    record DropOffsets(String groupId) implements GroupCommand {}
+
     /** A command that only one {@link GroupPart} knows, such as the result of one of its effects. */
     non-sealed interface OfPart extends GroupCommand {
         GroupType type();

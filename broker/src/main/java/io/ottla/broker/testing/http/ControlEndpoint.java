@@ -1,0 +1,164 @@
+package io.ottla.broker.testing.http;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.observe.web.KnownHosts;
+import io.ottla.broker.testing.call.NotYetException;
+import io.ottla.broker.testing.call.Patience;
+import io.ottla.broker.testing.call.WrongArgumentException;
+import io.ottla.storage.json.Json;
+import io.ottla.storage.json.JsonObject;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the {@link Routes}. Each request has its own thread, and waits until the brokers have started.
+ *
+ * <p>Web pages must not reach the control through a developer's browser. Browsers name the {@code Origin} of each
+ * request that could change something, and any such request is refused. A page can read answers only under its own
+ * host name, which {@link KnownHosts} refuses.
+ */
+public final class ControlEndpoint implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ControlEndpoint.class);
+    private static final int BODY_BYTES_MAX = 64 << 10;
+    private static final int NO_BODY = -1;
+    private static final Pattern JSON_TYPE = Pattern.compile("(?i)application/json\\s*(;.*)?");
+
+    private final HttpServer server;
+    private final Endpoint address;
+    private final KnownHosts hosts;
+    private final Future<Routes> routes;
+    private final ExecutorService threads = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("ottla-test-listener").daemon().factory());
+
+    private record Answer(int status, JsonObject json) {
+        static Answer error(int status, String message) {
+            return new Answer(status, new JsonObject().put("error", message));
+        }
+    }
+
+    /** Starts to listen. */
+    public ControlEndpoint(Endpoint wanted, KnownHosts hosts, Future<Routes> routes) throws IOException {
+        this.hosts = hosts;
+        this.routes = routes;
+        this.server = HttpServer.create(new InetSocketAddress(wanted.host(), wanted.port()), 0);
+        InetSocketAddress bound = server.getAddress();
+        this.address =
+                new Endpoint(bound.getAddress().isAnyLocalAddress() ? "localhost" : wanted.host(), bound.getPort());
+        server.setExecutor(threads);
+        server.createContext("/", this::handle);
+        server.start();
+        LOG.warn(
+                "The control for tests is at http://{}. It lets anybody who reaches it read and delete all records, so never set ottla.test.listener in production",
+                new Endpoint(wanted.host(), bound.getPort()));
+    }
+
+    /** The address for programs on this machine. */
+    public Endpoint address() {
+        return address;
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Answer answer = answer(exchange);
+            Headers headers = exchange.getResponseHeaders();
+            headers.set("Content-Type", "application/json");
+            headers.set("X-Content-Type-Options", "nosniff");
+            headers.set("Cross-Origin-Resource-Policy", "same-origin");
+            headers.set("Cache-Control", "no-store");
+            // On a reused connection, the kernel would hold back the body for 40 ms (Nagle's algorithm).
+            headers.set("Connection", "close");
+            if (exchange.getRequestMethod().equals("HEAD")) {
+                exchange.sendResponseHeaders(answer.status(), NO_BODY);
+            } else {
+                byte[] body = answer.json().toBytes();
+                exchange.sendResponseHeaders(answer.status(), body.length);
+                exchange.getResponseBody().write(body);
+            }
+        }
+    }
+
+    private Answer answer(HttpExchange exchange) throws IOException {
+        Headers headers = exchange.getRequestHeaders();
+        if (!hosts.contain(headers.getFirst("Host"))) {
+            return Answer.error(
+                    421, "the name in Host is unknown here: use the address, or set the name in ottla.test.listener");
+        }
+        String site = headers.getFirst("Sec-Fetch-Site");
+        if (headers.containsKey("Origin") || (site != null && !site.equals("none"))) {
+            return Answer.error(403, "web pages cannot use the control for tests");
+        }
+        try {
+            return route(exchange, Patience.result(routes, Patience.USUAL, "the brokers are still starting"));
+        } catch (WrongArgumentException e) {
+            return new Answer(400, new JsonObject().put("field", e.field()).put("error", e.getMessage()));
+        } catch (IllegalStateException e) {
+            return Answer.error(409, e.getMessage());
+        } catch (NotYetException | AssertionError e) {
+            return Answer.error(504, e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("A request to the control for tests failed", e);
+            return Answer.error(500, "the call failed; the broker's log says why");
+        }
+    }
+
+    private static Answer route(HttpExchange exchange, Routes offered) throws IOException {
+        String path = exchange.getRequestURI().getRawPath();
+        List<Route> atPath = offered.all().stream()
+                .filter(route -> route.variables(path).isPresent())
+                .toList();
+        if (atPath.isEmpty()) {
+            return Answer.error(404, "there is no such call; GET / lists them");
+        }
+        for (Route route : atPath) {
+            if (route.method().equals(exchange.getRequestMethod())) {
+                return new Answer(200, route.call(path, body(exchange)));
+            }
+        }
+        String allowed = atPath.stream().map(Route::method).collect(Collectors.joining(", "));
+        exchange.getResponseHeaders().set("Allow", allowed);
+        return Answer.error(405, "this path takes only " + allowed);
+    }
+
+    private static Map<String, Object> body(HttpExchange exchange) throws IOException {
+        if (exchange.getRequestURI().getRawQuery() != null) {
+            throw new WrongArgumentException("query", "is not read; give the values as JSON in the body");
+        }
+        byte[] bytes = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
+        if (bytes.length == 0) {
+            return Map.of();
+        }
+        if (bytes.length > BODY_BYTES_MAX) {
+            throw new WrongArgumentException("body", "must have at most " + BODY_BYTES_MAX + " bytes");
+        }
+        String type = exchange.getRequestHeaders().getFirst("Content-Type");
+        if (type == null || !JSON_TYPE.matcher(type).matches()) {
+            throw new WrongArgumentException("Content-Type", "must be application/json");
+        }
+        try {
+            // A body from a file may begin with a byte order mark.
+            return Json.object(new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\\x{FEFF}", ""));
+        } catch (Json.InvalidJsonException e) {
+            throw new WrongArgumentException("body", "must be one JSON object in UTF-8, with each field once");
+        }
+    }
+
+    /** Stops serving, and interrupts the calls that wait. */
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,88 @@
+package io.ottla.broker.testing.run;
+
+import io.ottla.broker.dispatch.Access;
+import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.dispatch.PermittedCall;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.broker.net.session.Principal;
+import io.ottla.storage.log.LogSlice;
+import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.message.FetchResponse;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+
+/** A request of the test itself. It goes straight to the handler, so it needs no login, certificate or right. */
+final class OwnCall<R> implements Responder<R> {
+    private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+    private final CompletableFuture<R> answer = new CompletableFuture<>();
+
+    private OwnCall() {}
+
+    // The caller has found the handler by the request's API.
+    @SuppressWarnings("unchecked")
+    static <Q extends ApiMessage, R extends ApiMessage> CompletableFuture<R> begin(
+            ApiHandler<Q, R> handler, String listener, ApiMessage request) {
+        RequestContext context = new RequestContext(
+                new ConnectionInfo(-1, listener, HERE, HERE),
+                Principal.ANONYMOUS,
+                (short) handler.versions().highest(),
+                0,
+                "ottla-control",
+                0,
+                System.currentTimeMillis(),
+                Access.UNLIMITED);
+        OwnCall<R> call = new OwnCall<>();
+        PermittedCall.handle(handler, context, (Q) request, call);
+        return call.answer;
+    }
+
+    @Override
+    public void send(R response) {
+        if (response instanceof FetchResponse fetched) {
+            fetched.responses().forEach(topic -> topic.partitions().forEach(this::readRecords));
+        }
+        answer.complete(response);
+    }
+
+    /** Reads on the broker's thread. On the test's thread, an interrupt would close the segment's file. */
+    private void readRecords(FetchResponse.PartitionData partition) {
+        if (partition.records() instanceof LogSlice slice) {
+            try {
+                byte[] bytes = new byte[slice.sizeInBytes()];
+                slice.copyTo(ByteBuffer.wrap(bytes));
+                partition.records(new BufferRecords(ByteBuffer.wrap(bytes)));
+            } catch (IOException e) {
+                fail(e);
+            } finally {
+                slice.release();
+            }
+        }
+    }
+
+    @Override
+    public void sendThrottled(R response, int throttleTimeMs) {
+        send(response);
+    }
+
+    @Override
+    public void sendNothingThrottled(int throttleTimeMs) {
+        closeConnection("the request has no answer");
+    }
+
+    @Override
+    public void closeConnection(String why) {
+        fail(new IOException(why));
+    }
+
+    @Override
+    public void fail(Throwable cause) {
+        answer.completeExceptionally(cause);
+    }
+}
