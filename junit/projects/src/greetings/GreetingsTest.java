@@ -2,13 +2,17 @@ package greetings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.ottla.broker.testing.OttlaControl;
 import io.ottla.junit.spring.EmbeddedOttla;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.autoconfigure.kafka.KafkaConnectionDetails;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;
@@ -28,6 +32,26 @@ class GreetingsTest {
     void aListenerGetsWhatATemplateSends() throws InterruptedException {
         template.send("greetings", "hello").join();
         assertEquals("hello", application.heard.poll(60, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void theListenerGoesOnAfterAReset(@Autowired OttlaControl kafka) {
+        template.send("greetings", "before").join();
+        kafka.group("listeners").awaitCaughtUp();
+        kafka.reset();
+        application.heard.clear();
+
+        template.send("greetings", "after").join();
+        kafka.group("listeners").awaitCaughtUp();
+        assertEquals("after", application.heard.poll());
+        assertEquals(1, kafka.topic("greetings").records().size());
+    }
+
+    @Test
+    void bootGetsTheConnectionDetails(@Qualifier("ottlaConnectionDetails") KafkaConnectionDetails details) {
+        assertEquals(
+                List.of(System.getProperty("spring.embedded.kafka.brokers")),
+                details.getConsumer().getBootstrapServers());
     }
 
     @SpringBootApplication

@@ -2,6 +2,7 @@ package io.ottla.junit;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.cluster.OttlaCluster;
+import io.ottla.broker.testing.OttlaControl;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -30,7 +32,12 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * static final OttlaExtension KAFKA = new OttlaExtension().property("message.max.bytes", limit()).topic("orders", 3);
  * }</pre>
  */
-public final class OttlaExtension implements BeforeAllCallback, AfterAllCallback, AfterEachCallback, ParameterResolver {
+public final class OttlaExtension
+        implements BeforeAllCallback,
+                AfterAllCallback,
+                AfterTestExecutionCallback,
+                AfterEachCallback,
+                ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(OttlaExtension.class);
     private static final String BROKER = "broker";
     private static final String CLIENTS = "clients of ";
@@ -79,6 +86,11 @@ public final class OttlaExtension implements BeforeAllCallback, AfterAllCallback
         return cluster;
     }
 
+    /** Causes faults in the brokers. Call this only while the tests of the class run. */
+    public OttlaControl control() {
+        return cluster().control();
+    }
+
     /** The addresses of all brokers for clients. Call this only while the tests of the class run. */
     public String bootstrapServers() {
         return cluster().bootstrapServers();
@@ -119,6 +131,12 @@ public final class OttlaExtension implements BeforeAllCallback, AfterAllCallback
         }
     }
 
+    /** Runs before the test's own clean-up, which a fault could hinder. */
+    @Override
+    public void afterTestExecution(ExtensionContext context) {
+        clusterFor(context).ifPresent(cluster -> cluster.control().endFaults());
+    }
+
     @Override
     public void afterEach(ExtensionContext context) {
         closeClients(context);
@@ -129,6 +147,7 @@ public final class OttlaExtension implements BeforeAllCallback, AfterAllCallback
         Class<?> type = parameterContext.getParameter().getType();
         return type == Ottla.class
                 || type == OttlaCluster.class
+                || type == OttlaControl.class
                 || (type == String.class && parameterContext.isAnnotated(BootstrapServers.class))
                 || ClientTypes.contain(type.getName());
     }
@@ -149,6 +168,9 @@ public final class OttlaExtension implements BeforeAllCallback, AfterAllCallback
         }
         if (parameter.getType() == OttlaCluster.class) {
             return cluster;
+        }
+        if (parameter.getType() == OttlaControl.class) {
+            return cluster.control();
         }
         if (parameter.getType() == String.class) {
             return cluster.bootstrapServers();

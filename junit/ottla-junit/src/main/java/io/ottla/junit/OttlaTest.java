@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *       at the first record. {@link ClientProperties} changes these settings.
  *   <li>{@code Ottla}: the broker itself. In a cluster, this is the running broker with the lowest id.
  *   <li>{@code OttlaCluster}: all brokers. A test can stop a broker and start it again.
+ *   <li>{@code OttlaControl}: causes faults, which end with the test. A fault that was never hit fails the test.
  * </ul>
  *
  * <pre>{@code

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.ottla.broker.Ottla;
+import io.ottla.broker.testing.OttlaControl;
 import io.ottla.testkit.FreePorts;
+import io.ottla.wire.api.ApiKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -99,6 +101,25 @@ class LifeOfABrokerTest {
                 .assertThatEvents()
                 .singleElement()
                 .satisfies(event -> assertThat(event.toString()).contains("has to be static"));
+    }
+
+    @Test
+    void aFaultWithoutAHitFailsItsTest() {
+        run(MissesItsFault.class)
+                .testEvents()
+                .failed()
+                .assertThatEvents()
+                .singleElement()
+                .satisfies(event -> assertThat(event.toString()).contains("no request has hit"));
+    }
+
+    @Disabled
+    @OttlaTest
+    static class MissesItsFault {
+        @Test
+        void sendsNothing(OttlaControl kafka) {
+            kafka.on(ApiKey.PRODUCE).loseAnswer();
+        }
     }
 
     @Disabled

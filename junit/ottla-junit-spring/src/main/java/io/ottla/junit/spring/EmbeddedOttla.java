@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
 /**
  * Starts Ottla for a Spring test, in place of {@code @EmbeddedKafka}. The context has the bean {@code embeddedKafka} of
  * type {@code EmbeddedKafkaBroker}. The broker runs as long as the context. Spring may reuse the context for other test
- * classes with the same configuration.
+ * classes with the same configuration. The bean {@code ottlaControl} of type {@code OttlaControl} causes faults.
  *
  * <p>The addresses of all brokers are in the system properties {@code spring.embedded.kafka.brokers} and {@link
  * #bootstrapServersProperty()}. All strings in the annotation may have Spring's placeholders, such as {@code ${name}}.

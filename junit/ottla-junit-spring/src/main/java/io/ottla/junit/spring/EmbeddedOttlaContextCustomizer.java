@@ -42,6 +42,9 @@ record EmbeddedOttlaContextCustomizer(EmbeddedOttla annotation) implements Conte
         }
         beans.registerSingleton(EmbeddedKafkaBroker.BEAN_NAME, broker);
         beans.registerDisposableBean(EmbeddedKafkaBroker.BEAN_NAME, broker);
+        beans.registerSingleton(
+                FaultsEndWithTest.CONTROL_BEAN, broker.getCluster().control());
+        context.addBeanFactoryPostProcessor(new BootConnectionDetails(context, broker.getBrokersAsString()));
     }
 
     private int[] ports() {
