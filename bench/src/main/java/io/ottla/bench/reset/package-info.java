@@ -1,0 +1,2 @@
+/** The program of {@code bench/reset}. */
+package io.ottla.bench.reset;
