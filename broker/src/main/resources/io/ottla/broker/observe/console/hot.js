@@ -12,7 +12,8 @@ function sourcesIn (partition) {
     { ...partition, words: h('span', null, h('strong', { class: partition.hot && 'warning' }, `Partition ${partition.partition}`, partition.hot && ' is hot'),
       quiet(` on broker ${partition.leader}`, hasSmallKeys && ', with many small keys')) },
     ...partition.keys.map(one => ({ ...one, words: source('key', foreign(one.key)) })),
-    ...partition.clients.map(one => ({ ...one, words: source('client', foreign(one.client), quiet(' of ', plain(one.user))) }))
+    ...partition.clients.map(one => ({ ...one, byteShare: 0, words: source('client', foreign(one.client),
+      quiet(' of ', plain(one.user), h('br'), percent(one.sentShareOfPartition), " of the partition's bytes as sent")) }))
   ]
 }
 

@@ -4,7 +4,7 @@ import io.ottla.broker.observe.hot.HotReport;
 import io.ottla.broker.observe.hot.Share;
 import io.ottla.storage.json.JsonObject;
 
-/** Renders a report as JSON. Each share is one of the whole topic, from 0 to 1. */
+/** Renders a report as JSON. Shares go from 0 to 1, and are of the whole topic unless their name says otherwise. */
 public final class HotPage {
     private HotPage() {}
 
@@ -29,12 +29,16 @@ public final class HotPage {
                 .put("hot", partition.isHot())
                 .put("sampledRecords", partition.sampledRecords())
                 .put("keys", partition.keys(), key -> share(key.ofTopic()).put("key", key.text()))
-                .put(
-                        "clients",
-                        partition.clients(),
-                        client -> share(client.ofPartition().times(partition.ofTopic()))
-                                .put("client", client.clientId())
-                                .put("user", client.user()));
+                .put("clients", partition.clients(), client -> client(client, partition.ofTopic()));
+    }
+
+    /** A client's bytes are counted as sent, and a topic's unpacked. So they give no share of the topic. */
+    private static JsonObject client(HotReport.Client client, Share ofTopic) {
+        return new JsonObject()
+                .put("recordShare", client.ofPartition().records() * ofTopic.records())
+                .put("sentShareOfPartition", client.ofPartition().bytes())
+                .put("client", client.clientId())
+                .put("user", client.user());
     }
 
     private static JsonObject share(Share share) {
