@@ -87,15 +87,24 @@
 
 {{/* Compares the values with the installed cluster. 'helm template' sees none. */}}
 {{- define "ottla.checkUpgrade" -}}
+  {{- /* Claims outlive 'helm uninstall'. */}}
+  {{- with lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" (include "ottla.name" .)) }}
+    {{- include "ottla.checkFounding" (list $ .) }}
+  {{- end }}
   {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "ottla.name" .) }}
-    {{- $founded := (first .spec.volumeClaimTemplates).metadata.annotations }}
-    {{- range $key, $value := include "ottla.founding" $ | fromYaml }}
-      {{- if ne $value (get $founded $key) }}
-        {{- fail (printf "%s cannot change after the installation; set it to %s again" (base $key) (get $founded $key)) }}
-      {{- end }}
-    {{- end }}
+    {{- include "ottla.checkFounding" (list $ (first .spec.volumeClaimTemplates)) }}
     {{- if and .status.replicas (not $.Values.stopped) }}
       {{- include "ottla.checkNodesStillMeet" (list $ .metadata.annotations) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* Takes the context, and a claim. One that the user has made has no annotations to compare. */}}
+{{- define "ottla.checkFounding" -}}
+  {{- range $key, $value := include "ottla.founding" (first .) | fromYaml }}
+    {{- $founded := dig "metadata" "annotations" $key $value (last $) }}
+    {{- if ne $value $founded }}
+      {{- fail (printf "%s cannot change while the cluster's volumes exist; set it to %s again" (base $key) $founded) }}
     {{- end }}
   {{- end }}
 {{- end }}

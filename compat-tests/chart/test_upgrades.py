@@ -41,6 +41,11 @@ class Upgrades(unittest.TestCase):
         self.assert_refused("controllers cannot change.*set it to 3", controllers=1)
         self.assert_refused("clusterId cannot change", clusterId="5L6g3nShT-eMCtK--X86sw")
 
+    def test_the_controllers_hold_for_volumes_that_were_left_behind(self):
+        self.install()
+        self.release.call("DELETE", "statefulsets/ottla")
+        self.assert_refused("controllers cannot change", controllers=1)
+
     def test_rendered_objects_change_neither_controllers_nor_authority(self):
         self.install(tls={"enabled": True})
         objects = render("--namespace", self.release.namespace, controllers=1, tls={"enabled": True})
