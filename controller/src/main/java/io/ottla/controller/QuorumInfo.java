@@ -1,6 +1,7 @@
 package io.ottla.controller;
 
 import io.ottla.controller.image.ListenerEndpoint;
+import io.ottla.controller.raft.Role;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.OptionalInt;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  * @param observers the replicas of the log that have no vote
  * @param leaving former voters whose removal is not committed yet. The leader may be one of them
  * @param isCatchingUp true while this controller refills a folder that was empty or damaged
+ * @param own the node that has made this snapshot
  */
 public record QuorumInfo(
         OptionalInt leaderId,
@@ -23,7 +25,8 @@ public record QuorumInfo(
         List<Replica> voters,
         List<Replica> observers,
         List<Replica> leaving,
-        boolean isCatchingUp) {
+        boolean isCatchingUp,
+        Own own) {
 
     public QuorumInfo {
         voters = List.copyOf(voters);
@@ -38,12 +41,17 @@ public record QuorumInfo(
             OptionalLong highWatermark,
             List<Replica> voters,
             List<Replica> observers) {
-        this(leaderId, leaderEpoch, highWatermark, voters, observers, List.of(), false);
+        this(leaderId, leaderEpoch, highWatermark, voters, observers, List.of(), false, Own.UNKNOWN);
     }
 
     /** Tells if this snapshot is the leader's. Only the leader knows where the replicas' logs end. */
     public boolean isFromLeader() {
         return Stream.concat(voters.stream(), observers.stream()).anyMatch(replica -> replica.logEndOffset() >= 0);
+    }
+
+    /** A node's role, and the end of its own log. */
+    public record Own(Role.Kind role, boolean isVoter, long logEndOffset) {
+        public static final Own UNKNOWN = new Own(Role.Kind.UNATTACHED, false, -1);
     }
 
     /**

@@ -43,12 +43,13 @@ public final class Dispatcher implements RequestHandler {
     private final Map<ApiKey, WireReader.ElementCost> elementCosts = new EnumMap<>(ApiKey.class);
     private final Map<ApiKey, RequestMetrics> metrics = new EnumMap<>(ApiKey.class);
 
-    public Dispatcher(HandlerTable handlers, Authorizer authorizer, RequestQuota quota, Metrics metrics) {
+    public Dispatcher(
+            HandlerTable handlers, Authorizer authorizer, RequestQuota quota, Metrics metrics, RequestProbe probe) {
         this.handlers = handlers;
         this.authorizer = authorizer;
         this.quota = quota;
         for (ApiKey key : handlers.keys()) {
-            this.metrics.put(key, new RequestMetrics(metrics, key));
+            this.metrics.put(key, new RequestMetrics(metrics, probe, key));
             elementCosts.put(key, ElementCost.of(key));
         }
     }

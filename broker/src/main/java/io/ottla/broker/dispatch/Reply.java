@@ -118,7 +118,7 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
 
     private void answer(Answer answer) {
         if (exchange.answer(answer)) {
-            metrics.answered(System.nanoTime() - exchange.receivedAtNs());
+            metrics.answered(context.apiVersion(), request, System.nanoTime() - exchange.receivedAtNs());
         }
     }
 }

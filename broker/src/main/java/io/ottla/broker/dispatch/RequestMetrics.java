@@ -7,6 +7,7 @@ import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.ApiMessage;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,14 +16,17 @@ import java.util.concurrent.TimeUnit;
  */
 final class RequestMetrics {
     private final Metrics metrics;
-    private final String api;
+    private final RequestProbe probe;
+    private final ApiKey key;
     private final Counter requests;
     private final Counter requestBytes;
     private final Histogram timeUs;
 
-    RequestMetrics(Metrics metrics, ApiKey key) {
+    RequestMetrics(Metrics metrics, RequestProbe probe, ApiKey key) {
         this.metrics = metrics;
-        this.api = key.apiName();
+        this.probe = probe;
+        this.key = key;
+        String api = key.apiName();
         this.requests = metrics.counter(MetricName.of("requests_total", "api", api));
         this.requestBytes = metrics.counter(MetricName.of("request_bytes_total", "api", api));
         this.timeUs = metrics.histogram(MetricName.of("request_time_us", "api", api));
@@ -33,13 +37,16 @@ final class RequestMetrics {
         requestBytes.add(bytes);
     }
 
-    void answered(long durationNs) {
-        timeUs.record(TimeUnit.NANOSECONDS.toMicros(durationNs));
+    void answered(short version, ApiMessage request, long durationNs) {
+        long durationUs = TimeUnit.NANOSECONDS.toMicros(durationNs);
+        timeUs.record(durationUs);
+        probe.answered(key, version, request, durationUs);
     }
 
     void error(short code, String clientId) {
+        probe.error(key, code);
         if (code != ErrorCode.NONE.code()) {
-            RequestErrors.count(metrics, api, ErrorCode.forCode(code).name(), clientId);
+            RequestErrors.count(metrics, key.apiName(), ErrorCode.forCode(code).name(), clientId);
         }
     }
 }

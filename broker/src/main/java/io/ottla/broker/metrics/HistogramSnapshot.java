@@ -14,6 +14,13 @@ public final class HistogramSnapshot {
         this.sum = sum;
     }
 
+    /** The values that were recorded after an earlier snapshot of the same histogram. */
+    HistogramSnapshot since(HistogramSnapshot earlier) {
+        long[] added = new long[counts.length];
+        Arrays.setAll(added, bucket -> counts[bucket] - earlier.counts[bucket]);
+        return new HistogramSnapshot(added, sum - earlier.sum);
+    }
+
     /** The number of recorded values. */
     public long count() {
         return count;

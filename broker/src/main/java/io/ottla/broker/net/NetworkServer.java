@@ -65,6 +65,7 @@ public final class NetworkServer implements AutoCloseable {
     private final List<Channel> serverChannels = new ArrayList<>();
     private final List<BoundListener> listeners = new ArrayList<>();
     private final AtomicLong nextConnectionId = new AtomicLong();
+    private volatile NetworkProbe probe = NetworkProbe.NONE;
     private boolean hasLogins;
 
     /**
@@ -173,6 +174,12 @@ public final class NetworkServer implements AutoCloseable {
     /** Limits how often each address may connect. */
     public void enforce(AddressQuota quota) {
         places.enforce(quota);
+    }
+
+    /** Reports the loops and their connections. Called before {@link #accept}. */
+    public void reportTo(NetworkProbe given) {
+        probe = given;
+        group.forEach(loop -> loop.execute(() -> given.loopRunsOn(Thread.currentThread())));
     }
 
     /** Begins to accept connections. */
@@ -346,7 +353,11 @@ public final class NetworkServer implements AutoCloseable {
                     listener.logins().isPresent() ? listener.logins().get().get() : null;
             Connection connection = new Connection(info, channel, context, loop, login);
             loop.add(connection);
-            channel.closeFuture().addListener(closed -> info.attachments().closed());
+            probe.connected(listener.name());
+            channel.closeFuture().addListener(closed -> {
+                probe.disconnected(listener.name());
+                info.attachments().closed();
+            });
             context.metrics().connectionsAccepted().increment();
             if (listener.tls().isPresent()) {
                 TlsSetup.encrypt(channel.pipeline(), listener.tls().get(), connection);

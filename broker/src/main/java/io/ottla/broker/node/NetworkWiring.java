@@ -99,6 +99,10 @@ final class NetworkWiring implements BrokerPart {
         return controller;
     }
 
+    Server server() {
+        return server;
+    }
+
     Shards shards() {
         return shards;
     }

@@ -69,6 +69,9 @@ public final class NodeStart {
 
     private Optional<MetricsEndpoint> metricsPage = Optional.empty();
 
+    /** Empty if the node has no MBeans. */
+    private Optional<JmxWiring> jmx = Optional.empty();
+
     /** Empty until the data folders are open, and if the node is no broker. */
     private Optional<BrokerRole> broker = Optional.empty();
 
@@ -103,6 +106,9 @@ public final class NodeStart {
     /** Returns when the node serves clients. A failed start stops all that it has started. */
     RunningBroker start() {
         try {
+            if (Boolean.getBoolean(JmxWiring.PROPERTY)) {
+                jmx = JmxWiring.open(node);
+            }
             return run();
         } catch (DataFolderException | StorageFailure | IOException | TimeoutException e) {
             node.parts().stopAll();
@@ -298,6 +304,9 @@ public final class NodeStart {
     }
 
     private Controller openController(LogDirs dirs, Disk disk, Optional<QuorumEndpoint> quorum) throws IOException {
+        if (jmx.isPresent()) {
+            jmx.get().watch(quorum, broker, dirs);
+        }
         Threads.Worker snapshots = node.threads().startWorker("metadata-snapshots");
         node.parts().add("The writer of metadata snapshots", snapshots.end()::run);
         ControllerSettings controller = ControllerSetup.settings(
@@ -347,6 +356,9 @@ public final class NodeStart {
             opened.addListener(new ClusterHealth(opened, node.id(), node.metrics()));
         }
         node.parts().add("The controller", opened::close);
+        if (jmx.isPresent()) {
+            jmx.get().follow(opened);
+        }
         return opened;
     }
 }

@@ -137,6 +137,10 @@ final class QuorumEndpoint implements AutoCloseable {
         return server.listeners();
     }
 
+    Server server() {
+        return server;
+    }
+
     /**
      * Returns the connections to other controllers, for the controller that is about to open.
      *

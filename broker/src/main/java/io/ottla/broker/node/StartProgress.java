@@ -32,6 +32,11 @@ final class StartProgress {
         return step;
     }
 
+    /** Any thread may ask. */
+    boolean hasSucceeded() {
+        return started.isDone() && !started.isCompletedExceptionally();
+    }
+
     /** Ends the start, from any thread. Returns false if it has already succeeded or failed. */
     boolean fail(BrokerStartException cause) {
         return started.completeExceptionally(cause);

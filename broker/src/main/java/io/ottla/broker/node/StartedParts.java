@@ -19,6 +19,7 @@ final class StartedParts {
 
     private final Deque<Part> parts = new ArrayDeque<>();
     private final Threads threads;
+    private volatile boolean areStopping;
 
     /** Stops a part. May block. */
     @FunctionalInterface
@@ -42,8 +43,14 @@ final class StartedParts {
         add(name, () -> threads.await(stop.get(), STOP_PATIENCE_MS));
     }
 
+    /** Any thread may ask. */
+    boolean areStopping() {
+        return areStopping;
+    }
+
     /** Stops all parts, the last one first, and waits for them, even if the caller is interrupted. */
     void stopAll() {
+        areStopping = true;
         threads.runUndisturbed("stop", this::stopEach);
     }
 

@@ -45,6 +45,8 @@ final class ShardThread {
     private volatile long sleepsUntilMs;
     private volatile boolean stopping;
     private volatile boolean broken;
+    /** Null unless the idle time is measured. */
+    private volatile IdleClock idle;
 
     /**
      * Creates the thread without starting it. An exception that leaves a turn stops the shard and is passed to
@@ -68,6 +70,11 @@ final class ShardThread {
 
     void start() {
         thread.start();
+    }
+
+    IdleClock measureIdleTime() {
+        idle = new IdleClock();
+        return idle;
     }
 
     /** Makes the thread end when it has handled all messages sent so far. */
@@ -131,6 +138,7 @@ final class ShardThread {
     }
 
     private int takeTurn() {
+        setIdle(false);
         try {
             long nowMs = clockMs.getAsLong();
             long steadyMs = steadyMs();
@@ -142,6 +150,14 @@ final class ShardThread {
             wakeIfAsleep();
             onFatal.uncaughtException(Thread.currentThread(), escaped);
             return 0;
+        } finally {
+            setIdle(true);
+        }
+    }
+
+    private void setIdle(boolean isIdle) {
+        if (idle != null) {
+            idle.setRunning(isIdle);
         }
     }
 

@@ -75,6 +75,15 @@ public final class Shards implements AutoCloseable {
         }
     }
 
+    /** Begins to measure the time between turns. Returns its mean over the shards, in nanoseconds. Called once at most. */
+    public LongSupplier measureIdleTime() {
+        List<IdleClock> clocks =
+                threads.stream().map(ShardThread::measureIdleTime).toList();
+        return () -> clocks.stream()
+                .mapToLong(clock -> clock.idleNs() / clocks.size())
+                .sum();
+    }
+
     /** Lets each shard handle the messages sent so far, and ends the threads. */
     @Override
     public void close() {

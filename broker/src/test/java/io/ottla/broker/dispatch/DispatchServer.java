@@ -32,7 +32,8 @@ public final class DispatchServer implements AutoCloseable {
                 new ServerSettings.Connections(
                         NO_LIMIT, NO_LIMIT, Map.of(), NO_LIMIT, -1, ServerSettings.ListenerLimits.NONE),
                 new ServerSettings.Requests(1 << 20, -1));
-        Dispatcher dispatcher = new Dispatcher(new HandlerTable(handlers), Authorizer.NONE, quota, metrics);
+        Dispatcher dispatcher =
+                new Dispatcher(new HandlerTable(handlers), Authorizer.NONE, quota, metrics, RequestProbe.NONE);
         this.server = NetworkServer.bind(listeners, settings, dispatcher, () -> false, metrics);
         server.accept();
     }

@@ -416,6 +416,7 @@ final class Quorum {
                 state.voters(),
                 areVotersCommitted() ? VoterSet.EMPTY : history.removed(),
                 core.self(),
+                core.role().kind(),
                 log.nextOffset(),
                 core.followers(),
                 clock.settableMs(0),

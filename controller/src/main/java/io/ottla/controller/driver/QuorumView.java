@@ -4,6 +4,7 @@ import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.controller.raft.Follower;
 import io.ottla.controller.raft.ReplicaKey;
+import io.ottla.controller.raft.Role;
 import io.ottla.controller.raft.Voter;
 import io.ottla.controller.raft.VoterSet;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ record QuorumView(
         VoterSet voters,
         VoterSet leaving,
         ReplicaKey self,
+        Role.Kind role,
         long logEndOffset,
         List<Follower> followers,
         long clockStartMs,
@@ -52,7 +54,8 @@ record QuorumView(
                 replicas(voters, nowMs),
                 observers,
                 replicas(leaving, nowMs),
-                isCatchingUp);
+                isCatchingUp,
+                new QuorumInfo.Own(role, voters.isVoter(self), logEndOffset));
     }
 
     private List<QuorumInfo.Replica> replicas(VoterSet nodes, long nowMs) {

@@ -47,7 +47,14 @@ class LeaderAddressTest {
                 Reference.key(self),
                 Reference.LISTENER,
                 new QuorumInfo(
-                        OptionalInt.of(leader), 8, OptionalLong.of(100), replicas(2, 3), List.of(), leaving, false));
+                        OptionalInt.of(leader),
+                        8,
+                        OptionalLong.of(100),
+                        replicas(2, 3),
+                        List.of(),
+                        leaving,
+                        false,
+                        QuorumInfo.Own.UNKNOWN));
     }
 
     private static RaftMessage.Fetch fetch(int replica, int epoch) {

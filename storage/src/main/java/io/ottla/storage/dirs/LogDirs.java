@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -74,7 +75,7 @@ public final class LogDirs implements AutoCloseable {
         this.ids = request.ids();
         this.removal = new FolderRemoval(disk, online);
         this.futures = new FutureReplicas(this, disk, placement, removal);
-        this.online = new ArrayList<>(online);
+        this.online = new CopyOnWriteArrayList<>(online);
         this.locks = List.copyOf(locks);
     }
 
@@ -113,7 +114,7 @@ public final class LogDirs implements AutoCloseable {
         return List.copyOf(online);
     }
 
-    /** The folders that have failed. */
+    /** The folders that have failed. Any thread may call this. */
     public List<Path> offline() {
         List<Path> paths = new ArrayList<>(configured);
         online.forEach(dir -> paths.remove(dir.path()));

@@ -7,6 +7,7 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.TrafficProbe;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Shard;
@@ -334,17 +335,21 @@ final class Fetch {
         FetchAnswer<FetchedRecords> answer = context.answer(all, home.turn().steadyMs());
         if (answer.error() != ErrorCode.NONE) {
             fetched.forEach(FetchedRecords::release);
-        } else if (partitions.traffic() != null && !terms.fromFollower()) {
-            count(fetched, partitions.traffic());
+        } else {
+            count(fetched);
         }
         reply.fetched(answer, 0);
     }
 
-    private void count(List<FetchedRecords> fetched, TopicTraffic traffic) {
+    private void count(List<FetchedRecords> fetched) {
+        TopicTraffic traffic = terms.fromFollower() ? null : partitions.traffic();
+        TrafficProbe probe = partitions.probe();
         for (int place = 0; place < fetched.size(); place++) {
             int bytes = fetched.get(place).recordsSizeInBytes();
-            if (bytes > 0) {
-                traffic.read(names.get(place).topic(), bytes);
+            String topic = names.get(place).topic();
+            probe.fetched(topic, fetched.get(place).error(), bytes, terms.fromFollower());
+            if (traffic != null && bytes > 0) {
+                traffic.read(topic, bytes);
             }
         }
     }

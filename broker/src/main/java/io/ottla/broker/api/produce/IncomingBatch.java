@@ -10,8 +10,14 @@ import io.ottla.wire.io.Uuid;
  *
  * @param place the partition's index in the request, counted over all topics
  * @param topicId the topic's id when the request came. The append is refused if a new topic has taken the name since
+ * @param sentBytes the size of the batch in the request
  * @param admission the result of the checks
  * @param transaction the transaction that the batch belongs to; null when there is none
  */
 record IncomingBatch(
-        int place, TopicPartition partition, Uuid topicId, Admission admission, TransactionalBatch transaction) {}
+        int place,
+        TopicPartition partition,
+        Uuid topicId,
+        int sentBytes,
+        Admission admission,
+        TransactionalBatch transaction) {}

@@ -189,7 +189,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     private void appendNow(
             PartitionTable table, IncomingBatch batch, short acks, ShardTurn turn, AppendReply.Receiver to) {
         if (batch.admission() instanceof Admission.Refused refused) {
-            table.refuse(batch.partition(), refused, to);
+            table.refuse(batch.partition(), refused, batch.sentBytes(), to);
             return;
         }
         ByteBuffer bytes = ((Admission.Admitted) batch.admission()).batch().bytes();

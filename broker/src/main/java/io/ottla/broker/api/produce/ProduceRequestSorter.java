@@ -99,8 +99,13 @@ final class ProduceRequestSorter {
                 if (admission.isEmpty()) {
                     return Optional.empty();
                 }
-                toAppend.add(
-                        new IncomingBatch(replies.size(), target, known.id(), admission.get(), transaction(incoming)));
+                toAppend.add(new IncomingBatch(
+                        replies.size(),
+                        target,
+                        known.id(),
+                        bytes(partition).remaining(),
+                        admission.get(),
+                        transaction(incoming)));
                 replies.add(null);
             }
         }

@@ -1,5 +1,6 @@
 package io.ottla.broker.api.share;
 
+import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.ProgressWaits;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.data.share.Delivery;
@@ -10,7 +11,6 @@ import io.ottla.broker.data.share.flight.Demand;
 import io.ottla.broker.data.share.session.ShareSession;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
-import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.TopicsImage;
@@ -163,18 +163,25 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
 
     @Override
     public void fetched(List<Delivery> deliveries) {
-        TopicTraffic traffic = call.shares().partitions().traffic();
         long bytes = 0;
         for (Delivery delivery : deliveries) {
             if (delivery.isNews() || added.contains(delivery.target().id())) {
                 answer.delivered(delivery);
             }
-            if (traffic != null && delivery.sizeInBytes() > 0) {
-                traffic.read(delivery.target().name().topic(), delivery.sizeInBytes());
+            if (delivery.sizeInBytes() > 0) {
+                count(delivery.target().name().topic(), delivery.sizeInBytes());
             }
             bytes += delivery.sizeInBytes();
         }
         charge(bytes, this::send);
+    }
+
+    private void count(String topic, int bytes) {
+        Partitions partitions = call.shares().partitions();
+        partitions.probe().delivered(topic, bytes);
+        if (partitions.traffic() != null) {
+            partitions.traffic().read(topic, bytes);
+        }
     }
 
     private void charge(long bytes, IntConsumer throttleTimeMs) {

@@ -322,6 +322,9 @@ final class LeaderFetcher {
         one.staged(batches, data.highWatermark(), data.logStartOffset());
         one.copied(copiedBytes);
         if (isCurrent(one)) {
+            partition
+                    .probe()
+                    .copied(partition.name(), copiedBytes, Math.max(0, data.highWatermark() - batches.endOffset()));
             table.touch(partition, turn);
             answered.add(one);
         } else {

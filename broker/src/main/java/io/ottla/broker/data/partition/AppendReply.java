@@ -1,6 +1,8 @@
 package io.ottla.broker.data.partition;
 
+import io.ottla.storage.log.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.Admission;
 import io.ottla.wire.batch.RecordFault;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,6 +32,15 @@ public sealed interface AppendReply {
             implements AppendReply {
         public Refused(ErrorCode error, long logStartOffset) {
             this(error, logStartOffset, null, List.of());
+        }
+
+        static Refused by(PartitionLog log, ErrorCode error) {
+            return new Refused(error, tellsLogStart(error) ? log.logStartOffset() : NONE);
+        }
+
+        /** Adds the faulty records. The reply has a reason in words only if there are some. */
+        Refused withFaultsOf(Admission.Refused batch) {
+            return batch.faults().isEmpty() ? this : new Refused(error, logStartOffset, batch.reason(), batch.faults());
         }
     }
 

@@ -14,7 +14,6 @@ import io.ottla.storage.log.StageResult;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.Verification;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.batch.Admission;
 import io.ottla.wire.io.Uuid;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -61,6 +60,7 @@ public final class Partition {
     private long truncations;
 
     private Consumer<Partition> onNoRoom = partition -> {};
+    private TrafficProbe probe = TrafficProbe.NONE;
     private boolean inBurst;
     private int queuedCheckpoints;
 
@@ -327,15 +327,15 @@ public final class Partition {
 
     private void append(ByteBuffer batch, AppendRequest request, short acks, Consumer<AppendReply> to) {
         if (!leadership.leads()) {
-            to.accept(AppendReply.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+            to.accept(refuse(ErrorCode.NOT_LEADER_OR_FOLLOWER, batch.remaining()));
             return;
         }
         if (acks == ACKS_ALL && !isInSyncEnough()) {
-            to.accept(refuse(ErrorCode.NOT_ENOUGH_REPLICAS));
+            to.accept(refuse(ErrorCode.NOT_ENOUGH_REPLICAS, batch.remaining()));
             return;
         }
         if (request.origin() == AppendOrigin.CLIENT && !admits(batch.remaining(), false, request.nowMs())) {
-            to.accept(refuse(ErrorCode.KAFKA_STORAGE_ERROR));
+            to.accept(refuse(ErrorCode.KAFKA_STORAGE_ERROR, batch.remaining()));
             return;
         }
         PendingAcks waiting = acks == ACKS_ALL ? waitingForReplicas : waitingForLeader;
@@ -344,42 +344,40 @@ public final class Partition {
             staged = log.stage(batch, request);
         } catch (Shortage shortage) {
             failUnwritten(shortage);
-            to.accept(refuse(ErrorCode.KAFKA_STORAGE_ERROR));
+            to.accept(refuse(ErrorCode.KAFKA_STORAGE_ERROR, batch.remaining()));
             return;
         }
         if (staged instanceof StageResult.Appended appended) {
+            probe.appended(name.topic(), batch);
             waiting.add(
                     appended.lastOffset() + 1,
                     new AppendReply.Acknowledged(
                             appended.firstOffset(), appended.logAppendTimeMs(), appended.logStartOffset()),
                     to);
         } else if (staged instanceof StageResult.Duplicate earlier) {
+            probe.appended(name.topic(), batch);
             waiting.add(
                     earlier.lastOffset() + 1,
                     new AppendReply.Acknowledged(
                             earlier.firstOffset(), earlier.timestampMs(), earlier.logStartOffset()),
                     to);
         } else {
-            to.accept(refuse(((StageResult.Rejected) staged).error()));
+            to.accept(refuse(((StageResult.Rejected) staged).error(), batch.remaining()));
         }
     }
 
-    /** The reply to a batch that failed admission. It has a reason in words only if it lists faulty records. */
-    AppendReply refuse(Admission.Refused refused) {
-        if (!leadership.leads()) {
-            // The client has to find the leader first; only the leader's verdict on the batch counts.
-            return AppendReply.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER);
-        }
-        String reason = refused.faults().isEmpty() ? null : refused.reason();
-        return new AppendReply.Refused(refused.error(), startToTell(refused.error()), reason, refused.faults());
+    /** The reply that refuses a batch of {@code bytes}. */
+    AppendReply.Refused refuse(ErrorCode error, int bytes) {
+        probe.refused(name.topic(), error, bytes);
+        return AppendReply.Refused.by(log, error);
     }
 
-    private AppendReply refuse(ErrorCode error) {
-        return new AppendReply.Refused(error, startToTell(error));
+    public TrafficProbe probe() {
+        return probe;
     }
 
-    private long startToTell(ErrorCode error) {
-        return AppendReply.tellsLogStart(error) ? log.logStartOffset() : AppendReply.NONE;
+    public void reportTo(TrafficProbe given) {
+        probe = given;
     }
 
     /** Writes the staged batches. Their acknowledgements may have to wait for a flush. */
@@ -424,7 +422,8 @@ public final class Partition {
             if (isInSyncEnough()) {
                 waitingForReplicas.reached(log.highWatermark());
             } else {
-                waitingForReplicas.reached(log.highWatermark(), refuse(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
+                waitingForReplicas.reached(
+                        log.highWatermark(), AppendReply.Refused.by(log, ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
             }
         }
     }

@@ -302,12 +302,19 @@ public final class PartitionTable {
      * Refuses an invalid batch of a client. If the partition is missing or cannot be used, the client gets that error
      * instead.
      */
-    public void refuse(TopicPartition name, Admission.Refused refused, Consumer<AppendReply> to) {
+    public void refuse(TopicPartition name, Admission.Refused refused, int bytes, Consumer<AppendReply> to) {
         find(
                 name,
                 PartitionReceiver.of(
-                        partition -> to.accept(partition.refuse(refused)),
+                        partition -> to.accept(refusal(partition, refused, bytes)),
                         error -> to.accept(AppendReply.refused(error))));
+    }
+
+    /** Only the leader's verdict on a batch counts. Other replicas tell the client to find the leader first. */
+    private static AppendReply refusal(Partition partition, Admission.Refused refused, int bytes) {
+        return partition.leadership().leads()
+                ? partition.refuse(refused.error(), bytes).withFaultsOf(refused)
+                : partition.refuse(ErrorCode.NOT_LEADER_OR_FOLLOWER, bytes);
     }
 
     /**

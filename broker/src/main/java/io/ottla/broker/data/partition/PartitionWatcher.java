@@ -7,6 +7,9 @@ import io.ottla.storage.TopicPartition;
 public interface PartitionWatcher {
     boolean watches(String topic);
 
+    /** The partition has come online, and no request has reached it yet. Called only for logs that open after the watch began. */
+    default void opened(Partition partition) {}
+
     /**
      * This broker has opened the partition's log, or the controller has changed the partition. {@link
      * Partition#leadership} says which broker leads it now. This may be another broker.

@@ -21,6 +21,8 @@ public final class Partitions {
     /** Counts what clients write and read. Null unless the metrics are served. */
     private volatile TopicTraffic traffic;
 
+    private volatile TrafficProbe probe = TrafficProbe.NONE;
+
     /**
      * @param disk runs all work on the disk except reads
      * @param readers runs the reads
@@ -69,6 +71,15 @@ public final class Partitions {
     /** Counts what clients write and read; null unless the metrics are served. */
     public TopicTraffic traffic() {
         return traffic;
+    }
+
+    /** Reports the answers to readers from now on. Each {@link Partition} reports its own appends. */
+    public void reportTo(TrafficProbe given) {
+        probe = given;
+    }
+
+    public TrafficProbe probe() {
+        return probe;
     }
 
     /** The calling thread's own {@link SendBurst}. */

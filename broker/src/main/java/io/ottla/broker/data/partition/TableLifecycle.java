@@ -42,6 +42,7 @@ final class TableLifecycle implements PartitionLifecycle {
             return;
         }
         Hosted before = hosted.put(partition.name(), new Hosted.Online(partition));
+        table.watchers().opened(partition);
         table.noteDelay(partition, turn);
         if (before instanceof Hosted.Opening opening) {
             opening.waiting().forEach(receiver -> table.find(partition.name(), receiver));

@@ -19,6 +19,14 @@ final class Watchers {
         }
     }
 
+    void opened(Partition partition) {
+        for (PartitionWatcher watcher : watchers) {
+            if (watcher.watches(partition.name().topic())) {
+                watcher.opened(partition);
+            }
+        }
+    }
+
     /** Tells the watchers that a partition came online, or that the controller has changed it. */
     void led(Partition partition, ShardTurn turn) {
         for (PartitionWatcher watcher : watchers) {

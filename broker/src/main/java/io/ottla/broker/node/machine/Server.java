@@ -2,9 +2,11 @@ package io.ottla.broker.node.machine;
 
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.RequestProbe;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.net.AddressQuota;
 import io.ottla.broker.net.BoundListener;
+import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.peer.PeerLoop;
 import java.time.Duration;
@@ -18,6 +20,9 @@ public interface Server extends AutoCloseable {
 
     /** One of the I/O loops, for connections to other nodes. It ends with this server. */
     PeerLoop loop();
+
+    /** Reports connections and requests to these probes. Called before {@link #serve}. */
+    void reportTo(NetworkProbe network, RequestProbe requests);
 
     /** Sets the handlers of all requests. Called before {@link #accept}. */
     void serve(HandlerTable handlers, Authorizer authorizer, RequestQuota quota);

@@ -3,6 +3,7 @@ package io.ottla.broker.node.machine;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.dispatch.Dispatcher;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.RequestProbe;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.AddressQuota;
@@ -10,6 +11,7 @@ import io.ottla.broker.net.Answer;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.Exchange;
 import io.ottla.broker.net.ListenAddress;
+import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.NetworkServer;
 import io.ottla.broker.net.RequestHandler;
 import io.ottla.broker.net.ResponseBody;
@@ -38,6 +40,7 @@ final class SocketServer implements Server, RequestHandler {
     private final Optional<Shards> shards;
     private final Metrics metrics;
     private final NetworkServer server;
+    private RequestProbe probe = RequestProbe.NONE;
     private volatile Dispatcher dispatcher;
 
     /** The dispatcher, unless requests are refused. */
@@ -74,8 +77,14 @@ final class SocketServer implements Server, RequestHandler {
     }
 
     @Override
+    public void reportTo(NetworkProbe network, RequestProbe requests) {
+        server.reportTo(network);
+        probe = requests;
+    }
+
+    @Override
     public void serve(HandlerTable handlers, Authorizer authorizer, RequestQuota quota) {
-        dispatcher = new Dispatcher(handlers, authorizer, quota, metrics);
+        dispatcher = new Dispatcher(handlers, authorizer, quota, metrics, probe);
         handler = dispatcher;
     }
 

@@ -3,9 +3,11 @@ package io.ottla.broker.testing.run;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.dispatch.HandlerCall;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.RequestProbe;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.net.AddressQuota;
 import io.ottla.broker.net.BoundListener;
+import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.node.machine.Server;
 import io.ottla.broker.peer.PeerAddress;
@@ -26,6 +28,11 @@ import java.util.random.RandomGenerator;
  * @param calls gets the handlers, and returns the step behind the cable
  */
 record CabledServer(Server real, Cable cable, Function<HandlerTable, HandlerCall> calls) implements Server {
+    @Override
+    public void reportTo(NetworkProbe network, RequestProbe requests) {
+        real.reportTo(network, requests);
+    }
+
     @Override
     public void serve(HandlerTable handlers, Authorizer authorizer, RequestQuota quota) {
         real.serve(handlers.calledBy(cable.before(calls.apply(handlers))), authorizer, quota);

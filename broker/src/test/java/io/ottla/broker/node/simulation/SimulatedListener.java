@@ -6,12 +6,14 @@ import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.PermittedCall;
 import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.RequestProbe;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.net.AddressQuota;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.ListenAddress;
+import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.node.machine.Server;
@@ -107,6 +109,9 @@ final class SimulatedListener implements Server {
     public void serve(HandlerTable table, Authorizer authorizer, RequestQuota quota) {
         handlers = table;
     }
+
+    @Override
+    public void reportTo(NetworkProbe network, RequestProbe requests) {}
 
     @Override
     public void refuseRequests(Optional<String> reason) {

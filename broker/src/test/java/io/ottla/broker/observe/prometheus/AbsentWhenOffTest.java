@@ -31,6 +31,8 @@ class AbsentWhenOffTest {
                         || line.contains("io.ottla.broker.observe.lag")
                         || line.contains("io.ottla.broker.observe.hot")
                         || line.contains("io.ottla.broker.data.traffic")
+                        || line.contains("io.ottla.broker.observe.jmx")
+                        || line.contains("io.ottla.broker.node.JmxWiring")
                         || line.contains("io.prometheus")
                         || line.contains("httpserver")
                         || line.contains(".balance.")
