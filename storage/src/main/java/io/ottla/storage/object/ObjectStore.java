@@ -1,0 +1,55 @@
+package io.ottla.storage.object;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.ReadableByteChannel;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Holds objects by key. Any thread may call the methods, which block. An object appears whole or not at all, and each
+ * later call sees it.
+ *
+ * <p>A call that fails may still take effect, even later. The exception's message names the cause for an operator, and
+ * holds no secret.
+ */
+public interface ObjectStore extends AutoCloseable {
+    /** The length that reads an object to its end. */
+    long TO_THE_END = Long.MAX_VALUE;
+
+    /** Creates or replaces an object. Returns only when exactly these bytes are durable. */
+    void put(String key, ObjectBody body) throws IOException;
+
+    /**
+     * Opens up to {@code lengthMax} bytes of an object, at least one. The caller closes the channel.
+     *
+     * @throws MissingObjectException when there is no such object
+     */
+    ReadableByteChannel get(String key, long position, long lengthMax) throws IOException;
+
+    /** The objects whose keys begin with {@code prefix}, in any order. Changes during the call may be missed. */
+    List<StoredObject> list(String prefix) throws IOException;
+
+    /** The distinct texts that keys have between {@code prefix} and the next slash, in any order. */
+    List<String> folders(String prefix) throws IOException;
+
+    /** Deletes an object. A missing one is no error. */
+    void delete(String key) throws IOException;
+
+    /** Frees the space of puts below {@code prefix} that were left unfinished before this time of day. */
+    void dropUnfinished(String prefix, long beforeMs) throws IOException;
+
+    /** Closes the connections, without waiting for calls that run. */
+    @Override
+    void close();
+
+    /** The content of a small object; empty if there is no such object. */
+    default Optional<byte[]> find(String key) throws IOException {
+        try (InputStream content = Channels.newInputStream(get(key, 0, TO_THE_END))) {
+            return Optional.of(content.readAllBytes());
+        } catch (MissingObjectException missing) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.ottla.storage.remote;
+
+import io.ottla.storage.epoch.EpochEntry;
+import io.ottla.storage.json.Json;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.io.Uuid;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** The JSON of an object {@code .rsm-manifest}. Aiven's plug-in refuses fields that it does not know. */
+public final class Manifest {
+    /** The plug-in downloads a segment in chunks of the size that its manifest names. */
+    private static final int CHUNK_BYTES = 4 << 20;
+
+    private Manifest() {}
+
+    /** The manifest, in one line. */
+    public static String format(RemoteSegment segment) {
+        JsonObject indexes = new JsonObject();
+        for (IndexKind kind : IndexKind.values()) {
+            RemoteSegment.Place place = segment.indexes().get(kind);
+            if (kind == IndexKind.TRANSACTION && place.sizeBytes() == 0) {
+                indexes.putNull(nameOf(kind));
+            } else {
+                indexes.put(
+                        nameOf(kind),
+                        new JsonObject().put("position", place.position()).put("size", place.sizeBytes()));
+            }
+        }
+        JsonObject chunks = new JsonObject()
+                .put("type", "fixed")
+                .put("originalChunkSize", CHUNK_BYTES)
+                .put("originalFileSize", segment.sizeBytes())
+                .put("transformedChunkSize", CHUNK_BYTES)
+                .put("finalTransformedChunkSize", (segment.sizeBytes() - 1) % CHUNK_BYTES + 1);
+        return new JsonObject()
+                .put("version", "1")
+                .put("chunkIndex", chunks)
+                .put("segmentIndexes", indexes)
+                .put("compression", false)
+                .put("remoteLogSegmentMetadata", metadata(segment))
+                .toString();
+    }
+
+    private static JsonObject metadata(RemoteSegment segment) {
+        RemotePartition partition = segment.partition();
+        JsonObject name = new JsonObject().put("topic", partition.topic()).put("partition", partition.partition());
+        JsonObject owner =
+                new JsonObject().put("topicId", partition.topicId().toString()).put("topicPartition", name);
+        JsonObject id = new JsonObject()
+                .put("topicIdPartition", owner)
+                .put("id", segment.id().toString());
+        JsonObject epochs = new JsonObject();
+        segment.epochs().forEach(entry -> epochs.put(Integer.toString(entry.epoch()), entry.startOffset()));
+        return new JsonObject()
+                .put("remoteLogSegmentId", id)
+                .put("startOffset", segment.baseOffset())
+                .put("endOffset", segment.nextOffset() - 1)
+                .put("maxTimestampMs", segment.maxTimestampMs())
+                .put("brokerId", segment.brokerId())
+                .put("eventTimestampMs", segment.uploadedMs())
+                .put("segmentLeaderEpochs", epochs)
+                .put("txnIdxEmpty", !segment.hasAbortedTransactions());
+    }
+
+    /** @throws IllegalArgumentException with the reason why the segment cannot be used */
+    public static RemoteSegment parse(RemotePartition partition, String text) {
+        try {
+            return read(partition, new Fields(Json.object(text)));
+        } catch (Json.InvalidJsonException | ArithmeticException malformed) {
+            throw new IllegalArgumentException("it is damaged", malformed);
+        }
+    }
+
+    private static RemoteSegment read(RemotePartition partition, Fields manifest) {
+        if (!manifest.get("version", String.class).equals("1")) {
+            throw new IllegalArgumentException("its version is not 1");
+        }
+        if (manifest.get("compression", Boolean.class) || manifest.has("encryption")) {
+            throw new IllegalArgumentException("Aiven's plug-in has compressed or encrypted its segment");
+        }
+        Fields metadata = manifest.object("remoteLogSegmentMetadata");
+        return new RemoteSegment(
+                partition,
+                Uuid.parse(metadata.object("remoteLogSegmentId").get("id", String.class)),
+                metadata.number("startOffset"),
+                metadata.number("endOffset") + 1,
+                manifest.object("chunkIndex").integer("originalFileSize"),
+                metadata.number("maxTimestampMs"),
+                epochs(metadata.object("segmentLeaderEpochs")),
+                places(manifest.object("segmentIndexes")),
+                metadata.integer("brokerId"),
+                metadata.number("eventTimestampMs"));
+    }
+
+    private static List<EpochEntry> epochs(Fields starts) {
+        return starts.values().keySet().stream()
+                .map(Object::toString)
+                .map(epoch -> new EpochEntry(Integer.parseInt(epoch), starts.number(epoch)))
+                .sorted(Comparator.comparingInt(EpochEntry::epoch))
+                .toList();
+    }
+
+    private static Map<IndexKind, RemoteSegment.Place> places(Fields indexes) {
+        Map<IndexKind, RemoteSegment.Place> places = new EnumMap<>(IndexKind.class);
+        for (IndexKind kind : IndexKind.values()) {
+            if (kind == IndexKind.TRANSACTION && !indexes.has(nameOf(kind))) {
+                places.put(kind, RemoteSegment.Place.NONE);
+            } else {
+                Fields place = indexes.object(nameOf(kind));
+                places.put(kind, new RemoteSegment.Place(place.integer("position"), place.integer("size")));
+            }
+        }
+        return places;
+    }
+
+    private static String nameOf(IndexKind kind) {
+        return switch (kind) {
+            case OFFSET -> "offset";
+            case TIMESTAMP -> "timestamp";
+            case PRODUCER_SNAPSHOT -> "producerSnapshot";
+            case LEADER_EPOCH -> "leaderEpoch";
+            case TRANSACTION -> "transaction";
+        };
+    }
+
+    private record Fields(Map<?, ?> values) {
+        boolean has(String name) {
+            return values.get(name) != null;
+        }
+
+        <T> T get(String name, Class<T> type) {
+            if (!type.isInstance(values.get(name))) {
+                throw new IllegalArgumentException("it lacks a valid " + name);
+            }
+            return type.cast(values.get(name));
+        }
+
+        Fields object(String name) {
+            return new Fields(get(name, Map.class));
+        }
+
+        long number(String name) {
+            return get(name, Long.class);
+        }
+
+        int integer(String name) {
+            return Math.toIntExact(number(name));
+        }
+    }
+}

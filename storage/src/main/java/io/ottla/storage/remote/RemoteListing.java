@@ -1,0 +1,49 @@
+package io.ottla.storage.remote;
+
+import io.ottla.storage.object.StoredObject;
+import io.ottla.wire.io.Uuid;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The objects of one partition. Immutable.
+ *
+ * @param summaries sorted, the newest last
+ * @param dropped segments that may vanish at any time, since tiering was turned off. They replace no local segment
+ * @param orphans objects without a manifest, and notes whose dropped segments are gone. Young ones may still be in use
+ * @param faults a line for each manifest that is not in the catalog, with the reason
+ */
+public record RemoteListing(
+        RemoteCatalog catalog,
+        List<Summary> summaries,
+        Set<Uuid> dropped,
+        List<StoredObject> orphans,
+        List<String> faults) {
+
+    /**
+     * The highest start that a leader has noted for this log; 0 if none has. A start does not hold for the records of
+     * later leaders, which reuse offsets after an unclean election.
+     */
+    public long logStartOffset(Lineage log) {
+        return summaries.stream()
+                .mapToLong(summary -> Math.min(summary.logStartOffset(), log.endOf(summary.leaderEpoch())))
+                .max()
+                .orElse(0);
+    }
+
+    /** The latest leader epoch that the bucket knows, or -1. A leader of a lower one changes nothing in the bucket. */
+    public int highestEpoch() {
+        return Math.max(
+                summaries.isEmpty() ? -1 : summaries.getLast().leaderEpoch(),
+                catalog.newest().map(RemoteSegment::lastEpoch).orElse(-1));
+    }
+
+    /** True if no leader has left a segment or a summary. */
+    public boolean isEmpty() {
+        return summaries.isEmpty() && catalog.segments().isEmpty();
+    }
+
+    public RemoteListing with(RemoteSegment added) {
+        return new RemoteListing(catalog.with(added), summaries, dropped, orphans, faults);
+    }
+}
