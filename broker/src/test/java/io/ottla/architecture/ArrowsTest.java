@@ -33,6 +33,7 @@ class ArrowsTest {
             "config",
             "api",
             "observe",
+            "tier",
             "coordinator",
             "control",
             "data",

@@ -37,9 +37,8 @@ final class Refusals {
         AccessKeys.wrong(given).ifPresent(wrong -> {
             throw SettingsException.wrong(wrong.key(), wrong.value(), wrong.allowed());
         });
-        if (values.booleanValue("remote.log.storage.system.enable")) {
-            throw SettingsException.wrong(
-                    "remote.log.storage.system.enable", "true", "false, since there is no tiered storage");
+        if (values.booleanValue(TierKeys.ENABLE)) {
+            new TierReader(given, values).checkFeatures();
         }
         if (keys.has(PROVIDERS)) {
             if (!listeners.arePlain()) {

@@ -6,6 +6,7 @@ import io.ottla.broker.coordinator.transaction.TransactionCoordinatorSettings;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.transaction.GuardSettings;
 import io.ottla.controller.configdef.BrokerConfigs;
 import java.nio.file.Path;
@@ -97,6 +98,13 @@ public record Settings(
     /** The interval at which a broker of a cluster reads all its records to find damage; 0 for never. */
     public long scrubIntervalMs() {
         return OttlaKeys.scrubIntervalMs(configs.given());
+    }
+
+    /** The settings of tiered storage; empty if it is off, or the node is only a controller. */
+    public Optional<TierSettings> tier() {
+        return node.isBroker() && (Boolean) configs.get(TierKeys.ENABLE)
+                ? Optional.of(new TierReader(configs.given(), configs.values()).read())
+                : Optional.empty();
     }
 
     /** Settings for a broker inside this JVM: a free port of the loopback address, and a temporary folder. */

@@ -55,6 +55,7 @@ final class SettingsReader {
         List<NodeSettings.NewUser> newUsers =
                 given.ofBitnami().isEmpty() ? List.of() : BitnamiVariables.apply(given.ofBitnami(), keys);
         MissingFeatures.drop(keys);
+        TierKeys.imply(keys);
         if (!keys.nameControllers()) {
             keys.warnings().addAll(ReplicationFactors.limitToOne(keys.values()));
         }
@@ -164,6 +165,9 @@ final class SettingsReader {
         }
         PortWatchSettings.check(given);
         BalanceSettings.of(given);
+        if (node.isBroker() && values.booleanValue(TierKeys.ENABLE)) {
+            new TierReader(given, values).read();
+        }
         if (given.containsKey(TestListener.KEY)) {
             TestListener.check(given, node, network);
         }

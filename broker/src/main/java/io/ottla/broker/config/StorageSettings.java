@@ -75,7 +75,7 @@ public record StorageSettings(
         return values.optionalText(key).map(dir -> absolute(key, dir)).orElseGet(logDirs::getFirst);
     }
 
-    private static Path absolute(String key, String folder) {
+    static Path absolute(String key, String folder) {
         if (folder.contains("${")) {
             // Otherwise the broker would create a folder such as "${HOME}", and start there without its data.
             throw SettingsException.wrong(key, folder, "a path without variables, since they are not replaced");

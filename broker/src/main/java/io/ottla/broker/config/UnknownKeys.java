@@ -28,6 +28,8 @@ final class UnknownKeys {
     private static final List<Map.Entry<String, String>> OF_OTHERS = List.of(
             Map.entry("zookeeper.", "Ottla needs no ZooKeeper"),
             Map.entry("jmx.", "only Java options turn on JMX; ottla.metrics.listener offers metrics over HTTP"),
+            Map.entry("rsm.config.", "only plug-ins of Kafka know them"),
+            Map.entry("rlmm.config.", "Ottla keeps the list of remote segments in the bucket"),
             Map.entry("confluent.", "only Confluent's own server knows them"));
 
     /** Kafka reads these keys, although its list of a broker's keys lacks them. */
@@ -68,7 +70,9 @@ final class UnknownKeys {
         if (ConfigDefinitions.topic().find(key).isPresent()) {
             return Optional.of(misplaced("topic", "log." + key));
         }
-        return closest(key).or(() -> closest(key, OttlaKeys.names())).map(meant -> "did you mean " + meant + "?");
+        return closest(key)
+                .or(() -> closest(key, Stream.concat(OttlaKeys.names(), TierKeys.NAMES.stream())))
+                .map(meant -> "did you mean " + meant + "?");
     }
 
     /** @param defaultKey the name that the broker's default has, if there is one */
@@ -91,7 +95,10 @@ final class UnknownKeys {
 
     /** True for a known key without the prefix of a listener. */
     static boolean isGeneral(String key) {
-        return ConfigDefinitions.broker().find(key).isPresent() || OttlaKeys.has(key) || UNLISTED.contains(key);
+        return ConfigDefinitions.broker().find(key).isPresent()
+                || OttlaKeys.has(key)
+                || UNLISTED.contains(key)
+                || TierKeys.NAMES.contains(key);
     }
 
     /** The key of Kafka that was probably meant. */

@@ -27,6 +27,7 @@ final class BrokerRole {
     private final NetworkWiring network;
     private final MembershipWiring membership;
     private final PartitionWiring partitions;
+    private final TierWiring tier;
     private final GroupWiring groups;
     private final ReplicationWiring replication;
     private final TrafficWiring traffic;
@@ -47,6 +48,7 @@ final class BrokerRole {
         membership = new MembershipWiring(node, network, RegisteredDirs.of(dirs));
         partitions = new PartitionWiring(node, network.shards(), dirs, membership, membership::epoch);
         PartitionService service = partitions.service();
+        tier = new TierWiring(node, service);
         replication = new ReplicationWiring(node, network, service, membership::epoch);
         shareStates = new ShareStateWiring(node, service, replication);
         groups = new GroupWiring(node, service, shareStates);
@@ -62,6 +64,7 @@ final class BrokerRole {
         telemetry = new TelemetryWiring(node);
         parts = List.of(
                 partitions,
+                tier,
                 shareStates,
                 groups,
                 new ShareGroupWiring(groups, shareStates, service, replication),
@@ -137,6 +140,10 @@ final class BrokerRole {
 
     ShareWiring shares() {
         return shares;
+    }
+
+    TierWiring tier() {
+        return tier;
     }
 
     StallWiring stalls() {

@@ -29,7 +29,6 @@ class WrongSettingsTest {
         broker.id                 | 2                | the same as node.id
         authorizer.class.name     | a.b.C            | org.apache.kafka.metadata.authorizer.StandardAuthorizer, \
         since no others can be loaded
-        remote.log.storage.system.enable | true      | false, since there is no tiered storage
         listener.name.plaintext.principal.builder.class | a.b.C | nothing, since principal builders cannot be loaded
         group.coordinator.rebalance.protocols | consumer | a list that contains classic
         offsets.topic.compression.codec | 5          | 0 for none, 1 for gzip, 2 for snappy, 3 for lz4, 4 for zstd

@@ -27,7 +27,11 @@ public final class DynamicBrokerCheck {
             "num.replica.fetchers",
             "num.recovery.threads.per.data.dir",
             "background.threads",
-            "log.cleaner.threads");
+            "log.cleaner.threads",
+            "remote.log.reader.threads",
+            "remote.log.manager.copier.thread.pool.size",
+            "remote.log.manager.expiration.thread.pool.size",
+            "remote.log.manager.follower.thread.pool.size");
 
     /** Matches login settings, such as {@code sasl.jaas.config} and {@code listener.name.inside.sasl.jaas.config}. */
     private static final Pattern LOGIN_KEY = Pattern.compile("(listener\\.name\\.[^.]+\\.([^.]+\\.)?)?sasl\\..*");
@@ -60,6 +64,9 @@ public final class DynamicBrokerCheck {
         BrokerConfigs proposed = current.proposing(after, ofThis);
         try {
             GroupDefaultsCheck.check(proposed.values());
+            if ((Boolean) proposed.get(TierConfigCheck.SYSTEM)) {
+                TierConfigCheck.checkLimits(proposed.topicValues(Map.of()), "log.");
+            }
         } catch (InvalidConfigException e) {
             throw new InvalidConfigException(ErrorCode.INVALID_REQUEST, e.getMessage());
         }

@@ -29,7 +29,7 @@ public final class TopicConfigCheck {
         ConfigDefinitions.topic().parse(changed);
         ConfigValues values = broker.topicValues(after);
         checkCompactionLag(values);
-        checkRemoteStorage(before, values);
+        checkRemoteStorage(before, values, broker);
     }
 
     /** Checks that a topic with a valid configuration can deliver late, if it is asked to. */
@@ -61,13 +61,17 @@ public final class TopicConfigCheck {
         }
     }
 
-    /** Answers like a Kafka cluster with remote storage disabled, because Ottla has no remote storage. */
-    private static void checkRemoteStorage(Map<String, String> before, ConfigValues values) {
+    private static void checkRemoteStorage(Map<String, String> before, ConfigValues values, BrokerConfigs broker) {
         if (values.booleanValue(REMOTE)) {
-            throw new InvalidConfigException("Tiered Storage functionality is disabled in the broker. "
-                    + "Topic cannot be configured with remote log storage.");
+            if (!(Boolean) broker.get(TierConfigCheck.SYSTEM)) {
+                throw new InvalidConfigException("Tiered Storage functionality is disabled in the broker. "
+                        + "Topic cannot be configured with remote log storage.");
+            }
+            TierConfigCheck.checkTopic(values);
+            return;
         }
-        boolean wasOn = Boolean.parseBoolean(before.getOrDefault(REMOTE, "false"));
+        boolean wasOn =
+                Boolean.parseBoolean(before.getOrDefault(REMOTE, "false").strip());
         if (wasOn && !values.booleanValue("remote.log.delete.on.disable")) {
             throw new InvalidConfigException("It is invalid to disable remote storage without deleting remote data. "
                     + "If you want to keep the remote data and turn to read only, please set "

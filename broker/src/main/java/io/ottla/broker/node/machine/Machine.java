@@ -6,6 +6,8 @@ import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.shard.Shards;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskCall;
+import io.ottla.storage.object.ObjectStore;
+import io.ottla.storage.object.StoreSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +30,9 @@ public interface Machine {
     RandomGenerator random();
 
     Threads threads();
+
+    /** Opens the store of tiered storage, without waiting for it. */
+    ObjectStore openStore(StoreSettings settings);
 
     /** The number of segment files that may stay open. */
     int segmentFilesMax();

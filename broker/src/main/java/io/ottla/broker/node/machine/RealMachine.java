@@ -6,6 +6,7 @@ import io.ottla.broker.data.logs.RunningDiskThreads;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.ServerSettings;
+import io.ottla.broker.shard.Pool;
 import io.ottla.broker.shard.Shards;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.Controller;
@@ -18,6 +19,8 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskCall;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.disk.WatchedDisk;
+import io.ottla.storage.object.ObjectStore;
+import io.ottla.storage.object.StoreSettings;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -74,6 +77,11 @@ public final class RealMachine implements Machine, Threads {
     }
 
     @Override
+    public ObjectStore openStore(StoreSettings settings) {
+        return ObjectStores.open(settings, random);
+    }
+
+    @Override
     public Threads threads() {
         return this;
     }
@@ -112,6 +120,11 @@ public final class RealMachine implements Machine, Threads {
     public Worker startWorker(String name) {
         ExecutorService thread = Executors.newSingleThreadExecutor(task -> new Thread(task, "ottla-" + name));
         return new Worker(thread, thread::shutdown);
+    }
+
+    @Override
+    public Pool startPool(String name) {
+        return new ThreadPool(name, this);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ottla.broker.node.machine;
 
 import io.ottla.broker.config.StorageSettings;
 import io.ottla.broker.data.logs.RunningDiskThreads;
+import io.ottla.broker.shard.Pool;
 import io.ottla.broker.shard.Shards;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.Controller;
@@ -28,6 +29,9 @@ public interface Threads extends Waiting {
 
     /** Starts a thread for occasional work. */
     Worker startWorker(String name);
+
+    /** Starts a pool with room for one thread. */
+    Pool startPool(String name);
 
     /** Starts a thread that ends with its task. The task blocks only by the {@link Waiting} that it gets. */
     void startWaiter(String name, Consumer<Waiting> task);

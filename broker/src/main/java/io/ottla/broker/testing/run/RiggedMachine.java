@@ -9,6 +9,8 @@ import io.ottla.broker.node.machine.Threads;
 import io.ottla.broker.shard.Shards;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskCall;
+import io.ottla.storage.object.ObjectStore;
+import io.ottla.storage.object.StoreSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +49,11 @@ record RiggedMachine(Machine real, UnaryOperator<Server> ofBroker, UnaryOperator
     @Override
     public RandomGenerator random() {
         return real.random();
+    }
+
+    @Override
+    public ObjectStore openStore(StoreSettings settings) {
+        return real.openStore(settings);
     }
 
     @Override

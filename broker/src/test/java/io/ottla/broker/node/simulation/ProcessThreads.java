@@ -4,6 +4,7 @@ import io.ottla.broker.config.StorageSettings;
 import io.ottla.broker.data.logs.RunningDiskThreads;
 import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.node.machine.Threads;
+import io.ottla.broker.shard.Pool;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
 import io.ottla.broker.shard.Waiting;
@@ -161,9 +162,19 @@ final class ProcessThreads implements Threads {
 
     @Override
     public void startWaiter(String name, Consumer<Waiting> task) {
+        MainThread thread = newWaiter();
+        thread.begin(() -> task.accept(thread));
+    }
+
+    @Override
+    public Pool startPool(String name) {
+        return new SimulatedPool(this::newWaiter);
+    }
+
+    private MainThread newWaiter() {
         MainThread thread = add(new MainThread(machine::steadyMs));
         waiters.add(thread);
-        thread.begin(() -> task.accept(thread));
+        return thread;
     }
 
     @Override

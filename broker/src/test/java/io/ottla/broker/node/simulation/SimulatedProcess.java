@@ -16,6 +16,9 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.DiskCall;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.object.FolderStore;
+import io.ottla.storage.object.ObjectStore;
+import io.ottla.storage.object.StoreSettings;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
 import java.util.ArrayList;
@@ -252,6 +255,11 @@ final class SimulatedProcess implements Machine {
     @Override
     public RandomGenerator random() {
         return random;
+    }
+
+    @Override
+    public ObjectStore openStore(StoreSettings settings) {
+        return new FolderStore(disk(), ((StoreSettings.Folder) settings).root(), random());
     }
 
     @Override

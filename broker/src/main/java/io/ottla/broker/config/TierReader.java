@@ -1,0 +1,122 @@
+package io.ottla.broker.config;
+
+import io.ottla.broker.tier.TierSettings;
+import io.ottla.controller.configdef.ConfigValues;
+import io.ottla.storage.object.StoreSettings;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the settings of a broker that has tiered storage. */
+final class TierReader {
+    private static final String AIVEN = "io.aiven.kafka.tieredstorage.";
+    private static final String S3 = AIVEN + "storage.s3.S3Storage";
+    private static final String FOLDER = AIVEN + "storage.filesystem.FileSystemStorage";
+
+    private final Map<String, String> given;
+    private final ConfigValues values;
+
+    TierReader(Map<String, String> given, ConfigValues values) {
+        this.given = given;
+        this.values = values;
+    }
+
+    /** Refuses the plug-ins and formats that Ottla lacks. Needs no secrets. */
+    void checkFeatures() {
+        allow(TierKeys.PLUGIN, "other plug-ins cannot be loaded", AIVEN + "RemoteStorageManager");
+        allow(TierKeys.BACKEND, "Ottla has no stores for GCS, Azure or others", S3, FOLDER);
+        allow(TierKeys.COMPRESSION, "Ottla lacks the plug-in's compression", "false");
+        allow(TierKeys.ENCRYPTION, "Ottla lacks the plug-in's encryption", "false");
+        allow(TierKeys.FORMAT, "Ottla lacks the format of Iceberg", "kafka");
+        allow("remote.log.storage.manager.impl.prefix", "Ottla reads only those keys", "rsm.config.");
+    }
+
+    private void allow(String key, String why, String... allowed) {
+        if (has(key) && Stream.of(allowed).noneMatch(text(key)::equalsIgnoreCase)) {
+            throw SettingsException.wrong(key, text(key), String.join(" or ", allowed) + ", since " + why);
+        }
+    }
+
+    TierSettings read() {
+        return TierSettings.of(namesFolder() ? folder() : s3(), text(TierKeys.PREFIX), values);
+    }
+
+    private boolean namesFolder() {
+        if (has(TierKeys.BACKEND)) {
+            return text(TierKeys.BACKEND).equalsIgnoreCase(FOLDER);
+        }
+        if (has(TierKeys.ROOT) == has(TierKeys.BUCKET)) {
+            throw SettingsException.about(
+                    TierKeys.ENABLE,
+                    "tiered storage (" + TierKeys.ENABLE + ") needs exactly one store: set " + TierKeys.BUCKET
+                            + " for a bucket, or " + TierKeys.ROOT + " for a folder");
+        }
+        return has(TierKeys.ROOT);
+    }
+
+    private StoreSettings folder() {
+        need(TierKeys.BACKEND, TierKeys.ROOT);
+        Path root = StorageSettings.absolute(TierKeys.ROOT, text(TierKeys.ROOT));
+        List<Path> dirs = StorageSettings.readLogDirs(values);
+        if (dirs.stream().anyMatch(root::startsWith)
+                || root.startsWith(StorageSettings.readMetadataLogDir(values, dirs))) {
+            throw SettingsException.wrong(TierKeys.ROOT, root, "a folder outside the data folders");
+        }
+        String prefix = text(TierKeys.PREFIX);
+        if (prefix.startsWith("/") || ("/" + prefix).contains("/../")) {
+            throw SettingsException.wrong(TierKeys.PREFIX, prefix, "a path within the folder, such as cluster-a/");
+        }
+        return new StoreSettings.Folder(root);
+    }
+
+    private StoreSettings s3() {
+        need(TierKeys.BACKEND, TierKeys.BUCKET);
+        need(TierKeys.ACCESS_KEY, TierKeys.SECRET_KEY);
+        need(TierKeys.SECRET_KEY, TierKeys.ACCESS_KEY);
+        allow(TierKeys.PATH_STYLE, "it is a switch", "true", "false");
+        String bucket = text(TierKeys.BUCKET);
+        if (!bucket.matches("[\\w.:-]+|arn:\\S+")) {
+            throw SettingsException.about(
+                    TierKeys.BUCKET,
+                    TierKeys.BUCKET + " must be a name alone, without s3://; a path goes into " + TierKeys.PREFIX);
+        }
+        // The value is not shown, since an address may hold a password.
+        if (has(TierKeys.ENDPOINT) && !isPlainAddress(text(TierKeys.ENDPOINT))) {
+            throw SettingsException.about(
+                    TierKeys.ENDPOINT,
+                    TierKeys.ENDPOINT + " must be an address such as https://host:9000, without a user");
+        }
+        return new StoreSettings.S3(
+                bucket,
+                given.keySet().stream()
+                        .filter(key -> key.startsWith(TierKeys.STORAGE) && has(key))
+                        .collect(Collectors.toUnmodifiableMap(
+                                key -> key.substring(TierKeys.STORAGE.length()), this::text)));
+    }
+
+    private static boolean isPlainAddress(String text) {
+        try {
+            return text.matches("(?i)https?://[^@?]+") && new URI(text).getHost() != null;
+        } catch (URISyntaxException malformed) {
+            return false;
+        }
+    }
+
+    private void need(String key, String other) {
+        if (has(key) && !has(other)) {
+            throw SettingsException.about(key, key + " is set, so set " + other + " too");
+        }
+    }
+
+    private boolean has(String key) {
+        return !text(key).isEmpty();
+    }
+
+    private String text(String key) {
+        return given.getOrDefault(key, "").strip();
+    }
+}

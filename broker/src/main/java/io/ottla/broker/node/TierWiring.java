@@ -1,0 +1,43 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.node.machine.Machine;
+import io.ottla.broker.tier.TierEnvironment;
+import io.ottla.broker.tier.TierSettings;
+import io.ottla.broker.tier.Tiering;
+import java.util.Optional;
+
+/** Tiered storage. A broker without it loads none of its classes. */
+final class TierWiring implements BrokerPart {
+    private final Node node;
+    private final Optional<Tiering> tiering;
+
+    TierWiring(Node node, PartitionService partitions) {
+        this.node = node;
+        Optional<TierSettings> settings = node.settings().tier();
+        tiering = settings.isPresent() ? Optional.of(open(node, settings.get(), partitions)) : Optional.empty();
+    }
+
+    private static Tiering open(Node node, TierSettings settings, PartitionService partitions) {
+        Machine machine = node.machine();
+        var environment = new TierEnvironment(
+                machine.openStore(settings.store()), node.threads()::startPool, machine::steadyMs, node.random());
+        Tiering opened = new Tiering(settings, environment, partitions.partitions(), partitions.views());
+        node.parts().add("Tiered storage", opened::stop);
+        return opened;
+    }
+
+    /** Empty if it is off. A lambda that takes the value would load its class even then. */
+    Optional<Tiering> tiering() {
+        return tiering;
+    }
+
+    @Override
+    public void follow(ControllerAccess cluster) {
+        if (tiering.isPresent()) {
+            cluster.whenConfigured(node, tiering.get()::configure);
+            cluster.controller().addListener(tiering.get().imageListener());
+            tiering.get().start(cluster.controller()::deletedTopics);
+        }
+    }
+}

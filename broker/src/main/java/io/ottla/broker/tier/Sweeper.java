@@ -1,0 +1,202 @@
+package io.ottla.broker.tier;
+
+import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.ImageListener;
+import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ImageDelta;
+import io.ottla.storage.remote.Bucket;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the objects of deleted topics. Each broker that sees a deletion writes a tombstone, and the caretaker sweeps.
+ * A tombstone stays for a day, since uploads may still arrive. Owned by a shard, and has one job at a time.
+ *
+ * <p>Only a deletion in the metadata log counts. A topic also leaves the image when the controllers lose their data, and
+ * then the bucket is needed most.
+ */
+final class Sweeper implements ImageListener {
+    private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
+
+    private final Tiering tiering;
+    private final Shard shard;
+    private final Attempts attempts;
+
+    /** Topics that the image lacks, until the metadata log is asked about them. */
+    private final Map<Uuid, String> vanished = new TreeMap<>();
+
+    /** Deleted topics, until they have their tombstones. */
+    private final Set<Uuid> deleted = new TreeSet<>();
+
+    private final Set<Uuid> reported = new HashSet<>();
+    private long sweepMs = Long.MIN_VALUE;
+    private long surveyMs = Long.MIN_VALUE;
+    private boolean isBusy;
+
+    Sweeper(Tiering tiering, Shard shard) {
+        this.tiering = tiering;
+        this.shard = shard;
+        attempts = new Attempts(tiering);
+    }
+
+    @Override
+    public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+        delta.topics().forEach((id, change) -> {
+            if (change instanceof ImageDelta.Deleted gone
+                    && before.configs().ofTopic(gone.topic().name()).keySet().stream()
+                            .anyMatch(key -> key.startsWith("remote."))) {
+                shard.sendEvenIfFull(turn -> vanished.put(id, gone.topic().name()));
+            }
+        });
+    }
+
+    void step(Supplier<Set<Uuid>> deletedTopics, ShardTurn turn) {
+        if (isBusy) {
+            return;
+        }
+        if (!vanished.isEmpty()) {
+            Map<Uuid, String> asked = new TreeMap<>(vanished);
+            vanished.clear();
+            run(waiting -> deletedTopics.get(), ids -> sort(asked, ids), turn);
+        } else if (tiering.mayWrite() && attempts.isDue(turn)) {
+            if (!deleted.isEmpty()) {
+                beginTombstones(turn);
+            } else if (tiering.isCaretaker()) {
+                takeCare(turn);
+            }
+        }
+    }
+
+    private void sort(Map<Uuid, String> topics, Set<Uuid> deletedIds) {
+        List<String> unknown = new ArrayList<>();
+        topics.forEach((id, name) -> {
+            if (deletedIds.contains(id)) {
+                deleted.add(id);
+            } else if (!exists(id) && reported.add(id)) {
+                unknown.add(name + "-" + id);
+            }
+        });
+        if (!unknown.isEmpty()) {
+            LOG.warn(
+                    "Tiered storage keeps the objects of topics that this cluster does not know: {}. Bring them back with"
+                            + " 'ottla restore', or delete them from {}",
+                    String.join(", ", unknown),
+                    tiering.settings().store());
+        }
+    }
+
+    private void beginTombstones(ShardTurn turn) {
+        List<Uuid> ids = deleted.stream().filter(id -> !exists(id)).toList();
+        StoreJob<Void> job = waiting -> {
+            for (Uuid id : ids) {
+                tiering.bucket().noteDeleted(id);
+            }
+            return null;
+        };
+        run(
+                job,
+                done -> {
+                    deleted.clear();
+                    sweepMs = turn.steadyMs();
+                },
+                turn);
+    }
+
+    /** Begins the job that is due first, so that one which keeps failing does not hold up the other. */
+    private void takeCare(ShardTurn turn) {
+        long abandonedMs = turn.nowMs() - Bucket.ABANDONED_MS;
+        long soonMs = turn.steadyMs() + tiering.settings().intervalMs();
+        if (sweepMs <= Math.min(surveyMs, turn.steadyMs())) {
+            sweepMs = soonMs;
+            run(
+                    waiting -> sweep(abandonedMs),
+                    names -> names.forEach(
+                            name -> LOG.info("Deleted the remote segments of the deleted topic {}", name)),
+                    turn);
+        } else if (surveyMs <= turn.steadyMs()) {
+            surveyMs = soonMs;
+            run(
+                    waiting -> survey(abandonedMs),
+                    unknown -> {
+                        vanished.putAll(unknown);
+                        surveyMs = turn.steadyMs() + tiering.settings().surveyIntervalMs();
+                    },
+                    turn);
+        }
+    }
+
+    /** Returns the names of the topics that had segments. Runs on the store's threads. */
+    private List<String> sweep(long abandonedMs) throws IOException {
+        Bucket bucket = tiering.bucket();
+        Map<Uuid, Long> tombstones = bucket.tombstones();
+        tombstones.keySet().removeIf(this::exists);
+        if (tombstones.isEmpty()) {
+            return List.of();
+        }
+        Map<Uuid, String> topics = bucket.topics();
+        topics.keySet().retainAll(tombstones.keySet());
+        Set<String> withNotes =
+                new HashSet<>(bucket.store().folders(bucket.keys().own("")));
+        for (Uuid id : tombstones.keySet()) {
+            if (topics.containsKey(id)) {
+                bucket.deleteAll(bucket.keys().segmentsOf(topics.get(id), id));
+            }
+            if (withNotes.contains(id.toString())) {
+                bucket.deleteAll(bucket.keys().notesOf(id));
+            }
+            if (tombstones.get(id) < abandonedMs) {
+                bucket.store().delete(bucket.keys().tombstone(id));
+            }
+        }
+        return List.copyOf(topics.values());
+    }
+
+    /** Returns the topics that have neither a place in the image nor a tombstone. Runs on the store's threads. */
+    private Map<Uuid, String> survey(long abandonedMs) throws IOException {
+        Bucket bucket = tiering.bucket();
+        Map<Uuid, String> topics = bucket.topics();
+        topics.keySet().removeIf(this::exists);
+        topics.keySet().removeAll(bucket.tombstones().keySet());
+        try {
+            bucket.store().dropUnfinished(bucket.keys().prefix(), abandonedMs);
+        } catch (IOException refused) {
+            // S3 has separate rights for this, and all else works without them.
+            tiering.warn("Tiered storage cannot remove unfinished uploads: " + Attempts.reason(refused));
+        }
+        return topics;
+    }
+
+    private boolean exists(Uuid topicId) {
+        return tiering.view().nameOf(topicId) != null;
+    }
+
+    private <T> void run(StoreJob<T> job, Consumer<T> then, ShardTurn turn) {
+        isBusy = true;
+        tiering.run(
+                Lane.EXPIRE,
+                shard,
+                job,
+                result -> {
+                    isBusy = false;
+                    attempts.succeeded();
+                    then.accept(result);
+                },
+                failure -> {
+                    isBusy = false;
+                    attempts.failed(
+                            "Tiered storage cannot clear away deleted topics: " + Attempts.reason(failure), turn);
+                });
+    }
+}

@@ -1,0 +1,72 @@
+package io.ottla.broker.tier;
+
+import io.ottla.broker.shard.Waiting;
+import io.ottla.storage.object.StoredObject;
+import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.RemotePartition;
+import io.ottla.storage.remote.RemoteSegment;
+import io.ottla.storage.remote.Summary;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+
+/** The side of a {@link PartitionTier} that its jobs may use, on any thread. */
+record Term(Tiering tiering, RemotePartition name, int leaderEpoch, CompletableFuture<Void> end) {
+    Bucket bucket() {
+        return tiering.bucket();
+    }
+
+    /** Ends a job whose term is over. */
+    void check() throws IOException {
+        if (end.isDone()) {
+            throw new InterruptedIOException(name + " has another leader or other settings now");
+        }
+    }
+
+    /** Waits until the quota for uploads allows these bytes. */
+    void awaitQuota(long bytes, Waiting waiting) throws IOException {
+        long pauseMs;
+        do {
+            check();
+            pauseMs = tiering.quota.charge(bytes);
+            pause(pauseMs, waiting);
+        } while (pauseMs > 0);
+    }
+
+    private void pause(long ms, Waiting waiting) throws IOException {
+        try {
+            if (ms > 0) {
+                waiting.await(end, ms);
+            }
+        } catch (TimeoutException expected) {
+            // The pause is over, and the term goes on.
+        } catch (InterruptedException | ExecutionException stopped) {
+            throw new IOException("the broker stops", stopped);
+        }
+    }
+
+    void delete(List<RemoteSegment> segments, Waiting waiting) throws IOException {
+        if (!segments.isEmpty()) {
+            tiering.listener().deleting(segments, leaderEpoch, waiting);
+        }
+        for (RemoteSegment segment : segments) {
+            check();
+            bucket().delete(segment);
+            tiering.counts.deletedSegments.increment();
+        }
+    }
+
+    void delete(List<StoredObject> orphans, List<Summary> summaries) throws IOException {
+        for (StoredObject orphan : orphans) {
+            check();
+            bucket().store().delete(orphan.key());
+        }
+        for (Summary summary : summaries) {
+            check();
+            bucket().store().delete(bucket().keys().summary(name, summary));
+        }
+    }
+}
