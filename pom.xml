@@ -23,6 +23,7 @@
     <module>wire</module>
     <module>storage</module>
     <module>controller</module>
+    <module>plugin-bridge</module>
     <module>demo</module>
     <module>image/tools</module>
     <module>broker</module>
@@ -86,6 +87,7 @@
     <reactor-kafka.version>1.3.25</reactor-kafka.version>
     <spring-boot.version>4.1.2</spring-boot.version>
     <spring-kafka.version>4.1.2</spring-kafka.version>
+    <strimzi-oauth.version>0.17.1</strimzi-oauth.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <vertx.version>5.1.1</vertx.version>
 
@@ -143,6 +145,11 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>ottla-controller</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>ottla-plugin-bridge</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

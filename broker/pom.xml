@@ -15,6 +15,10 @@
       <artifactId>ottla-controller</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-plugin-bridge</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>
@@ -292,6 +296,7 @@
                     <include>NOTICE</include>
                     <include>bin/ottla</include>
                     <include>bin/check</include>
+                    <include>bin/kafka-server-*.sh</include>
                     <include>bin/launcher/*</include>
                     <include>image/**</include>
                     <include>monitoring/**</include>

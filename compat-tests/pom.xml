@@ -117,9 +117,21 @@
       </build>
     </profile>
     <profile>
-      <!-- The older releases of Kafka from which a cluster is moved. -->
+      <!-- A real plug-in, and the older releases of Kafka from which a cluster is moved. -->
       <id>long</id>
       <dependencies>
+        <dependency>
+          <groupId>io.strimzi</groupId>
+          <artifactId>kafka-oauth-server</artifactId>
+          <version>${strimzi-oauth.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.strimzi</groupId>
+          <artifactId>kafka-oauth-client</artifactId>
+          <version>${strimzi-oauth.version}</version>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.ottla</groupId>
           <artifactId>ottla-reference-3.9</artifactId>

@@ -118,7 +118,7 @@ class ArrowsTest {
         };
     }
 
-    /** Each library is used only by the packages that are made for it. The broker uses none of Kafka's classes. */
+    /** Each library is used only by the packages that are made for it. Only plug-ins need Kafka's classes. */
     @ParameterizedTest
     @CsvSource({
         "io.netty.., io.ottla.broker.[net|peer|cli.certificate]..",
@@ -126,7 +126,8 @@ class ArrowsTest {
         "com.sun.net.httpserver.., io.ottla.broker.[observe.console|observe.prometheus|testing.http]..",
         "com.google.protobuf.., io.ottla.broker.observe.telemetry",
         "org.jose4j.., io.ottla.broker.security.oauth",
-        "org.apache.kafka.., nobody"
+        "org.apache.kafka.., io.ottla.plugin.kafka",
+        "io.ottla.plugin.kafka.., io.ottla.plugin.kafka"
     })
     void librariesAreUsedOnlyByTheirPackages(String library, String allowed) {
         ArchRule rule = noClasses()

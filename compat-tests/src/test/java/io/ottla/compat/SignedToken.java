@@ -22,15 +22,15 @@ import java.util.Base64;
  * @param text the token
  * @param keys the file with the public key, as a JSON Web Key Set
  */
-record SignedToken(String text, Path keys) {
-    static final String ISSUER = "https://issuer.test";
+public record SignedToken(String text, Path keys) {
+    public static final String ISSUER = "https://issuer.test";
     static final String AUDIENCE = "brokers";
 
     private static final int KEY_BITS = 2048;
     private static final Duration LIFE = Duration.ofDays(1);
 
     /** Makes a token for {@code user} with a new key. */
-    static SignedToken make(Path folder, String user) throws IOException {
+    public static SignedToken make(Path folder, String user) throws IOException {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(KEY_BITS);

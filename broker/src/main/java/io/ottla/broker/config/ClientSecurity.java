@@ -2,6 +2,7 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.security.sasl.LoginClasses;
 import io.ottla.broker.security.sasl.SaslSettingsReader;
 import io.ottla.broker.security.sasl.WrongKeyException;
 import java.nio.file.Path;
@@ -51,6 +52,11 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> lo
         Map<String, String> ofNode = new LinkedHashMap<>(keys);
         ofNode.put(SecurityReader.AT_BROKERS, mechanism);
         ofNode.put(jaasOfNode, keys.getOrDefault(JAAS, ""));
+        for (String key : LoginClasses.OF_MECHANISM) {
+            if (ofNode.containsKey(key)) {
+                ofNode.put(jaasOfNode.replace(JAAS, key), ofNode.remove(key));
+            }
+        }
         try {
             return new SaslSettingsReader(LISTENER, ofNode, SecurityReader::issuerTls)
                     .ownLogin(SecurityReader.AT_BROKERS);

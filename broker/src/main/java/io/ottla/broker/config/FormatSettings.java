@@ -42,9 +42,7 @@ public record FormatSettings(
         }
         try {
             return SettingsReader.withoutVariables(
-                    keys.values(),
-                    System.getenv(),
-                    values -> of(values, UnknownKeys.warnings(values.keySet(), keys.places())));
+                    keys.values(), System.getenv(), values -> of(values, UnknownKeys.warnings(values, keys.places())));
         } catch (SettingsException e) {
             throw e.at(keys.places());
         }

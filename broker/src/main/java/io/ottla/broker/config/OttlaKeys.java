@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.controller.driver.MetadataCheck;
+import io.ottla.plugin.PluginThreads;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,7 @@ final class OttlaKeys {
     static final String SCRUB_INTERVAL_MS = "ottla.scrub.interval.ms";
 
     private static final Set<String> ALL = Set.of(
+            PluginThreads.TIMEOUT_KEY,
             SCRUB_INTERVAL_MS,
             DISK_RESERVE_BYTES,
             METRICS_LISTENER,

@@ -1,5 +1,6 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.security.sasl.LoginClasses;
 import io.ottla.controller.access.AccessKeys;
 import io.ottla.controller.access.AccessPolicy;
 import java.util.List;
@@ -54,11 +55,26 @@ final class ProtectingKeys {
             "create.topic.policy",
             "alter.config.policy");
 
+    /** The beginnings of the keys that a plug-in may have for itself, by a part of the key that names the plug-in. */
+    private static final Map<String, List<String>> OF_PLUGINS = Map.of(
+            "create.topic.policy",
+            List.of("create.topic.policy"),
+            "alter.config.policy",
+            List.of("alter.config.policy"),
+            AUTHORIZER,
+            List.of("authorizer.", "allow.everyone"),
+            "principal.builder",
+            List.of("principal.builder", "ssl.principal"),
+            "callback.handler",
+            List.of("sasl.oauthbearer.", "sasl.server.callback"));
+
     private final NodeKeys keys;
+    private final List<String> plugins;
     private final ListenerReader listeners;
 
     ProtectingKeys(NodeKeys keys, ListenerReader listeners) {
         this.keys = keys;
+        this.plugins = ForeignClasses.keys(keys.values());
         this.listeners = listeners;
     }
 
@@ -117,13 +133,21 @@ final class ProtectingKeys {
             return;
         }
         boolean setsProtocol = value.contains("SSL") || value.contains("SASL");
-        if ((matters(key) && isOf(OF_RULES, key))
+        if ((matters(key) && isOf(OF_RULES, key) && !isForPlugin(key))
                 || meant.filter(known -> matters(known) || setsProtocol).isPresent()) {
             throw SettingsException.about(
                     key,
                     "unknown key " + key + ", which could leave this node less protected than you want; "
                             + meant.map(known -> "did you mean " + known + "?").orElse("correct or remove it"));
         }
+    }
+
+    private boolean hasPlugin(String kind) {
+        return plugins.stream().anyMatch(key -> key.contains(kind));
+    }
+
+    private boolean isForPlugin(String key) {
+        return OF_PLUGINS.entrySet().stream().anyMatch(kind -> hasPlugin(kind.getKey()) && isOf(kind.getValue(), key));
     }
 
     private void checkScope(String key) {
@@ -170,6 +194,10 @@ final class ProtectingKeys {
 
     /** An entry that matches no client gives no rights. So the start stops only if no super user is left. */
     private void checkSuperUsers(Set<String> users) {
+        if (hasPlugin(AUTHORIZER) || hasPlugin(LoginClasses.BUILDER)) {
+            // Plug-ins have their own forms of names.
+            return;
+        }
         List<String> problems = users.stream()
                 .sorted()
                 .flatMap(user -> adviceFor(user).stream()

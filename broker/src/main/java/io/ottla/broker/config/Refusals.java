@@ -16,12 +16,7 @@ final class Refusals {
 
     private static final String PROVIDERS = "security.providers";
 
-    /** Keys that name a class to load, each with the reason why Ottla refuses it. */
-    private static final Map<String, String> NOTHING_BEHIND = Map.ofEntries(
-            Map.entry("create.topic.policy.class.name", "policies cannot be loaded"),
-            Map.entry("alter.config.policy.class.name", "policies cannot be loaded"),
-            Map.entry("client.quota.callback.class", "quota callbacks cannot be loaded"),
-            Map.entry("principal.builder.class", "principal builders cannot be loaded"));
+    private static final String QUOTA_CALLBACK = "client.quota.callback.class";
 
     private Refusals() {}
 
@@ -29,9 +24,9 @@ final class Refusals {
         Map<String, String> given = keys.values();
         for (Map.Entry<String, String> entry : given.entrySet()) {
             String name = ListenerKey.generalOf(entry.getKey());
-            String why = NOTHING_BEHIND.get(name);
-            if (why != null && !isDefault(name, entry.getValue())) {
-                throw SettingsException.wrong(entry.getKey(), entry.getValue(), "nothing, since " + why);
+            if (name.equals(QUOTA_CALLBACK) && !isDefault(name, entry.getValue())) {
+                throw SettingsException.wrong(
+                        entry.getKey(), entry.getValue(), "nothing, since quota callbacks cannot be loaded");
             }
         }
         AccessKeys.wrong(given).ifPresent(wrong -> {
@@ -48,6 +43,7 @@ final class Refusals {
             keys.warnings().add(PROVIDERS + " is ignored: no listener has TLS or logins");
         }
         checkGroups(values);
+        ForeignClasses.check(given);
     }
 
     static boolean isDefault(String name, String text) {

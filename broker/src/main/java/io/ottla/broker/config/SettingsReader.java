@@ -51,7 +51,7 @@ final class SettingsReader {
                 checked(given.values()),
                 given.places(),
                 new LinkedHashMap<>(given.sources()),
-                new ArrayList<>(UnknownKeys.warnings(given.values().keySet(), given.places())));
+                new ArrayList<>(UnknownKeys.warnings(given.values(), given.places())));
         List<NodeSettings.NewUser> newUsers =
                 given.ofBitnami().isEmpty() ? List.of() : BitnamiVariables.apply(given.ofBitnami(), keys);
         MissingFeatures.drop(keys);
@@ -67,7 +67,7 @@ final class SettingsReader {
     /** Runs those checks of {@link #read} that need neither secrets nor files. Returns the warnings. */
     static List<String> checkWithoutSecrets(Map<String, String> given) {
         NodeKeys keys = new NodeKeys(
-                checked(given), Map.of(), Map.of(), new ArrayList<>(UnknownKeys.warnings(given.keySet(), Map.of())));
+                checked(given), Map.of(), Map.of(), new ArrayList<>(UnknownKeys.warnings(given, Map.of())));
         MissingFeatures.drop(keys);
         SettingsReader reader = new SettingsReader(keys);
         Refusals.check(keys, reader.values, reader.listeners);

@@ -71,7 +71,7 @@ final class TlsReader {
 
     private TlsSettings settings(String listener, SecurityProtocol protocol, TlsSettings.Use use) {
         if (!List.of("", KAFKAS_FACTORY).contains(text("ssl.engine.factory.class"))) {
-            throw wrong("ssl.engine.factory.class", "nothing, since Ottla loads no plug-in classes");
+            throw wrong("ssl.engine.factory.class", "nothing, since Ottla loads no plug-in classes for TLS");
         }
         return new TlsSettings(
                 listener,

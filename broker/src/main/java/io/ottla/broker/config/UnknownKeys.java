@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,10 +38,10 @@ final class UnknownKeys {
     private UnknownKeys() {}
 
     /** @param places where each key was found */
-    static List<String> warnings(Set<String> keys, Map<String, String> places) {
+    static List<String> warnings(Map<String, String> given, Map<String, String> places) {
         List<String> warnings = new ArrayList<>();
         List<String> unexplained = new ArrayList<>(
-                keys.stream().filter(key -> !isKnown(key)).sorted().toList());
+                given.keySet().stream().filter(key -> !isKnown(key)).sorted().toList());
         unexplained.removeIf(key -> {
             Optional<String> advice = advice(key);
             advice.ifPresent(text -> warnings.add(ignored(List.of(key), places) + "; " + text));
@@ -58,7 +57,11 @@ final class UnknownKeys {
             }
         }
         if (!unexplained.isEmpty()) {
-            warnings.add(ignored(unexplained, places));
+            boolean hasPlugins = given.entrySet().stream().anyMatch(ForeignClasses::mayNamePlugin);
+            warnings.add(
+                    hasPlugins
+                            ? "unknown keys are left to the plug-ins: " + String.join(", ", unexplained)
+                            : ignored(unexplained, places));
         }
         return warnings;
     }

@@ -42,11 +42,11 @@ public record ValueSource(Optional<String> text, Supplier<String> reader) {
         return ofFile(Path.of(Spelling.plain(variable, path)), variable, "a file that holds the value");
     }
 
-    /** The sources of all values that have variables of config providers, by key. */
+    /** The sources of all values that have variables of config providers, by key. Plug-ins are asked only once. */
     static Map<String, ValueSource> ofProviders(Map<String, String> given, Map<String, String> environment) {
         Map<String, ValueSource> sources = new LinkedHashMap<>();
         given.forEach((key, text) -> {
-            if (text.contains("${")) {
+            if (text.contains("${") && !ConfigProviders.needsPlugin(text, given)) {
                 Map<String, String> needed = new LinkedHashMap<>(given);
                 needed.keySet().removeIf(other -> !other.equals(key) && !other.startsWith(ConfigProviders.KEY));
                 sources.put(

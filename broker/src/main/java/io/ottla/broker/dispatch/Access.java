@@ -1,14 +1,17 @@
 package io.ottla.broker.dispatch;
 
 import io.ottla.broker.net.session.Principal;
+import io.ottla.controller.access.AclStore;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
-import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.header.RequestHeader;
 import java.net.InetAddress;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The rights of the client that sent a request. They can change between two calls. For example, a long poll can lose a
- * right while it waits. Any thread may ask.
+ * right while it waits. Any thread may ask, unless the answers {@link #waits wait} for a plug-in.
  */
 public interface Access {
     /** The rights of every client on a broker without an authorizer. */
@@ -17,6 +20,29 @@ public interface Access {
     /** True if the broker has no authorizer. Then every client may do everything. */
     default boolean isUnlimited() {
         return false;
+    }
+
+    /**
+     * True if the answers come from a plug-in, for which no I/O loop and no shard may wait. A request's handler is then
+     * called on a thread that may wait. Later steps ask within {@link #run}. Other threads get only the answers that
+     * this request has had before, and a refusal for any other question.
+     */
+    default boolean waits() {
+        return false;
+    }
+
+    /** Runs a step that asks for rights: at once, or on another thread if this one may not wait for the answers. */
+    default void run(Runnable step, Consumer<Throwable> onFailure) {
+        try {
+            step.run();
+        } catch (RuntimeException e) {
+            onFailure.accept(e);
+        }
+    }
+
+    /** The authorizer's own store of ACLs; empty if requests about ACLs go straight to the cluster's metadata. */
+    default Optional<AclStore> ownAcls() {
+        return Optional.empty();
     }
 
     /** Tells if the client may do what it asks for. A refusal appears in the audit log. */
@@ -34,9 +60,9 @@ public interface Access {
     /**
      * Returns the rights of another client, whose request is inside an Envelope request.
      *
-     * @param api the API of the inner request
+     * @param header the header of the inner request
      */
-    Access of(Principal principal, InetAddress address, ApiKey api);
+    Access of(Principal principal, InetAddress address, RequestHeader header);
 
     default boolean may(Operation operation) {
         return may(operation, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME);
@@ -82,7 +108,7 @@ public interface Access {
         }
 
         @Override
-        public Access of(Principal principal, InetAddress address, ApiKey api) {
+        public Access of(Principal principal, InetAddress address, RequestHeader header) {
             return this;
         }
 

@@ -2,6 +2,7 @@ package io.ottla.broker.dispatch;
 
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;
+import io.ottla.broker.net.session.Session;
 import io.ottla.wire.api.ApiKey;
 
 /** Finds the rights of clients. Called by all I/O loops. */
@@ -12,4 +13,18 @@ public interface Authorizer {
 
     /** @param api the API of the request that needs the rights, for the audit log */
     Access accessOf(Principal principal, ConnectionInfo connection, ApiKey api);
+
+    /** True if a plug-in names this connection's client or decides on its rights. Requests then need {@link #admit}. */
+    default boolean waitsFor(ConnectionInfo connection) {
+        return false;
+    }
+
+    /**
+     * Returns the context with the principal and the rights that plug-ins give to the request. Waits for them.
+     *
+     * @throws UndecidedException if the principal builder fails
+     */
+    default RequestContext admit(RequestContext context, Session session, ApiKey api) {
+        return context;
+    }
 }

@@ -5,8 +5,11 @@ import java.util.function.UnaryOperator;
 /**
  * Changes a response before it is sent to the client. For example, {@code complete} adds an error for each topic that
  * the client may not use. Each request needs its own instance.
+ *
+ * @param access the rights that {@code complete} may ask for
  */
-public record CompletedAnswer<R>(Responder<R> client, UnaryOperator<R> complete) implements Responder<R> {
+public record CompletedAnswer<R>(Responder<R> client, Access access, UnaryOperator<R> complete)
+        implements Responder<R> {
 
     @Override
     public void offload(Runnable work) {
@@ -30,14 +33,7 @@ public record CompletedAnswer<R>(Responder<R> client, UnaryOperator<R> complete)
 
     @Override
     public void sendThrottled(R response, int throttleTimeMs) {
-        R whole;
-        try {
-            whole = complete.apply(response);
-        } catch (RuntimeException e) {
-            client.fail(e);
-            return;
-        }
-        client.sendThrottled(whole, throttleTimeMs);
+        access.run(() -> client.sendThrottled(complete.apply(response), throttleTimeMs), client::fail);
     }
 
     @Override

@@ -165,21 +165,42 @@ public final class Dispatcher implements RequestHandler {
         if (!bytes.sharesInput()) {
             exchange.releaseFrame();
         }
-        Reply<Q, R> reply = new Reply<>(exchange, quota, handler, metrics.get(handler.key()), context, request);
         long heapBytes = bytes.cost();
         if (!heap.counts(heapBytes)) {
-            handle(handler, context, request, reply, begunNs);
+            admit(exchange, handler, context, request, begunNs);
         } else if (heap.take(heapBytes)) {
             exchange.whenAnswered(() -> heap.giveBack(heapBytes));
-            handle(handler, context, request, reply, begunNs);
+            admit(exchange, handler, context, request, begunNs);
         } else {
             // Waiting for memory would block the I/O loop.
             exchange.offload(() -> {
-                if (awaitHeap(exchange, heapBytes, reply)) {
-                    handle(handler, context, request, reply, System.nanoTime());
+                if (awaitHeap(exchange, heapBytes, reply(exchange, handler, context, request))) {
+                    admit(exchange, handler, context, request, System.nanoTime());
                 }
             });
         }
+    }
+
+    private <Q extends ApiMessage, R extends ApiMessage> Reply<Q, R> reply(
+            Exchange exchange, ApiHandler<Q, R> handler, RequestContext context, Q request) {
+        return new Reply<>(exchange, quota, handler, metrics.get(handler.key()), context, request);
+    }
+
+    /** Handles a request on this thread, or on one of its own if it has to wait for plug-ins. */
+    private <Q extends ApiMessage, R extends ApiMessage> void admit(
+            Exchange exchange, ApiHandler<Q, R> handler, RequestContext context, Q request, long begunNs) {
+        if (!authorizer.waitsFor(context.connection())) {
+            handle(handler, context, request, reply(exchange, handler, context, request), begunNs);
+            return;
+        }
+        exchange.await(() -> {
+            try {
+                RequestContext admitted = authorizer.admit(context, exchange.session(), handler.key());
+                handle(handler, admitted, request, reply(exchange, handler, admitted, request), begunNs);
+            } catch (UndecidedException e) {
+                exchange.answer(new Answer.Close(e.getMessage()));
+            }
+        });
     }
 
     /** Takes heap until the request is answered. If none gets free in time, closes the connection and returns false. */
@@ -205,13 +226,7 @@ public final class Dispatcher implements RequestHandler {
             exchange.answer(new Answer.Close("even the refusal of its request would exceed the limit"));
             return;
         }
-        Reply<Q, R> reply = new Reply<>(
-                exchange,
-                quota,
-                handler,
-                metrics.get(handler.key()),
-                context,
-                refused.get().request());
+        Reply<Q, R> reply = reply(exchange, handler, context, refused.get().request());
         if (awaitHeap(exchange, refused.get().heapBytes(), reply)) {
             reply.refuse(ErrorCode.POLICY_VIOLATION);
         }

@@ -11,14 +11,22 @@ public final class PermittedCall {
             ApiHandler<Q, R> handler, RequestContext context, Q request, Responder<R> responder) {
         if (context.access().isUnlimited()) {
             handleAllowed(handler, context, request, responder);
-            return;
+        } else {
+            context.access().run(() -> handlePermitted(handler, context, request, responder), responder::fail);
         }
+    }
+
+    private static <Q extends ApiMessage, R extends ApiMessage> void handlePermitted(
+            ApiHandler<Q, R> handler, RequestContext context, Q request, Responder<R> responder) {
         switch (handler.permit(context, request)) {
             case Permit.Whole<Q, R> whole -> handleAllowed(handler, context, request, responder);
             case Permit.Refused<Q, R> refused -> refuse(handler, context, request, responder, refused.error());
             case Permit.Partial<Q, R> partial ->
                 handleAllowed(
-                        handler, context, partial.request(), new CompletedAnswer<>(responder, partial.complete()));
+                        handler,
+                        context,
+                        partial.request(),
+                        new CompletedAnswer<>(responder, context.access(), partial.complete()));
         }
     }
 

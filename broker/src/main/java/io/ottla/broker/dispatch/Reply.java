@@ -100,6 +100,10 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
 
     @Override
     public void fail(Throwable cause) {
+        if (cause instanceof UndecidedException undecided) {
+            refuse(undecided.error());
+            return;
+        }
         LOG.error(
                 "{} version {} of client {} at {} failed",
                 handler.key().apiName(),

@@ -2,6 +2,7 @@ package io.ottla.broker.net;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -21,6 +22,10 @@ public final class Attachments {
             byType.put(type, value);
         }
         return value;
+    }
+
+    public <T> Optional<T> find(Class<T> type) {
+        return Optional.ofNullable(type.cast(byType.get(type)));
     }
 
     /** Runs {@code action} when the connection has ended, or at once if it has. For any thread. */

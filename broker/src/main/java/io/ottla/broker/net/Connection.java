@@ -64,8 +64,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private boolean ended;
     private boolean inReadBurst;
     private boolean isResuming;
-    /** True if another thread handles a request of this connection. */
-    private boolean isOffloaded;
+    /** The steps of a request that other threads are running. One step may begin the next before it ends. */
+    private int offloads;
 
     /** @param login null on a listener without logins */
     Connection(ConnectionInfo info, Channel channel, NetworkContext network, IoLoop loop, Login login) {
@@ -131,7 +131,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         if (endsWhenAnswered || ended) {
             return false;
         }
-        if (isOffloaded || throttles > 0 || !hasRoom(1)) {
+        if (offloads > 0 || throttles > 0 || !hasRoom(1)) {
             pause();
             return false;
         }
@@ -194,12 +194,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     /** Handles a request on another thread. Until {@code work} is done, the connection takes no further request. */
     void offload(Exchange exchange, Runnable work, Executor threads) {
-        isOffloaded = true;
+        offloads++;
         pause();
         threads.execute(() -> {
             handle(exchange, work);
             LateTasks.offer(loop.eventLoop(), () -> {
-                isOffloaded = false;
+                offloads--;
                 resumeReading();
             });
         });
@@ -276,7 +276,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     private boolean mayResume() {
         // A half-read frame is read to its end, even without room. Only then can its memory be freed.
-        return paused && !ended && !isOffloaded && throttles == 0 && (reader.isMidFrame() || hasRoom(2));
+        return paused && !ended && offloads == 0 && throttles == 0 && (reader.isMidFrame() || hasRoom(2));
     }
 
     /** Handles kept frames until the connection pauses again. Returns false if it could take none. */

@@ -119,10 +119,15 @@ public final class Exchange {
 
     /**
      * Runs {@code work} on a thread of its own, where it may wait. The connection's next request is handled after the
-     * work. Called on the I/O loop.
+     * work. Called while the request is handled.
      */
     public void await(Runnable work) {
-        connection.offload(this, work, task -> Thread.ofVirtual().start(task));
+        if (connection.eventLoop().inEventLoop()) {
+            connection.offload(this, work, task -> Thread.ofVirtual().start(task));
+        } else {
+            // The loop runs this task before it reads the next request.
+            LateTasks.offer(connection.eventLoop(), () -> await(work));
+        }
     }
 
     /**

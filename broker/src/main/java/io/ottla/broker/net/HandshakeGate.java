@@ -10,6 +10,7 @@ import io.ottla.broker.net.session.Session;
 import io.ottla.broker.net.tls.HandshakeFailure;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import java.util.Optional;
+import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +45,8 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
     }
 
     private void begin() {
+        // A principal builder reads the certificates from there.
+        connection.info().attachments().get(SSLSession.class, encryption.engine()::getSession);
         if (connection.mustLogIn()) {
             // The login names the client, whatever its certificate says.
             return;

@@ -12,7 +12,12 @@ import java.util.Optional;
 public final class Authorizers {
     private Authorizers() {}
 
-    public static Authorizer of(Settings settings, Controller controller) {
+    static Authorizer of(Settings settings, Controller controller, Optional<PluginWiring> plugins) {
+        Authorizer builtIn = builtIn(settings, controller);
+        return plugins.isPresent() ? plugins.get().around(builtIn) : builtIn;
+    }
+
+    private static Authorizer builtIn(Settings settings, Controller controller) {
         Optional<AccessPolicy> policy = AccessKeys.policy(settings.configs().given());
         if (policy.isEmpty()) {
             return Authorizer.NONE;

@@ -7,6 +7,7 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.RightsCheck;
 import io.ottla.broker.coordinator.group.share.StateCalls;
 import io.ottla.broker.coordinator.group.share.StateJob;
 import io.ottla.broker.coordinator.group.streams.CreateInternalTopics;
@@ -52,6 +53,8 @@ final class GroupWiring implements BrokerPart {
             StateCalls.start(job, shareStates.states(), origin::tell);
         } else if (effect instanceof CreateInternalTopics creation) {
             creation.carryOut(cluster.commands()::createTopics, origin);
+        } else if (effect instanceof RightsCheck check) {
+            check.carryOut(origin);
         } else {
             throw new IllegalArgumentException("group coordinators cannot carry out the effect " + effect);
         }

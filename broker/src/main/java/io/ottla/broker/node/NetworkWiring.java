@@ -8,6 +8,7 @@ import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.dispatch.address.ConnectionQuotas;
 import io.ottla.broker.dispatch.quota.QuotaWindow;
+import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.node.machine.Server;
 import io.ottla.broker.peer.PeerCalls;
@@ -30,6 +31,7 @@ final class NetworkWiring implements BrokerPart {
     private final Node node;
     private final Settings settings;
     private final Optional<TlsEndpoints> tls;
+    private final Optional<PluginWiring> plugins;
     private final ClientAddresses addresses;
     private final Shards shards;
     private final Server server;
@@ -38,9 +40,10 @@ final class NetworkWiring implements BrokerPart {
     private volatile Controller controller;
 
     /** Starts the shards and opens the listeners, without accepting connections yet. */
-    NetworkWiring(Node node, Optional<TlsEndpoints> tls) throws IOException {
+    NetworkWiring(Node node, Optional<TlsEndpoints> tls, Optional<PluginWiring> plugins) throws IOException {
         this.node = node;
         this.tls = tls;
+        this.plugins = plugins;
         this.settings = node.settings();
         this.addresses = new ClientAddresses(
                 settings.network(), settings.controller().quorum().isOpen());
@@ -57,9 +60,11 @@ final class NetworkWiring implements BrokerPart {
     }
 
     private Server openListeners() throws IOException {
+        List<ListenAddress> wanted =
+                settings.network().toBind(tls, () -> controller.image().security(), node.metrics());
         Server opened = node.machine()
                 .bind(
-                        settings.network().toBind(tls, () -> controller.image().security(), node.metrics()),
+                        plugins.isPresent() ? plugins.get().withLogins(wanted) : wanted,
                         settings.network().server(),
                         Optional.of(shards),
                         node.metrics());
@@ -77,7 +82,7 @@ final class NetworkWiring implements BrokerPart {
     }
 
     void serve(HandlerTable handlers, RequestQuota quota) {
-        server.serve(handlers, Authorizers.of(settings, controller), quota);
+        server.serve(handlers, Authorizers.of(settings, controller, plugins), quota);
         node.parts().add("The connections", server::close);
     }
 

@@ -2,6 +2,7 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.ForeignClasses;
 import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.Security;
 import io.ottla.broker.config.Settings;
@@ -75,6 +76,9 @@ public final class NodeStart {
     /** Empty until the data folders are open, and if the node is no broker. */
     private Optional<BrokerRole> broker = Optional.empty();
 
+    /** Empty if the settings name no plug-in. */
+    private Optional<PluginWiring> plugins = Optional.empty();
+
     NodeStart(Settings settings, Machine machine, Consumer<Throwable> onFatal) {
         this.node = new Node(
                 settings,
@@ -130,6 +134,7 @@ public final class NodeStart {
 
     private RunningBroker run() throws DataFolderException, IOException, TimeoutException, InterruptedException {
         Optional<Endpoint> metricsEndpoint = openMetrics();
+        plugins = openPlugins();
         Optional<TlsEndpoints> tls = openTls();
         Optional<ConsoleEndpoint> console = openConsole(tls);
         // The ports are bound before anything is written. If a port is taken, the start changes nothing.
@@ -137,7 +142,7 @@ public final class NodeStart {
         // and ends after it.
         Optional<QuorumEndpoint> quorum = openQuorumEndpoint(tls);
         Optional<NetworkWiring> network =
-                settings.node().isBroker() ? Optional.of(new NetworkWiring(node, tls)) : Optional.empty();
+                settings.node().isBroker() ? Optional.of(new NetworkWiring(node, tls, plugins)) : Optional.empty();
         LogDirs dirs = DataFolderOpening.open(node);
         // The folders are locked now. Before, they might have belonged to another broker with the same settings.
         if (settings.storage().deleteOnClose()) {
@@ -153,12 +158,7 @@ public final class NodeStart {
         DiskWithSpare metadataDisk =
                 new DiskWithSpare(node.disk(), dirs.metadataDir().path());
         Controller controller = openController(dirs, metadataDisk, quorum);
-        if (tls.isPresent()) {
-            controller.addListener(new OwnConfigsListener(
-                    settings.configs(),
-                    node.id(),
-                    configs -> tls.get().follow(listener -> settings.tls(listener, configs))));
-        }
+        secure(controller, tls);
         if (broker.isPresent()) {
             broker.get().serve(controller, beforeStop, quorum);
             ClusterFolder.warnOfMissingUsers(settings, controller.image().security());
@@ -280,6 +280,26 @@ public final class NodeStart {
         return new Endpoint(host, bound.getPort());
     }
 
+    /** Lets TLS follow the cluster's configuration, and waits for an authorizer that is a plug-in. */
+    private void secure(Controller controller, Optional<TlsEndpoints> tls)
+            throws TimeoutException, InterruptedException {
+        if (tls.isPresent()) {
+            controller.addListener(new OwnConfigsListener(
+                    settings.configs(),
+                    node.id(),
+                    configs -> tls.get().follow(listener -> settings.tls(listener, configs))));
+        }
+        if (plugins.isPresent()) {
+            plugins.get().awaitAuthorizer();
+        }
+    }
+
+    private Optional<PluginWiring> openPlugins() {
+        return ForeignClasses.keys(settings.configs().given()).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PluginWiring(node));
+    }
+
     /** Reads the keys and certificates of all listeners with TLS. */
     private Optional<TlsEndpoints> openTls() throws IOException {
         List<TlsSettings> used = settings.tls(settings.configs());
@@ -298,7 +318,7 @@ public final class NodeStart {
             return Optional.empty();
         }
         node.parts().add("The logins at other nodes", settings.network().ownLogins()::stop);
-        QuorumEndpoint opened = new QuorumEndpoint(node, tls);
+        QuorumEndpoint opened = new QuorumEndpoint(node, tls, plugins);
         node.parts().add("The controller listener", opened::close);
         return Optional.of(opened);
     }
@@ -319,7 +339,7 @@ public final class NodeStart {
                 ControllerSetup.rules(settings),
                 this::controllerFailed);
         if (quorum.isEmpty()) {
-            Controller opened = asPartOfNode(ControllerStart.open(controller, environment));
+            Controller opened = asPartOfNode(controller, ControllerStart.open(controller, environment));
             beforeStop = opened.image().topics();
             return opened;
         }
@@ -327,11 +347,14 @@ public final class NodeStart {
         // answers.
         node.parts().add("The connections of the quorum", quorum.get()::disconnect);
         ReplicaKey self = new ReplicaKey(node.id(), controller.directoryId());
-        Controller opened = asPartOfNode(node.threads()
-                .startController(controller, environment, quorum.get().network(controller.clusterId(), self), copy -> {
-                    beforeStop = copy.topics();
-                    quorum.get().begin(copy);
-                }));
+        Controller opened = asPartOfNode(
+                controller,
+                node.threads()
+                        .startController(
+                                controller, environment, quorum.get().network(controller.clusterId(), self), copy -> {
+                                    beforeStop = copy.topics();
+                                    quorum.get().begin(copy);
+                                }));
         quorum.get().serve(opened);
         if (settings.node().isController()) {
             quorum.get().register(controller, Ids.random(node.random()));
@@ -350,8 +373,8 @@ public final class NodeStart {
         }
     }
 
-    /** Adds the controller's health to the metrics, and closes it when the node stops. */
-    private Controller asPartOfNode(Controller opened) {
+    /** Adds the controller's health to the metrics, attaches the plug-ins, and closes it when the node stops. */
+    private Controller asPartOfNode(ControllerSettings own, Controller opened) {
         if (settings.node().isController()) {
             opened.addListener(new ClusterHealth(opened, node.id(), node.metrics()));
         }
@@ -359,6 +382,13 @@ public final class NodeStart {
         if (jmx.isPresent()) {
             jmx.get().follow(opened);
         }
-        return opened;
+        if (plugins.isEmpty()) {
+            return opened;
+        }
+        return plugins.get()
+                .attach(
+                        opened,
+                        own,
+                        broker.map(role -> role.network().endpointsToRegister()).orElse(List.of()));
     }
 }

@@ -14,6 +14,7 @@ import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.BoundListener;
+import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.node.machine.Server;
@@ -69,6 +70,7 @@ final class QuorumEndpoint implements AutoCloseable {
 
     private final Settings settings;
     private final MutationQuotas mutations;
+    private final Optional<PluginWiring> plugins;
     private final Server server;
     private final PeerLoop loop;
     private final PeerCalls peers;
@@ -94,13 +96,15 @@ final class QuorumEndpoint implements AutoCloseable {
     private volatile SecurityImage users = SecurityImage.EMPTY;
 
     /** Binds the controller listener, without accepting connections yet. */
-    QuorumEndpoint(Node node, Optional<TlsEndpoints> tls) throws IOException {
+    QuorumEndpoint(Node node, Optional<TlsEndpoints> tls, Optional<PluginWiring> plugins) throws IOException {
         this.settings = node.settings();
         this.mutations = node.mutations();
+        this.plugins = plugins;
         Metrics metrics = new ControllerMetrics(node.metrics());
+        List<ListenAddress> wanted = settings.network().controllersToBind(tls, () -> users, metrics);
         this.server = node.machine()
                 .bind(
-                        settings.network().controllersToBind(tls, () -> users, metrics),
+                        plugins.isPresent() ? plugins.get().withLogins(wanted) : wanted,
                         withOwnLimits(settings.network().server()),
                         Optional.empty(),
                         metrics);
@@ -199,12 +203,15 @@ final class QuorumEndpoint implements AutoCloseable {
         controller = opened;
         server.serve(
                 ControllerHandlers.table(settings, opened, inbound, mutations),
-                Authorizers.of(settings, opened),
+                Authorizers.of(settings, opened, plugins),
                 RequestQuota.NONE);
         server.accept();
         int heartbeatMs = settings.controller().brokerSessionTimeoutMs() / 2;
         link = new ControllerLink(
                 loop, newPeers, opened, settings.node().nodeId(), connections::addressOf, heartbeatMs);
+        if (plugins.isPresent()) {
+            link.separateClients();
+        }
     }
 
     /**

@@ -13,6 +13,7 @@ import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
 import io.ottla.controller.decide.DecisionRules;
 import io.ottla.controller.decide.FeaturePolicy;
+import io.ottla.controller.decide.Policy;
 import io.ottla.controller.decide.VoterFacts;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
@@ -100,7 +101,7 @@ public final class DecidingController implements Controller {
         }
         DecisionRules rules = new DecisionRules(
                 1, 1, (short) 1, new KnownConfigRules(file), FeaturePolicy.CURRENT, DelegationTokenKeys.rules(file));
-        DecisionInput input = new DecisionInput(image(), 0, 0, VoterFacts.DYNAMIC, random, null, rules);
+        DecisionInput input = new DecisionInput(image(), 0, 0, VoterFacts.DYNAMIC, random, null, rules, Policy.NONE);
         switch (command.decide(input)) {
             case Decision.Accepted<R> accepted -> {
                 accepted.records().forEach(record -> apply(record.message()));

@@ -91,7 +91,7 @@ class MoveCheckProgramTest {
     @Test
     void eachRefusedLineOfTheFileIsAnObstacle() throws IOException {
         assertThat(check(1, "", "principal.builder.class=com.example.Own", "log.segment.bytes=1000"))
-                .contains("line 1: wrong value for principal", "line 2: wrong value for log.segment", "Obstacles: 2");
+                .contains("line 1: principal.builder.class", "line 2: wrong value for log.segment", "Obstacles: 2");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the settings for the logins of clients at a listener, and for the logins of this node at other nodes. */
@@ -54,7 +55,8 @@ class SaslSettingsTest {
                         Optional.empty(),
                         1000,
                         Map.of(SaslMechanism.PLAIN, 5_000L, SaslMechanism.SCRAM_SHA_512, 60_000L),
-                        7));
+                        7,
+                        Set.of()));
     }
 
     @Test
@@ -143,7 +145,7 @@ class SaslSettingsTest {
                         PLAIN + "user_a=\"secret\";",
                         "listener.name.ext.plain.sasl.server.callback.handler.class",
                         "a.B"),
-                "callback handlers cannot be loaded");
+                "names the class a.B, which is missing");
     }
 
     @Test

@@ -27,9 +27,10 @@ class WrongSettingsTest {
         log.dirs                  | /data/${env:ID}  | a path without variables, since they are not replaced
         process.roles             | voter            | a list of broker, controller
         broker.id                 | 2                | the same as node.id
-        authorizer.class.name     | a.b.C            | org.apache.kafka.metadata.authorizer.StandardAuthorizer, \
-        since no others can be loaded
-        listener.name.plaintext.principal.builder.class | a.b.C | nothing, since principal builders cannot be loaded
+        authorizer.class.name     | kafka.security.authorizer.AclAuthorizer | \
+        org.apache.kafka.metadata.authorizer.StandardAuthorizer, which needs no ZooKeeper
+        client.quota.callback.class | a.b.C          | nothing, since quota callbacks cannot be loaded
+        ottla.plugin.timeout.ms   | 0                | a whole number of milliseconds, at least 1
         group.coordinator.rebalance.protocols | consumer | a list that contains classic
         offsets.topic.compression.codec | 5          | 0 for none, 1 for gzip, 2 for snappy, 3 for lz4, 4 for zstd
         ottla.disk.reserve.bytes  | -1               | a whole number of bytes, at least 0

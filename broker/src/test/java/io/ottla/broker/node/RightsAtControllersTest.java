@@ -15,6 +15,7 @@ import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Encoder;
 import io.ottla.wire.io.WireReader;
@@ -59,7 +60,7 @@ class RightsAtControllersTest {
         }
 
         @Override
-        public Access of(Principal principal, InetAddress address, ApiKey api) {
+        public Access of(Principal principal, InetAddress address, RequestHeader header) {
             return this;
         }
     };

@@ -2,6 +2,7 @@ package io.ottla.compat.process;
 
 import io.ottla.testkit.Tier;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,9 @@ public final class OttlaProcess extends BrokerProcess {
         }
         if (!settings().ottlaHeap().isEmpty()) {
             command.addAll(List.of("env", "OTTLA_HEAP=" + settings().ottlaHeap()));
+        }
+        if (Files.isDirectory(settings().pluginFolder())) {
+            command.addAll(List.of("env", "CLASSPATH=" + settings().pluginFolder() + "/*"));
         }
         // Run by sh, because a copied script may have lost its executable bit.
         command.addAll(

@@ -48,6 +48,12 @@ final class ReferenceProcess extends BrokerProcess {
     @Override
     List<String> command() {
         List<String> command = new ArrayList<>(settings().referenceJvm().broker(propertiesFile));
+        if (Files.isDirectory(settings().pluginFolder())) {
+            int classPath = command.indexOf("-cp") + 1;
+            command.set(classPath, command.get(classPath) + ":" + settings().pluginFolder() + "/*");
+            // An archive for this class path would be of no use to other tests.
+            command.remove("-XX:+AutoCreateSharedArchive");
+        }
         String keys = settings().properties().get("sasl.oauthbearer.jwks.endpoint.url");
         if (keys != null) {
             // Kafka fetches the keys that verify tokens only from addresses that this option allows.

@@ -109,6 +109,11 @@ public record TargetSettings(
         return properties.getOrDefault("listeners", "").startsWith("SASL_SSL:");
     }
 
+    /** The folder whose jars the broker finds on its class path. Most tests do not make it. */
+    public Path pluginFolder() {
+        return workFolder.resolve("plugins");
+    }
+
     public String host() {
         return network.address();
     }

@@ -23,7 +23,7 @@ class DistributionTest {
     private static final List<String> CODECS = List.of("lz4-java", "snappy-java", "zstd-jni");
 
     private static final List<String> NAMED = List.of(
-            "ottla-(wire|storage|controller|broker)",
+            "ottla-(wire|storage|controller|plugin-bridge|broker)",
             "netty-(handler|transport|transport-native-unix-common|buffer|common|codec-base|resolver)",
             "jctools-core",
             "pcollections",

@@ -13,8 +13,8 @@ public final class AccessKeys {
     private static final String ALLOW_WITHOUT_ACL = "allow.everyone.if.no.acl.found";
     private static final Set<String> OF_AUTHORIZER = Set.of(SUPER_USERS, ALLOW_WITHOUT_ACL);
 
-    /** The only authorizer that can be set. {@link AclBook} implements its rules. */
-    private static final String STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+    /** Kafka's own authorizer. {@link AclBook} implements its rules. */
+    public static final String STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
     private AccessKeys() {}
 
@@ -29,11 +29,11 @@ public final class AccessKeys {
     /** Returns the first wrong value, if there is one. */
     public static Optional<Wrong> wrong(Map<String, String> given) {
         String authorizer = authorizer(given);
-        if (authorizer.isEmpty()) {
-            return Optional.empty();
+        if (authorizer.equals("kafka.security.authorizer.AclAuthorizer")) {
+            return Optional.of(new Wrong(AUTHORIZER, authorizer, STANDARD + ", which needs no ZooKeeper"));
         }
         if (!authorizer.equals(STANDARD)) {
-            return Optional.of(new Wrong(AUTHORIZER, authorizer, STANDARD + ", since no others can be loaded"));
+            return Optional.empty();
         }
         if (!superUsers(given).stream().allMatch(user -> user.indexOf(':') > 0)) {
             return Optional.of(new Wrong(

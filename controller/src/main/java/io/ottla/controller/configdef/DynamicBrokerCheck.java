@@ -106,7 +106,7 @@ public final class DynamicBrokerCheck {
                         ? onlyAtRestart(name)
                         : new InvalidConfigException(
                                 ErrorCode.INVALID_REQUEST,
-                                name + " cannot be set, since Ottla loads no plugin classes");
+                                name + " cannot be set, since Ottla loads plug-ins only at its start");
             }
         }
     }

@@ -32,7 +32,8 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
             for (String key : input.image().configs().of(resource).keySet()) {
                 changes.putIfAbsent(key, Optional.empty());
             }
-            ConfigChange change = ConfigChange.of(resource, changes, input);
+            ConfigChange change =
+                    ConfigChange.of(resource, changes, input).checkedBy(input.policy(), resource, values.keySet());
             records.addAll(change.records());
             outcomes.put(resource, change.error());
         });

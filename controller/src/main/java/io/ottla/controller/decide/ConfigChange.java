@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -78,6 +79,21 @@ record ConfigChange(List<VersionedRecord> records, Optional<ApiError> error) {
             records.addAll(EligibleReplicas.cleared(resource, input));
         }
         return new ConfigChange(records, Optional.empty());
+    }
+
+    /** Returns this change, or its refusal by the policy. As in Kafka, the policy sees only the {@code named} keys. */
+    ConfigChange checkedBy(Policy policy, ConfigResource resource, Set<String> named) {
+        if (error.isPresent()) {
+            return this;
+        }
+        Map<String, String> values = new TreeMap<>();
+        for (VersionedRecord record : records) {
+            if (record.message() instanceof ConfigRecord config && named.contains(config.name())) {
+                values.put(config.name(), config.value());
+            }
+        }
+        Optional<ApiError> refusal = policy.refusal(new Policy.Alteration(resource, values));
+        return refusal.isEmpty() ? this : new ConfigChange(List.of(), refusal);
     }
 
     private static Optional<ApiError> refusalOf(

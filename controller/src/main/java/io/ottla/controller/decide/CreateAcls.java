@@ -37,7 +37,8 @@ public record CreateAcls(List<Acl> acls) implements Command<List<Optional<ApiErr
         return Decision.atomic(records, outcomes);
     }
 
-    private static Optional<ApiError> refusalOf(Acl acl) {
+    /** The error of an ACL that is not valid. */
+    public static Optional<ApiError> refusalOf(Acl acl) {
         if (!ResourceKind.isKnown(acl.resourceType())) {
             return invalid("An ACL needs one resource type, not " + acl.resourceType());
         }

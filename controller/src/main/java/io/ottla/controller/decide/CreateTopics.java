@@ -125,17 +125,18 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
         return switch (TopicLayout.of(topic, input)) {
             case TopicLayout.Refused refused -> new Failed(topic.name(), refused.error());
             case TopicLayout.Planned planned -> {
+                short replicas = (short) planned.partitions().get(0).replicas().size();
+                Optional<ApiError> refusal = input.policy()
+                        .refusal(new Policy.Creation(topic, planned.partitions().size(), replicas));
+                if (refusal.isPresent()) {
+                    yield new Failed(topic.name(), refusal.get());
+                }
                 if (!allowance.take(planned.partitions().size())) {
                     yield new Failed(topic.name(), THROTTLED);
                 }
                 Uuid id = Ids.random(input.random());
                 records.addAll(planned.records(topic.name(), id, configs.records(), input));
-                yield new Created(
-                        topic.name(),
-                        id,
-                        planned.partitions().size(),
-                        (short) planned.partitions().get(0).replicas().size(),
-                        topic.configs());
+                yield new Created(topic.name(), id, planned.partitions().size(), replicas, topic.configs());
             }
         };
     }

@@ -17,7 +17,11 @@ public record DecisionInput(
         VoterFacts voters,
         RandomGenerator random,
         SessionView sessions,
-        DecisionRules rules) {
+        DecisionRules rules,
+        Policy policy) {
+    public DecisionInput with(Policy other) {
+        return new DecisionInput(image, nowMs, nextOffset, voters, random, sessions, rules, other);
+    }
 
     public MetadataVersion version() {
         return image.metadataVersion();

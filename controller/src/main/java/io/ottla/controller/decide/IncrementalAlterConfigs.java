@@ -77,7 +77,7 @@ public record IncrementalAlterConfigs(Map<ConfigResource, Map<String, Change>> c
                 }
             }
         }
-        return ConfigChange.of(resource, values, input);
+        return ConfigChange.of(resource, values, input).checkedBy(input.policy(), resource, keys.keySet());
     }
 
     private static boolean isList(ConfigResource resource, String key, DecisionInput input) {

@@ -4,6 +4,7 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
 import io.ottla.controller.decide.DecisionRules;
+import io.ottla.controller.decide.Policy;
 import io.ottla.controller.decide.SessionChange;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageBuilder;
@@ -60,7 +61,7 @@ final class MetadataMachine {
     /** Decides {@code pending}, stages the resulting records and applies them to the image. */
     void execute(PendingCommand<?> pending, long nowMs) {
         DecisionInput input = new DecisionInput(
-                builder.image(), nowMs, log.nextOffset(), quorum.voterFacts(), random, sessions, rules);
+                builder.image(), nowMs, log.nextOffset(), quorum.voterFacts(), random, sessions, rules, Policy.NONE);
         if (pending.decide(input) instanceof Decision.Accepted<?> accepted) {
             Optional<ApiError> tooLarge = append(accepted.records(), accepted.atomic(), nowMs);
             if (tooLarge.isPresent()) {

@@ -19,8 +19,8 @@ final class ActivationTest {
     private static List<String> names(Activation activation, ClusterImage image) {
         DecisionRules rules =
                 new DecisionRules(1, 1, (short) 1, new FakeConfigRules(), FeaturePolicy.CURRENT, TokenRules.DISABLED);
-        DecisionInput input =
-                new DecisionInput(image, 0, 0, VoterFacts.DYNAMIC, new Random(1), new FakeSessions(), rules);
+        DecisionInput input = new DecisionInput(
+                image, 0, 0, VoterFacts.DYNAMIC, new Random(1), new FakeSessions(), rules, Policy.NONE);
         if (activation.decide(input) instanceof Decision.Accepted<Activation.Done> accepted) {
             return accepted.records().stream()
                     .map(record -> record.message().getClass().getSimpleName())

@@ -169,8 +169,8 @@ public final class DecidingCluster {
 
     public <R> Decision<R> decide(Command<R> command) {
         DecisionRules rules = new DecisionRules(1, 3, (short) 1, new FakeConfigRules(), FeaturePolicy.CURRENT, tokens);
-        return command.decide(
-                new DecisionInput(image(), sessions.nowMs, nextOffset, VoterFacts.DYNAMIC, random, sessions, rules));
+        return command.decide(new DecisionInput(
+                image(), sessions.nowMs, nextOffset, VoterFacts.DYNAMIC, random, sessions, rules, Policy.NONE));
     }
 
     public void use(TokenRules rules) {

@@ -101,7 +101,8 @@ public final class EnvelopeHandler implements ApiHandler<OpenedEnvelope, Envelop
 
     @Override
     public void handle(RequestContext context, OpenedEnvelope request, Responder<EnvelopeResponse> responder) {
-        Optional<Principal> principal = principal(request.envelope().requestPrincipal());
+        Optional<Principal> principal =
+                principal(context.principal(), request.envelope().requestPrincipal());
         Optional<InetAddress> client = address(request.envelope().clientHostAddress());
         if (principal.isEmpty()) {
             responder.send(failed(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE));
@@ -116,7 +117,11 @@ public final class EnvelopeHandler implements ApiHandler<OpenedEnvelope, Envelop
         }
     }
 
-    private static Optional<Principal> principal(ByteBuffer bytes) {
+    /** Decodes the client's principal. If the listener has a principal builder, the broker's principal leads to it. */
+    private static Optional<Principal> principal(Principal broker, ByteBuffer bytes) {
+        if (bytes != null && broker.origin().isPresent()) {
+            return broker.origin().get().read(bytes);
+        }
         try {
             return Optional.ofNullable(bytes).map(PrincipalBytes::read);
         } catch (MalformedMessage e) {
@@ -166,7 +171,7 @@ public final class EnvelopeHandler implements ApiHandler<OpenedEnvelope, Envelop
                     header.clientId() == null ? "" : header.clientId(),
                     requestBytes,
                     envelope.receivedAtMs(),
-                    envelope.access().of(principal, client, ApiKey.find(header.requestApiKey())));
+                    envelope.access().of(principal, client, header));
         }
     }
 }

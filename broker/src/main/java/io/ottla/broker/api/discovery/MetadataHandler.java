@@ -80,7 +80,12 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
         } else {
             autoCreation
                     .orElseThrow()
-                    .create(missing, errors -> responder.send(answer(context, request, visible, errors)));
+                    .create(
+                            missing,
+                            errors -> context.access()
+                                    .run(
+                                            () -> responder.send(answer(context, request, visible, errors)),
+                                            responder::fail));
         }
     }
 

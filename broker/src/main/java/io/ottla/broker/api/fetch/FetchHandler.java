@@ -18,6 +18,7 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.shard.Gather;
+import io.ottla.broker.shard.NextStep;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
@@ -29,6 +30,7 @@ import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -128,6 +130,10 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                         new FollowerId(
                                 replicaId, hasState ? request.replicaState().replicaEpoch() : ReplicaBrokers.NO_EPOCH))
                 : termsOfClient(context, request, Isolation.ofConsumer(request.isolationLevel()));
+        if (terms.fromFollower() && context.access().waits()) {
+            // The shard gets the same answer without waiting.
+            boolean unused = context.access().may(Operation.CLUSTER_ACTION);
+        }
         Opening opening = new Opening(context, session, terms, responder);
         Shard home = homeOf(session);
         home.send(opening);
@@ -263,7 +269,27 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
             Shard home = homeOf(session);
             FetchContext placed = sessions.get(home.index())
                     .place(session, views.current()::nameOf, new ShardChanges(partitions, home), turn.steadyMs());
-            run(new Gather.Home(home, turn), placed);
+            if (context.access().waits() && !terms.fromFollower()) {
+                askAndRun(home, placed);
+            } else {
+                run(new Gather.Home(home, turn), placed);
+            }
+        }
+
+        /** Asks for the rights to the session's topics outside the shard. The fetch then finds the answers. */
+        private void askAndRun(Shard home, FetchContext placed) {
+            List<String> topics = placed.partitions().stream()
+                    .map(FetchPartition::topicName)
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .toList();
+            context.access()
+                    .run(
+                            () -> {
+                                topics.forEach(terms::mayRead);
+                                home.send(new NextStep(turn -> run(new Gather.Home(home, turn), placed), this::failed));
+                            },
+                            this::failed);
         }
 
         private void run(Gather.Home home, FetchContext placed) {

@@ -2,6 +2,7 @@ package io.ottla.broker.api.group;
 
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.TopicRights;
 import io.ottla.broker.coordinator.runtime.CoordinatorReply;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.Outcome;
@@ -17,6 +18,8 @@ import io.ottla.wire.message.TxnOffsetCommitRequest;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -110,16 +113,21 @@ public final class GroupRequests {
         }
         coordinators.sendAll(
                 questions,
-                outcomes -> {
-                    List<A> answers = new ArrayList<>();
-                    for (int i = 0; i < outcomes.size(); i++) {
-                        answers.add(
-                                outcomes.get(i) instanceof Outcome.Reply<ApiMessage> reply
-                                        ? answer.apply(reply.response())
-                                        : parts.get(i).refused().apply(forClient(errorOf(outcomes.get(i)))));
-                    }
-                    whenAll.accept(answers);
-                },
+                outcomes -> context.access()
+                        .run(
+                                () -> {
+                                    List<A> answers = new ArrayList<>();
+                                    for (int i = 0; i < outcomes.size(); i++) {
+                                        answers.add(
+                                                outcomes.get(i) instanceof Outcome.Reply<ApiMessage> reply
+                                                        ? answer.apply(reply.response())
+                                                        : parts.get(i)
+                                                                .refused()
+                                                                .apply(forClient(errorOf(outcomes.get(i)))));
+                                    }
+                                    whenAll.accept(answers);
+                                },
+                                onFailure),
                 onFailure);
     }
 
@@ -154,13 +162,28 @@ public final class GroupRequests {
                 context.clientId(),
                 host,
                 context.apiVersion(),
-                context.access().isUnlimited() ? GroupCommand.Caller.ALL_TOPICS : new VisibleTopics(context.access()));
+                context.access().isUnlimited()
+                        ? GroupCommand.Caller.ALL_TOPICS
+                        : rights(
+                                context.access(),
+                                topic -> context.access().sees(Operation.DESCRIBE, ResourceKind.TOPIC, topic)));
     }
 
-    private record VisibleTopics(Access access) implements Predicate<String> {
+    /** Hands a check of {@code access} to a coordinator. */
+    public static TopicRights rights(Access access, Predicate<String> check) {
+        return new CheckedRights(access, check);
+    }
+
+    private record CheckedRights(Access access, Predicate<String> check) implements TopicRights {
         @Override
         public boolean test(String topic) {
-            return access.sees(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
+            return check.test(topic);
+        }
+
+        @Override
+        public Optional<Executor> elsewhere() {
+            // After a failure, the member's next heartbeat asks again.
+            return access.waits() ? Optional.of(step -> access.run(step, failure -> {})) : Optional.empty();
         }
     }
 }

@@ -7,6 +7,7 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.access.Acl;
+import io.ottla.controller.access.AclStore;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreateAcls;
@@ -58,6 +59,11 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequest, CreateAcl
         }
         List<Acl> acls =
                 request.creations().stream().map(CreateAclsHandler::acl).toList();
+        Optional<AclStore> own = context.access().ownAcls();
+        if (own.isPresent()) {
+            responder.send(response(own.get().create(acls)));
+            return;
+        }
         controller.submit(
                 new CreateAcls(acls),
                 new ControllerAnswer<>(

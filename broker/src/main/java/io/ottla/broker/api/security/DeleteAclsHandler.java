@@ -8,7 +8,9 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.access.Acl;
 import io.ottla.controller.access.AclFilter;
+import io.ottla.controller.access.AclStore;
 import io.ottla.controller.access.Operation;
+import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.DeleteAcls;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -19,6 +21,7 @@ import io.ottla.wire.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.ottla.wire.message.DeleteAclsResponse;
 import io.ottla.wire.message.DeleteAclsResponse.DeleteAclsFilterResult;
 import io.ottla.wire.message.DeleteAclsResponse.DeleteAclsMatchingAcl;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,6 +66,14 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, DeleteAcl
         }
         List<AclFilter> filters =
                 request.filters().stream().map(DeleteAclsHandler::filter).toList();
+        Optional<AclStore> own = context.access().ownAcls();
+        if (own.isPresent()) {
+            responder.send(new DeleteAclsResponse()
+                    .filterResults(own.get().delete(filters).stream()
+                            .map(DeleteAclsHandler::result)
+                            .toList()));
+            return;
+        }
         controller.submit(
                 new DeleteAcls(filters),
                 new ControllerAnswer<>(
@@ -90,6 +101,20 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, DeleteAcl
                                         .map(DeleteAclsHandler::matching)
                                         .toList()))
                         .toList());
+    }
+
+    private static DeleteAclsFilterResult result(AclStore.Deletion deletion) {
+        ApiError none = new ApiError(ErrorCode.NONE, null);
+        List<DeleteAclsMatchingAcl> matches = new ArrayList<>();
+        deletion.matches().forEach((acl, outcome) -> {
+            ApiError error = outcome.orElse(none);
+            matches.add(matching(acl).errorCode(error.code().code()).errorMessage(error.message()));
+        });
+        ApiError ofFilter = deletion.error().orElse(none);
+        return new DeleteAclsFilterResult()
+                .errorCode(ofFilter.code().code())
+                .errorMessage(ofFilter.message())
+                .matchingAcls(matches);
     }
 
     private static DeleteAclsMatchingAcl matching(Acl acl) {

@@ -72,17 +72,21 @@ final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequest, Descr
                 request.operation(),
                 request.permissionType());
         Map<Pattern, List<AclDescription>> found = new LinkedHashMap<>();
-        for (Acl acl : images.get().security().acls().byId().values()) {
-            if (filter.matches(acl)) {
-                found.computeIfAbsent(
-                                new Pattern(acl.resourceType(), acl.resourceName(), acl.patternType()),
-                                any -> new ArrayList<>())
-                        .add(new AclDescription()
-                                .principal(acl.principal())
-                                .host(acl.host())
-                                .operation(acl.operation())
-                                .permissionType(acl.permissionType()));
-            }
+        List<Acl> matches = context.access()
+                .ownAcls()
+                .map(own -> own.find(filter))
+                .orElseGet(() -> images.get().security().acls().byId().values().stream()
+                        .filter(filter::matches)
+                        .toList());
+        for (Acl acl : matches) {
+            found.computeIfAbsent(
+                            new Pattern(acl.resourceType(), acl.resourceName(), acl.patternType()),
+                            any -> new ArrayList<>())
+                    .add(new AclDescription()
+                            .principal(acl.principal())
+                            .host(acl.host())
+                            .operation(acl.operation())
+                            .permissionType(acl.permissionType()));
         }
         List<DescribeAclsResource> resources = new ArrayList<>();
         found.forEach((pattern, acls) -> resources.add(new DescribeAclsResource()

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The acknowledgements of one request, and their outcomes. */
@@ -60,6 +61,11 @@ final class Acknowledgements {
 
     private List<Acknowledgement> rangesOf(Uuid topicId, int partition) {
         return ranges.computeIfAbsent(new ReplicaId(topicId, partition), any -> new ArrayList<>());
+    }
+
+    /** All partitions that the request names. */
+    Set<ReplicaId> partitions() {
+        return ranges.keySet();
     }
 
     boolean hasRecords() {

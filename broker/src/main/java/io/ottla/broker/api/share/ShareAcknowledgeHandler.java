@@ -37,7 +37,8 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
     }
 
     private ShareCall call(RequestContext context, ShareAcknowledgeRequest request) {
-        return new ShareCall(shares, context, request.groupId(), request.memberId(), request.shareSessionEpoch());
+        return new ShareCall(
+                shares, context, request.groupId(), request.memberId(), request.shareSessionEpoch(), shares.view());
     }
 
     @Override
@@ -59,7 +60,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
             RequestContext context, ShareAcknowledgeRequest request, Responder<ShareAcknowledgeResponse> responder) {
         ShareCall call = call(context, request);
         Acknowledgements acknowledgements = Acknowledgements.of(call, request);
-        call.home().send(new ShardMessage() {
+        call.start(acknowledgements.partitions(), new ShardMessage() {
             @Override
             public void deliver(ShardTurn turn) {
                 call.resume(

@@ -9,7 +9,9 @@ import io.ottla.broker.data.share.session.ShareSession;
 import io.ottla.broker.data.share.session.ShareSessions;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.shard.NextStep;
 import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.ShardMessage;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.storage.TopicPartition;
@@ -21,8 +23,18 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The steps that ShareFetch and ShareAcknowledge have in common, for one request. */
-record ShareCall(SharePartitions shares, RequestContext context, String groupId, String memberId, int epoch) {
+/**
+ * The steps that ShareFetch and ShareAcknowledge have in common, for one request.
+ *
+ * @param atArrival the cluster as it was when the request arrived
+ */
+record ShareCall(
+        SharePartitions shares,
+        RequestContext context,
+        String groupId,
+        String memberId,
+        int epoch,
+        ClusterView atArrival) {
     private static final int MEMBER_ID_LENGTH_MAX = 36;
 
     /** Needs the right to read the group. The topics are checked later, since a request need not name those of its session. */
@@ -74,9 +86,31 @@ record ShareCall(SharePartitions shares, RequestContext context, String groupId,
         return shares.tableOn(home()).lockDurationMs(groupId);
     }
 
+    /** Sends the request to its session's shard, with the answers that {@link #targets} needs from a plug-in. */
+    void start(Collection<ReplicaId> named, ShardMessage steps) {
+        if (!context.access().waits()) {
+            home().send(steps);
+            return;
+        }
+        home().send(new NextStep(turn -> askAndStart(named, steps), steps::failed));
+    }
+
+    private void askAndStart(Collection<ReplicaId> named, ShardMessage steps) {
+        List<ReplicaId> all = new ArrayList<>(named);
+        sessions().find(groupId, memberId).ifPresent(session -> all.addAll(session.partitions()));
+        context.access()
+                .run(
+                        () -> {
+                            List<ShareTarget> unused = targets(all, (id, error) -> {});
+                            home().send(steps);
+                        },
+                        steps::failed);
+    }
+
     /** Returns the partitions that exist and that the client may read. The others go to {@code refused}. */
     List<ShareTarget> targets(Collection<ReplicaId> partitions, BiConsumer<ReplicaId, ErrorCode> refused) {
-        ClusterView view = shares.view();
+        // A plug-in was not asked about newer topics.
+        ClusterView view = context.access().waits() ? atArrival : shares.view();
         List<ShareTarget> targets = new ArrayList<>(partitions.size());
         for (ReplicaId id : partitions) {
             String topic = view.nameOf(id.topicId());

@@ -35,7 +35,8 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequest, ShareFetc
     }
 
     private ShareCall call(RequestContext context, ShareFetchRequest request) {
-        return new ShareCall(shares, context, request.groupId(), request.memberId(), request.shareSessionEpoch());
+        return new ShareCall(
+                shares, context, request.groupId(), request.memberId(), request.shareSessionEpoch(), shares.view());
     }
 
     @Override
@@ -60,7 +61,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequest, ShareFetc
             shares.endSessionsWith(context.connection());
         }
         ShareCall call = call(context, request);
-        call.home().send(new ShareFetchSteps(call, request, quotas.ofReader(context), maxBytes, responder));
+        new ShareFetchSteps(call, request, quotas.ofReader(context), maxBytes, responder).start();
     }
 
     @Override

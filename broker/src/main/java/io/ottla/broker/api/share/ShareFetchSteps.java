@@ -66,6 +66,10 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
         this.answer = new ShareFetchAnswer(call);
     }
 
+    void start() {
+        call.start(acknowledgements.partitions(), this);
+    }
+
     @Override
     public void deliver(ShardTurn turn) {
         lockDurationMs = call.lockDurationMs();

@@ -74,7 +74,8 @@ final class StreamsGroupHeartbeatHandler
                 topic -> access.sees(Operation.CREATE) || access.may(Operation.CREATE, ResourceKind.TOPIC, topic);
         groups.ask(
                 request.groupId(),
-                new StreamsCommand.Heartbeat(GroupRequests.caller(context), request, mayCreate),
+                new StreamsCommand.Heartbeat(
+                        GroupRequests.caller(context), request, GroupRequests.rights(access, mayCreate)),
                 new GroupRequests.Answering<>(
                         StreamsGroupHeartbeatResponse.class, error -> failed(error), responder::send));
     }

@@ -63,7 +63,11 @@ public final class DescribeTransactionsHandler
                 .filter(id -> !id.isEmpty())
                 .map(TransactionCommand.Describe::new)
                 .toList();
-        transactions.askAll(valid, outcomes -> responder.send(visible(context, merge(ids, outcomes))), responder::fail);
+        transactions.askAll(
+                valid,
+                outcomes -> context.access()
+                        .run(() -> responder.send(visible(context, merge(ids, outcomes))), responder::fail),
+                responder::fail);
     }
 
     /** Leaves out the topics that the client may not describe. */

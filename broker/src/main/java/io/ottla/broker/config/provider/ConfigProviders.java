@@ -5,9 +5,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The providers that a node's settings name. They replace variables, which may be anywhere in a value and have
@@ -66,10 +70,19 @@ public final class ConfigProviders {
 
     /** Such a provider does no harm. Its keys stay in {@link #values}, and get the warning for unknown keys. */
     private boolean isForeignAndUnused(String name) {
+        return isForeign(name, values) && values.values().stream().noneMatch(text -> text.contains("${" + name + ":"));
+    }
+
+    private static boolean isForeign(String name, Map<String, String> given) {
         return !List.of(ENVIRONMENT, FILE, FOLDER)
-                        .contains(values.getOrDefault(KEY + "." + name + ".class", "")
-                                .strip())
-                && values.values().stream().noneMatch(text -> text.contains("${" + name + ":"));
+                .contains(given.getOrDefault(KEY + "." + name + ".class", "").strip());
+    }
+
+    /** Tells if a value has a variable that a plug-in replaces. */
+    public static boolean needsPlugin(String text, Map<String, String> given) {
+        return Stream.of(given.getOrDefault(KEY, "").split(",", -1))
+                .map(String::strip)
+                .anyMatch(name -> isForeign(name, given) && text.contains("${" + name + ":"));
     }
 
     /** Makes a provider from the settings that configure it, and removes them from {@link #values}. */
@@ -81,11 +94,8 @@ public final class ConfigProviders {
             case ENVIRONMENT -> new EnvironmentVariables(environment, names(prefix));
             case FILE -> new PropertyFiles(paths(prefix));
             case FOLDER -> new FolderFiles(paths(prefix));
-            default ->
-                throw wrong(
-                        classKey,
-                        className,
-                        ENVIRONMENT + ", " + FILE + " or " + FOLDER + ", since no others can be loaded");
+            case "" -> throw wrong(classKey, className, "the class of a provider, such as " + FILE);
+            default -> PluginValues.ask(classKey, className, parameters(prefix + "param."), keysFor(name));
         };
         values.remove(classKey);
         for (String key : List.copyOf(values.keySet())) {
@@ -95,6 +105,26 @@ public final class ConfigProviders {
             }
         }
         return provider;
+    }
+
+    private Map<String, String> parameters(String prefix) {
+        Map<String, String> parameters = new LinkedHashMap<>();
+        for (String key : List.copyOf(values.keySet())) {
+            if (key.startsWith(prefix)) {
+                parameters.put(key.substring(prefix.length()), values.remove(key));
+            }
+        }
+        return parameters;
+    }
+
+    /** The keys in all variables of a provider, by path. */
+    private Map<String, Set<String>> keysFor(String name) {
+        return values.values().stream()
+                .flatMap(text -> VARIABLE.matcher(text).results())
+                .filter(match -> match.group(1).equals(name))
+                .collect(Collectors.groupingBy(
+                        match -> Objects.requireNonNullElse(match.group(2), ""),
+                        Collectors.mapping(match -> match.group(3), Collectors.toSet())));
     }
 
     private Pattern names(String prefix) {

@@ -41,6 +41,7 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
     /** A connection answers in order, and the answer to a client's request may take longer than a short session. */
     private final PeerCalls heartbeatPeers;
 
+    private final ClientLanes lanes;
     private final int heartbeatMs;
     private final KnownController active;
     private final ControllerRequests requests;
@@ -64,9 +65,15 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
         this.own = own;
         this.peers = connections.get();
         this.heartbeatPeers = connections.get();
+        this.lanes = new ClientLanes(peers, connections);
         this.heartbeatMs = heartbeatMs;
         this.active = new KnownController(peers, () -> ActiveNode.of(own.quorum(), nodeId, addresses));
         this.requests = new ControllerRequests(loop, active::now);
+    }
+
+    /** Keeps the requests of clients from waiting for each other, for a cluster whose plug-ins may be slow. */
+    public void separateClients() {
+        lanes.separate();
     }
 
     @Override
@@ -117,7 +124,9 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
             IntFunction<PeerCall<Consumer<CommandReply<R>>>> message,
             CommandReply<R> reply,
             int timeoutMs) {
-        PeerCalls way = command instanceof BrokerHeartbeat ? heartbeatPeers : peers;
+        PeerCalls way = command instanceof BrokerHeartbeat
+                ? heartbeatPeers
+                : command instanceof CreateTopics ? lanes.of(command) : peers;
         requests.begin(new CommandRequest<>(way, decided -> own.submit(command, decided), message, reply), timeoutMs);
     }
 
@@ -136,7 +145,7 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
     }
 
     private <Q extends ApiMessage, R extends ApiMessage> ApiHandler<Q, R> forwarding(ApiHandler<Q, R> handler) {
-        return new ForwardingHandler<>(handler, peers, requests);
+        return new ForwardingHandler<>(handler, lanes, requests);
     }
 
     /**
@@ -155,5 +164,6 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
         requests.close();
         peers.close();
         heartbeatPeers.close();
+        lanes.close();
     }
 }

@@ -31,6 +31,7 @@ final class ForwardedRequest<Q extends ApiMessage, R extends ApiMessage> impleme
     private final PeerCalls peers;
     private final ApiHandler<Q, R> handler;
     private final RequestContext context;
+    private final ByteBuffer principal;
     private final Q request;
     private final Responder<R> responder;
 
@@ -39,6 +40,8 @@ final class ForwardedRequest<Q extends ApiMessage, R extends ApiMessage> impleme
         this.peers = peers;
         this.handler = handler;
         this.context = context;
+        // The event loop must not wait for a principal builder.
+        this.principal = PrincipalBytes.write(context.principal());
         this.request = request;
         this.responder = responder;
     }
@@ -77,7 +80,7 @@ final class ForwardedRequest<Q extends ApiMessage, R extends ApiMessage> impleme
                 .bytes();
         EnvelopeRequest envelope = new EnvelopeRequest()
                 .requestData(data)
-                .requestPrincipal(PrincipalBytes.write(context.principal()))
+                .requestPrincipal(principal.duplicate())
                 .clientHostAddress(ByteBuffer.wrap(
                         context.connection().remote().getAddress().getAddress()));
         return new PeerCall<>(

@@ -5,7 +5,6 @@ import io.ottla.broker.dispatch.CompletedAnswer;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
-import io.ottla.broker.peer.PeerCalls;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
@@ -17,13 +16,13 @@ import java.util.Optional;
 /** Forwards the requests of an API to the active controller, after the API's own handler has read and checked them. */
 final class ForwardingHandler<Q extends ApiMessage, R extends ApiMessage> implements ApiHandler<Q, R> {
     private final ApiHandler<Q, R> handler;
-    private final PeerCalls peers;
+    private final ClientLanes lanes;
     private final ControllerRequests requests;
 
     /** @param handler the API's own handler. It also handles the requests while this node is the active controller */
-    ForwardingHandler(ApiHandler<Q, R> handler, PeerCalls peers, ControllerRequests requests) {
+    ForwardingHandler(ApiHandler<Q, R> handler, ClientLanes lanes, ControllerRequests requests) {
         this.handler = handler;
-        this.peers = peers;
+        this.lanes = lanes;
         this.requests = requests;
     }
 
@@ -31,7 +30,7 @@ final class ForwardingHandler<Q extends ApiMessage, R extends ApiMessage> implem
     public void handle(RequestContext context, Q request, Responder<R> responder) {
         if (handler instanceof SharedHandler<Q, R> shared) {
             SharedHandler.ControllerPart<Q, R> forController = shared.doOwnPart(request);
-            Responder<R> whole = new CompletedAnswer<>(responder, forController.complete());
+            Responder<R> whole = new CompletedAnswer<>(responder, context.access(), forController.complete());
             if (forController.isEmpty()) {
                 handler.handle(context, forController.request(), whole);
             } else {
@@ -44,7 +43,8 @@ final class ForwardingHandler<Q extends ApiMessage, R extends ApiMessage> implem
 
     private void forward(RequestContext context, Q request, Responder<R> responder) {
         requests.begin(
-                new ForwardedRequest<>(peers, handler, context, request, responder), RequestTimeout.ofMs(request));
+                new ForwardedRequest<>(lanes.of(context.connection().id()), handler, context, request, responder),
+                RequestTimeout.ofMs(request));
     }
 
     @Override

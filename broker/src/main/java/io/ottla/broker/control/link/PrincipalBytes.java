@@ -14,7 +14,11 @@ import java.nio.ByteBuffer;
 public final class PrincipalBytes {
     private PrincipalBytes() {}
 
+    /** Waits for the principal builder, if the principal comes from one. */
     static ByteBuffer write(Principal principal) {
+        if (principal.origin().isPresent()) {
+            return principal.origin().get().write();
+        }
         short version = DefaultPrincipalData.HIGHEST_VERSION;
         ByteBuffer data = Encoder.encode(
                 new DefaultPrincipalData()

@@ -1,15 +1,32 @@
 package io.ottla.broker.net.session;
 
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
 /**
  * The identity of a client, as access rules name it.
  *
  * @param byToken whether the client has logged in with a delegation token of this user (KIP-48)
+ * @param origin the principal builder that has made this principal, if any. It does not count for {@link #equals}
  */
-public record Principal(String type, String name, boolean byToken) {
+public record Principal(String type, String name, boolean byToken, Optional<Origin> origin) {
     /** The identity of clients with neither a login nor a certificate. */
     public static final Principal ANONYMOUS = new Principal("User", "ANONYMOUS");
 
     private static final String USER = "User";
+
+    /** The encoding that a principal builder has for Envelope requests. The methods wait for the builder. */
+    public interface Origin {
+        /** Encodes the principal that has this origin. */
+        ByteBuffer write();
+
+        /** Decodes another principal; empty if the builder cannot. */
+        Optional<Principal> read(ByteBuffer bytes);
+    }
+
+    public Principal(String type, String name, boolean byToken) {
+        this(type, name, byToken, Optional.empty());
+    }
 
     public Principal(String type, String name) {
         this(type, name, false);
@@ -25,6 +42,19 @@ public record Principal(String type, String name, boolean byToken) {
 
     public boolean isUser() {
         return type.equals(USER);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Principal that
+                && type.equals(that.type)
+                && name.equals(that.name)
+                && byToken == that.byToken;
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.access.Ruling;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.header.RequestHeader;
 import java.net.InetAddress;
 import java.util.function.Supplier;
 
@@ -114,8 +115,8 @@ public final class AclAuthorizer implements Authorizer {
         }
 
         @Override
-        public Access of(Principal ofPrincipal, InetAddress ofAddress, ApiKey ofClient) {
-            return new Rights(authorizer, ofPrincipal, ofAddress, ofClient);
+        public Access of(Principal ofPrincipal, InetAddress ofAddress, RequestHeader header) {
+            return new Rights(authorizer, ofPrincipal, ofAddress, ApiKey.find(header.requestApiKey()));
         }
     }
 }

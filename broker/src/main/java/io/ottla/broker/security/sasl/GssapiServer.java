@@ -48,4 +48,9 @@ final class GssapiServer implements SaslServer {
                     REFUSAL, "its ticket for " + service + " is not accepted: " + KerberosFailure.reason(e));
         }
     }
+
+    @Override
+    public javax.security.sasl.SaslServer finished(SaslMechanism mechanism, Step.LoggedIn done) {
+        return login;
+    }
 }

@@ -1,24 +1,10 @@
 package io.ottla.broker.security.sasl;
 
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /** Refuses keys that say who may log in, but would have no effect. If they were ignored, the wrong users could get in. */
 final class LoginRefusals {
-    private static final String SERVER_HANDLER = "sasl.server.callback.handler.class";
-    private static final String LOGIN_HANDLER = "sasl.login.callback.handler.class";
-
-    /** The classes that Kafka uses if none is named. */
-    private static final List<String> DEFAULTS = List.of(
-            "org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler",
-            "org.apache.kafka.common.security.scram.internals.ScramServerCallbackHandler",
-            "org.apache.kafka.common.security.authenticator.SaslServerCallbackHandler",
-            "org.apache.kafka.common.security.authenticator.DefaultLogin",
-            "org.apache.kafka.common.security.kerberos.KerberosLogin",
-            "org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerRefreshingLogin");
-
-    /** In Kafka, these keys name classes to load. */
-    private static final List<String> CLASSES = List.of(SERVER_HANDLER, LOGIN_HANDLER, "sasl.login.class");
 
     /** The keys that say who gets in, by which name, and for how long. */
     private static final List<String> RULES = List.of(
@@ -35,23 +21,27 @@ final class LoginRefusals {
     private LoginRefusals() {}
 
     /** @param prefix how the listener's own keys begin */
-    static void check(String prefix, Map<String, String> given) {
-        given.forEach((key, value) -> {
+    static void check(String prefix, LoginClasses classes) {
+        classes.given().forEach((key, value) -> {
             boolean isOfOther = key.startsWith("listener.name.") && !key.startsWith(prefix);
             if (!isOfOther && !value.isBlank()) {
-                checkClass(prefix, key, value.strip());
+                checkClass(prefix, key, classes);
                 checkPrefix(prefix, key);
             }
         });
     }
 
-    /** Allows only those of Kafka's classes whose work Ottla does itself. */
-    private static void checkClass(String prefix, String key, String value) {
-        boolean isKnown = (key.equals(prefix + "oauthbearer." + SERVER_HANDLER) && OauthSettingsReader.isKnown(value))
-                || DEFAULTS.contains(value)
-                || (key.endsWith(LOGIN_HANDLER) && OwnOauthSettingsReader.isKnown(value));
-        if (!isKnown && CLASSES.stream().anyMatch(key::endsWith)) {
-            throw WrongKeyException.of(key, value, "nothing, since callback handlers cannot be loaded");
+    private static void checkClass(String prefix, String key, LoginClasses classes) {
+        for (String name : LoginClasses.OF_MECHANISM) {
+            if (key.endsWith(name)
+                    && classes.isForeign(key)
+                    && Stream.of(SaslMechanism.values())
+                            .noneMatch(each -> classes.of(each).contains(key))) {
+                throw new WrongKeyException(
+                        key,
+                        key + " names " + classes.given().get(key) + ", which would never be asked: write " + prefix
+                                + "MECHANISM." + name + ", with plain, scram-sha-256, scram-sha-512 or oauthbearer");
+            }
         }
     }
 

@@ -6,8 +6,6 @@ import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.Exchange;
 import io.ottla.broker.net.Login;
 import io.ottla.broker.net.RequestHandler;
-import io.ottla.broker.net.session.Principal;
-import io.ottla.broker.net.session.Session;
 import io.ottla.broker.security.sasl.SaslServer.Step;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -180,7 +178,7 @@ final class SaslLogin implements Login {
                         answer(ApiKey.SASL_AUTHENTICATE, prefix, response.authBytes(ByteBuffer.wrap(next.message()))));
             case Step.LoggedIn done -> {
                 outcomes.accepted(mechanism);
-                exchange.begin(session(done));
+                exchange.begin(session.client());
                 response.authBytes(ByteBuffer.wrap(done.message()));
                 if (version > 0) {
                     response.sessionLifetimeMs(session.lifeMs());
@@ -202,7 +200,7 @@ final class SaslLogin implements Login {
             case Step.Challenge next -> exchange.answer(new Answer.Send(new BareMessage(next.message()), 0));
             case Step.LoggedIn done -> {
                 outcomes.accepted(mechanism);
-                exchange.begin(session(done));
+                exchange.begin(session.client());
                 exchange.answer(new Answer.Send(new BareMessage(done.message()), 0));
             }
             case Step.Refused no -> {
@@ -211,10 +209,6 @@ final class SaslLogin implements Login {
                 exchange.answerLast(new Answer.Nothing(0), settings.failureDelayMs());
             }
         }
-    }
-
-    private static Session session(Step.LoggedIn done) {
-        return new Session(new Principal("User", done.user(), done.byToken()));
     }
 
     private static void close(Exchange exchange, String why) {

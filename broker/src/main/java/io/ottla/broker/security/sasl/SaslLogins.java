@@ -6,7 +6,9 @@ import io.ottla.broker.security.oauth.TokenUsers;
 import io.ottla.broker.security.token.TokenLogins;
 import io.ottla.controller.image.SecurityImage;
 import java.security.SecureRandom;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Begins the logins of all connections of one listener. Used by all I/O loops. */
@@ -39,6 +41,13 @@ public final class SaslLogins implements Supplier<Login> {
     @Override
     public Login get() {
         return new SaslLogin(settings, new SaslSession(settings, this::server), outcomes);
+    }
+
+    /** Returns the same logins, with the plug-ins for the {@linkplain SaslSettings#hosted hosted} mechanisms. */
+    public Supplier<Login> with(Map<SaslMechanism, PluginMechanism> hosted) {
+        Function<SaslMechanism, SaslServer> servers = mechanism ->
+                settings.hosted().contains(mechanism) ? hosted.get(mechanism).begin() : server(mechanism);
+        return () -> new SaslLogin(settings, new SaslSession(settings, servers), outcomes);
     }
 
     private SaslServer server(SaslMechanism mechanism) {

@@ -8,6 +8,11 @@ interface SaslServer {
     /** Takes the client's next message. Not called again after {@link Step.LoggedIn} or {@link Step.Refused}. */
     Step step(byte[] message);
 
+    /** The login in the form that principal builders read. Called after {@link Step.LoggedIn}. */
+    default javax.security.sasl.SaslServer finished(SaslMechanism mechanism, Step.LoggedIn done) {
+        return new FinishedLogin(mechanism, done.user(), done.byToken());
+    }
+
     /** The result of a client's message. {@code toString} leaves out the bytes of the server's message. */
     sealed interface Step {
         /** The client must answer this message. */

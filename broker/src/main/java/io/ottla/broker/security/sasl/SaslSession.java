@@ -1,5 +1,7 @@
 package io.ottla.broker.security.sasl;
 
+import io.ottla.broker.net.session.Principal;
+import io.ottla.broker.net.session.Session;
 import io.ottla.broker.security.sasl.SaslServer.Step;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -34,7 +36,7 @@ final class SaslSession {
                 implements State {}
 
         /** @param lifeMs the time after which the client must log in again; 0 for never */
-        record Known(SaslMechanism mechanism, String user, long beganNs, long lifeMs) implements State {}
+        record Known(SaslMechanism mechanism, Session client, long beganNs, long lifeMs) implements State {}
 
         record Over() implements State {}
     }
@@ -71,7 +73,8 @@ final class SaslSession {
 
     /** True if the next step may block. */
     boolean mayWait() {
-        return state instanceof State.Running running && running.mechanism().mayWait();
+        return state instanceof State.Running running
+                && (running.mechanism().mayWait() || settings.hosted().contains(running.mechanism()));
     }
 
     /** The time after which the client must log in again; 0 for never. */
@@ -133,14 +136,28 @@ final class SaslSession {
             case Step.Challenge next -> {}
             case Step.LoggedIn done ->
                 state = new State.Known(
-                        running.mechanism(), done.user(), nowNs, shorter(running.mechanism(), done.lifeMs()));
+                        running.mechanism(),
+                        clientOf(running, done),
+                        nowNs,
+                        shorter(running.mechanism(), done.lifeMs()));
             case Step.Refused refused -> state = new State.Over();
         }
         return step;
     }
 
+    /** The session that the last login has begun. Called after {@link Step.LoggedIn}. */
+    Session client() {
+        return ((State.Known) state).client();
+    }
+
+    private static Session clientOf(State.Running running, Step.LoggedIn done) {
+        return new Session(
+                new Principal("User", done.user(), done.byToken()),
+                Optional.of(running.server().finished(running.mechanism(), done)));
+    }
+
     private static boolean isOther(Optional<State.Known> before, String user) {
-        return before.isPresent() && !before.get().user().equals(user);
+        return before.isPresent() && !before.get().client().principal().name().equals(user);
     }
 
     private long shorter(SaslMechanism mechanism, long lifeMs) {

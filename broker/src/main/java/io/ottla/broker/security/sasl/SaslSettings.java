@@ -6,6 +6,7 @@ import io.ottla.controller.image.TokenKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The settings of one listener for logins by SASL.
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param maxMessageBytes the limit on each frame before the end of a login
  * @param maxSessionMs for each mechanism, the time after which a client must log in again; 0 for never
  * @param failureDelayMs how long the answer to a failed login waits, which slows down those who guess passwords
+ * @param hosted the mechanisms whose logins a plug-in checks
  */
 public record SaslSettings(
         List<SaslMechanism> mechanisms,
@@ -27,10 +29,12 @@ public record SaslSettings(
         Optional<TokenKey> delegationTokens,
         int maxMessageBytes,
         Map<SaslMechanism, Long> maxSessionMs,
-        int failureDelayMs) {
+        int failureDelayMs,
+        Set<SaslMechanism> hosted) {
 
     public SaslSettings {
         mechanisms = List.copyOf(mechanisms);
+        hosted = Set.copyOf(hosted);
         plainUsers = Map.copyOf(plainUsers);
         maxSessionMs = Map.copyOf(maxSessionMs);
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,7 @@ public final class SaslSettingsReader {
     private final Map<String, String> given;
     private final String listener;
     private final IssuerTls.Reader tls;
+    private final LoginClasses classes;
 
     /**
      * @param listener the name of the listener
@@ -47,18 +49,22 @@ public final class SaslSettingsReader {
         this.prefix = "listener.name." + this.listener + ".";
         this.given = given;
         this.tls = tls;
-        LoginRefusals.check(prefix, given);
+        this.classes = new LoginClasses(listener, given);
+        LoginRefusals.check(prefix, classes);
     }
 
     /** Reads the logins of clients. */
     public SaslSettings settings() {
         List<SaslMechanism> mechanisms = mechanisms();
+        Map<Boolean, List<SaslMechanism>> byHosting = mechanisms.stream()
+                .collect(Collectors.partitioningBy(each -> classes.server(each).isPresent()));
+        List<SaslMechanism> own = byHosting.get(false);
         // SCRAM needs no options, but its modules must be known too.
-        mechanisms.forEach(this::modules);
+        own.forEach(this::modules);
         return new SaslSettings(
                 mechanisms,
-                mechanisms.contains(SaslMechanism.PLAIN) ? plainUsers() : Map.of(),
-                mechanisms.contains(SaslMechanism.OAUTHBEARER)
+                own.contains(SaslMechanism.PLAIN) ? plainUsers() : Map.of(),
+                own.contains(SaslMechanism.OAUTHBEARER)
                         ? Optional.of(new OauthSettingsReader(this)
                                 .read(given.getOrDefault(prefix + TOKEN_CHECK, "")
                                         .strip()))
@@ -69,7 +75,8 @@ public final class SaslSettingsReader {
                 DelegationTokenKeys.key(BrokerConfigs.of(given)),
                 (Integer) value("sasl.server.max.receive.size"),
                 maxSessionMs(mechanisms),
-                (Integer) value("connection.failed.authentication.delay.ms"));
+                (Integer) value("connection.failed.authentication.delay.ms"),
+                Set.copyOf(byHosting.get(true)));
     }
 
     /**
@@ -94,6 +101,9 @@ public final class SaslSettingsReader {
         String name = (String) value(key);
         SaslMechanism mechanism = SaslMechanism.named(name)
                 .orElseThrow(() -> WrongKeyException.of(key, name, names(Stream.of(SaslMechanism.values()))));
+        if (!classes.of(mechanism).isEmpty()) {
+            return PluginLogin.of(classes, mechanism);
+        }
         if (mechanism == SaslMechanism.GSSAPI) {
             return new KerberosSettingsReader(this).ownLogin(key);
         }

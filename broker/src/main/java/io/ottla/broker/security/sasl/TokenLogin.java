@@ -50,16 +50,20 @@ final class TokenLogin implements ClientLogin {
         /** Sent when the server has told why it refuses the token. The server then ends the login. */
         private static final byte[] STATUS_READ = {1};
 
-        private final String token;
+        private final byte[] first;
         private boolean isComplete;
 
         Client(String token) {
-            this.token = token;
+            this(("n,,\1auth=Bearer " + token + "\1\1").getBytes(UTF_8));
+        }
+
+        Client(byte[] first) {
+            this.first = first;
         }
 
         @Override
         public byte[] begin() {
-            return ("n,,\1auth=Bearer " + token + "\1\1").getBytes(UTF_8);
+            return first;
         }
 
         @Override

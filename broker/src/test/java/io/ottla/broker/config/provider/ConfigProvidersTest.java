@@ -143,13 +143,12 @@ class ConfigProvidersTest {
     }
 
     @Test
-    void providerClassesOtherThanKafkasAreRefused() {
+    void aMissingClassIsRefused() {
         given.put("config.providers.env.class", "com.example.Vault");
 
         assertThatThrownBy(() -> resolved("${env:A}"))
-                .hasMessage("wrong value for config.providers.env.class: \"com.example.Vault\" (allowed: " + PACKAGE
-                        + "EnvVarConfigProvider, " + PACKAGE + "FileConfigProvider or " + PACKAGE
-                        + "DirectoryConfigProvider, since no others can be loaded)");
+                .hasMessageStartingWith(
+                        "config.providers.env.class names the class com.example.Vault, which is missing");
     }
 
     /** If a wrong limit were ignored, the provider could read more than its settings seem to allow. */

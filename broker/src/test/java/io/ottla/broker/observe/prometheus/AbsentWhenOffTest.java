@@ -41,6 +41,8 @@ class AbsentWhenOffTest {
                         || line.contains(".balance.")
                         || line.contains("io.ottla.broker.testing")
                         || line.contains("org.jose4j")
+                        || line.matches(".*] io[.]ottla[.]\\S*[pP]lugin.*")
+                        || line.contains("] org.apache.kafka")
                         || line.contains("com.google.protobuf")
                         || line.contains("io.ottla.broker.api.telemetry")
                         || line.contains("io.ottla.broker.observe.health.FirstCatchUp")

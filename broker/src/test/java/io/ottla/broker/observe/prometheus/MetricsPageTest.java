@@ -41,6 +41,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -145,7 +146,8 @@ class MetricsPageTest {
                 Optional.empty(),
                 1000,
                 Map.of(),
-                0);
+                0,
+                Set.of());
         SaslLogins unused = new SaslLogins(settings, () -> SecurityImage.EMPTY, metrics, "EXTERNAL");
         return metrics;
     }

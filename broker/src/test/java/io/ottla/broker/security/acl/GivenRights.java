@@ -4,7 +4,7 @@ import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
-import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.header.RequestHeader;
 import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.Set;
@@ -34,7 +34,7 @@ public final class GivenRights implements Access {
     }
 
     @Override
-    public Access of(Principal principal, InetAddress address, ApiKey api) {
+    public Access of(Principal principal, InetAddress address, RequestHeader header) {
         return this;
     }
 }

@@ -7,6 +7,7 @@ import io.ottla.broker.security.sasl.SaslServer.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -89,7 +90,8 @@ class SaslSessionTest {
                 Optional.empty(),
                 1000,
                 Map.of(SaslMechanism.PLAIN, maxSessionMs),
-                0);
+                0,
+                Set.of());
         return new SaslSession(settings, mechanism -> new PlainServer(users));
     }
 }

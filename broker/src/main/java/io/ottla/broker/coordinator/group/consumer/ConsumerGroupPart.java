@@ -56,6 +56,7 @@ public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
     static final String PROTOCOL_TYPE = "consumer";
 
     private final ConsumerGroups groups;
+    private final RegexLookups lookups;
     private final ConsumerGroupHeartbeats heartbeats;
     private final ConsumerGroupDescriptions descriptions;
     private final ConsumerGroupTimers timers;
@@ -72,7 +73,7 @@ public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
             BiPredicate<Caller, String> mayDescribe,
             Function<String, Optional<GroupType>> types) {
         this.groups = groups;
-        RegexLookups lookups = new RegexLookups(groups, mayDescribe);
+        this.lookups = new RegexLookups(groups, mayDescribe);
         MemberUpdates updates = new MemberUpdates(groups, lookups);
         Downgrade downgrade = new Downgrade(groups, conversion);
         MemberRemovals removals = new MemberRemovals(groups, downgrade);
@@ -178,6 +179,11 @@ public final class ConsumerGroupPart implements GroupPart, ClassicRequests {
             case ConsumerGroupDescribeRequest describe -> Optional.of(describeGroups(describe));
             default -> Optional.empty();
         };
+    }
+
+    @Override
+    public CoordinatorDecision<GroupEvent, ApiMessage> decide(GroupCommand.OfPart command, long nowMs) {
+        return lookups.decide((RegexLookups.Matches) command, nowMs);
     }
 
     /** Decides on a heartbeat of the consumer protocol, which may create its group. */

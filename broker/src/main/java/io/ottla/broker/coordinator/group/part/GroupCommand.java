@@ -6,7 +6,6 @@ import io.ottla.controller.image.ImageDelta;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.TxnOffsetCommitRequest;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** The commands of a group coordinator. */
 public sealed interface GroupCommand {
@@ -47,8 +46,8 @@ public sealed interface GroupCommand {
      *
      * @param visibleTopics true for a topic that the client may describe. Each call checks the current ACLs
      */
-    record Caller(String clientId, String clientHost, short apiVersion, Predicate<String> visibleTopics) {
+    record Caller(String clientId, String clientHost, short apiVersion, TopicRights visibleTopics) {
         /** The topics of a client that may see all. */
-        public static final Predicate<String> ALL_TOPICS = topic -> true;
+        public static final TopicRights ALL_TOPICS = topic -> true;
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.group.streams;
 
 import io.ottla.broker.coordinator.TopicCreator;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
+import io.ottla.broker.coordinator.group.part.TopicRights;
 import io.ottla.broker.coordinator.runtime.Effect;
 import io.ottla.broker.coordinator.runtime.EffectOrigin;
 import io.ottla.controller.CommandReply;
@@ -26,6 +27,18 @@ public record CreateInternalTopics(String groupId, List<NewTopic> topics) implem
             }
         }
         return new CreateInternalTopics(groupId, first);
+    }
+
+    /** Asks for the right to each topic, and returns the outcome for the coordinator. */
+    StreamsCommand checkedBy(TopicRights mayCreate) {
+        List<String> failures = topics.stream()
+                .map(NewTopic::name)
+                .filter(mayCreate.negate())
+                .map(name -> name + " (Unauthorized to CREATE)")
+                .toList();
+        return failures.isEmpty()
+                ? new StreamsCommand.CreationAllowed(this)
+                : new StreamsCommand.CreationResult(groupId, failures);
     }
 
     public void carryOut(TopicCreator creator, EffectOrigin<GroupCommand> origin) {

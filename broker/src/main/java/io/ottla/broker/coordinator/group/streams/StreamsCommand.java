@@ -2,6 +2,7 @@ package io.ottla.broker.coordinator.group.streams;
 
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.coordinator.group.part.TopicRights;
 import io.ottla.broker.coordinator.group.streams.task.HeldTasks;
 import io.ottla.broker.coordinator.group.streams.task.Tasks;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
@@ -9,7 +10,6 @@ import io.ottla.wire.message.StreamsGroupHeartbeatRequest.TaskIds;
 import io.ottla.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** The commands that only streams groups know. */
 public sealed interface StreamsCommand extends GroupCommand.OfPart {
@@ -23,7 +23,7 @@ public sealed interface StreamsCommand extends GroupCommand.OfPart {
      *
      * @param mayCreate tells if the client has the right to create a topic
      */
-    record Heartbeat(GroupCommand.Caller caller, StreamsGroupHeartbeatRequest request, Predicate<String> mayCreate)
+    record Heartbeat(GroupCommand.Caller caller, StreamsGroupHeartbeatRequest request, TopicRights mayCreate)
             implements StreamsCommand {
         boolean joins() {
             return request.memberEpoch() == HeldTasks.JOINING;
@@ -40,6 +40,9 @@ public sealed interface StreamsCommand extends GroupCommand.OfPart {
                             TaskIds::partitions));
         }
     }
+
+    /** An authorizer has allowed a member to create these topics. */
+    record CreationAllowed(CreateInternalTopics creation) implements StreamsCommand {}
 
     /** A member sends the graph of its processors. */
     record KeepGraph(StreamsGroupTopologyDescriptionUpdateRequest request) implements StreamsCommand {}

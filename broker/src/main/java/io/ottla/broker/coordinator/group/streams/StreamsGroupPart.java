@@ -89,6 +89,8 @@ public final class StreamsGroupPart implements GroupPart {
         return switch ((StreamsCommand) command) {
             case StreamsCommand.Heartbeat heartbeat -> heartbeats.decide(heartbeat, nowMs);
             case StreamsCommand.KeepGraph keep -> graphs.decide(keep.request(), nowMs);
+            case StreamsCommand.CreationAllowed allowed ->
+                CoordinatorDecision.<GroupEvent, ApiMessage>nothing().withEffects(List.of(allowed.creation()));
             case StreamsCommand.CreationResult result -> {
                 Draft draft = new Draft(nowMs);
                 draft.happens(new StreamsEvent.CreationEnded(result.groupId(), result.failures()));

@@ -1,12 +1,14 @@
 package io.ottla.broker.coordinator.group.streams;
 
 import io.ottla.broker.coordinator.group.part.Draft;
+import io.ottla.broker.coordinator.group.part.RightsCheck;
+import io.ottla.broker.coordinator.group.part.TopicRights;
 import io.ottla.broker.coordinator.group.streams.state.StreamsEvent;
 import io.ottla.broker.coordinator.group.streams.state.StreamsGroup;
 import io.ottla.broker.coordinator.group.streams.topology.TopicPlan;
+import io.ottla.broker.coordinator.runtime.Effect;
 import io.ottla.controller.decide.CreateTopics.NewTopic;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** Tells a member why its group has no tasks, and has missing internal topics created. */
 record TopicObstacles(Situation situation, HeartbeatAnswer answer, Draft draft) {
@@ -16,7 +18,7 @@ record TopicObstacles(Situation situation, HeartbeatAnswer answer, Draft draft) 
     private static final int TOPICS_SHOWN = 3;
 
     /** @param mayCreate tells if the member has the right to create a topic */
-    void handle(Predicate<String> mayCreate) {
+    void handle(TopicRights mayCreate) {
         switch (situation.plan()) {
             case TopicPlan.SourcesMissing missing ->
                 answer.add(
@@ -27,10 +29,11 @@ record TopicObstacles(Situation situation, HeartbeatAnswer answer, Draft draft) 
             case TopicPlan.InternalsMissing missing -> {
                 List<String> names =
                         missing.topics().stream().map(NewTopic::name).toList();
-                List<String> forbidden =
-                        names.stream().filter(mayCreate.negate()).toList();
+                List<String> forbidden = mayCreate.elsewhere().isPresent()
+                        ? List.of()
+                        : names.stream().filter(mayCreate.negate()).toList();
                 String cause = forbidden.isEmpty()
-                        ? create(missing.topics())
+                        ? create(missing.topics(), mayCreate)
                         : "; Unauthorized to CREATE on topics " + some(forbidden) + ".";
                 answer.add(
                         StreamsStatus.MISSING_INTERNAL_TOPICS, "Internal topics are missing: " + some(names) + cause);
@@ -43,13 +46,17 @@ record TopicObstacles(Situation situation, HeartbeatAnswer answer, Draft draft) 
     }
 
     /** Asks the controller once in a heartbeat interval. Returns the text for the failures of the last attempt. */
-    private String create(List<NewTopic> topics) {
+    private String create(List<NewTopic> topics, TopicRights mayCreate) {
         StreamsGroup group = situation.group();
         long sinceAskedMs = Math.abs(draft.nowMs() - group.creationAskedAtMs());
         if (situation.isPlanNew()
                 || sinceAskedMs >= situation.settings().timing().heartbeatIntervalMs()) {
             draft.happens(new StreamsEvent.CreationAsked(group.groupId(), draft.nowMs()));
-            draft.ask(CreateInternalTopics.firstOf(group.groupId(), topics));
+            CreateInternalTopics creation = CreateInternalTopics.firstOf(group.groupId(), topics);
+            draft.ask(mayCreate
+                    .elsewhere()
+                    .<Effect>map(threads -> new RightsCheck(threads, () -> creation.checkedBy(mayCreate)))
+                    .orElse(creation));
         }
         if (situation.isPlanNew() || group.creationFailures().isEmpty()) {
             answer.expectNewsIn(CREATION_POLL_MS);

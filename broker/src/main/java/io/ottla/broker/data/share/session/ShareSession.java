@@ -69,6 +69,10 @@ public final class ShareSession {
         partitions.remove(partition);
     }
 
+    public List<ReplicaId> partitions() {
+        return List.copyOf(partitions);
+    }
+
     public long count(Predicate<ReplicaId> which) {
         return partitions.stream().filter(which).count();
     }

@@ -44,6 +44,10 @@ public final class PasswordLogins {
     }
 
     private boolean isKnown(PasswordLogin login, Credentials user) {
+        if (settings.hosted().contains(login.mechanism())) {
+            // Only the plug-in knows its users.
+            return true;
+        }
         return login.mechanism() == SaslMechanism.PLAIN
                 ? settings.plainUsers().containsKey(user.user())
                 : login.isKnownTo(users.get());

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests how long the console relies on a login, in virtual time. The broker is a table of passwords. */
@@ -67,7 +68,15 @@ class UsersTest {
 
     private static SaslSettings settings(SaslMechanism... mechanisms) {
         return new SaslSettings(
-                List.of(mechanisms), Map.of(), Optional.empty(), Optional.empty(), Optional.empty(), 0, Map.of(), 0);
+                List.of(mechanisms),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                Map.of(),
+                0,
+                Set.of());
     }
 
     private Optional<Object> find(String user, String password) throws IOException, TooManyUsersException {

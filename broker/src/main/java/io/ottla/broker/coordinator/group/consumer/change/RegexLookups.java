@@ -5,16 +5,22 @@ import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroupEvent;
 import io.ottla.broker.coordinator.group.consumer.state.ConsumerGroups;
 import io.ottla.broker.coordinator.group.consumer.state.ResolvedRegex;
 import io.ottla.broker.coordinator.group.consumer.state.Subscriptions;
+import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupCommand.Caller;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
+import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.coordinator.group.part.RightsCheck;
 import io.ottla.broker.coordinator.runtime.CoordinatorDecision;
 import io.ottla.broker.text.ClientRegex;
 import io.ottla.wire.io.ApiMessage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +43,22 @@ public final class RegexLookups {
      * caused it, also for the expressions of other members.
      */
     private final BiPredicate<Caller, String> mayDescribe;
+
+    /** The topics that match each expression of a group. */
+    public record Matches(String groupId, Map<String, SortedSet<String>> topics, long topicsVersion)
+            implements GroupCommand.OfPart {
+        @Override
+        public GroupType type() {
+            return GroupType.CONSUMER;
+        }
+
+        private Matches only(Predicate<String> isVisible) {
+            Map<String, SortedSet<String>> visible = new HashMap<>();
+            topics.forEach((regex, names) -> visible.put(
+                    regex, new TreeSet<>(names.stream().filter(isVisible).toList())));
+            return new Matches(groupId, visible, topicsVersion);
+        }
+    }
 
     public RegexLookups(ConsumerGroups groups, BiPredicate<Caller, String> mayDescribe) {
         this.groups = groups;
@@ -90,12 +112,34 @@ public final class RegexLookups {
     }
 
     private CoordinatorDecision<GroupEvent, ApiMessage> decide(ConsumerGroup group, Caller caller, long nowMs) {
+        Map<String, SortedSet<String>> topics = new HashMap<>();
+        group.subscriptions().regexes().keySet().forEach(regex -> topics.put(regex, topicsOf(regex)));
+        Matches all = new Matches(group.groupId(), topics, groups.topics().version());
+        Predicate<String> isVisible = topic -> mayDescribe.test(caller, topic);
+        return caller.visibleTopics()
+                .elsewhere()
+                .map(threads -> CoordinatorDecision.<GroupEvent, ApiMessage>nothing()
+                        .withEffects(List.of(new RightsCheck(threads, () -> all.only(isVisible)))))
+                .orElseGet(() -> resolve(group, all.only(isVisible), nowMs));
+    }
+
+    /** Ends a lookup that has waited for an authorizer. It is dropped if the group has got a new expression meanwhile. */
+    public CoordinatorDecision<GroupEvent, ApiMessage> decide(Matches matches, long nowMs) {
+        return groups.find(matches.groupId())
+                .filter(group -> !isTooEarly(group, nowMs))
+                .filter(group -> matches.topics()
+                        .keySet()
+                        .containsAll(group.subscriptions().regexes().keySet()))
+                .map(group -> resolve(group, matches, nowMs))
+                .orElseGet(CoordinatorDecision::nothing);
+    }
+
+    private CoordinatorDecision<GroupEvent, ApiMessage> resolve(ConsumerGroup group, Matches matches, long nowMs) {
         List<GroupEvent> events = new ArrayList<>();
         Subscriptions.Copy wanted = group.subscriptions().copy();
         boolean hasChanged = false;
         for (String regex : group.subscriptions().regexes().keySet()) {
-            ResolvedRegex resolved =
-                    new ResolvedRegex(topicsOf(regex, caller), groups.topics().version(), nowMs);
+            ResolvedRegex resolved = new ResolvedRegex(matches.topics().get(regex), matches.topicsVersion(), nowMs);
             SortedSet<String> former =
                     wanted.resolved(regex).map(ResolvedRegex::topics).orElseGet(TreeSet::new);
             hasChanged |= !former.equals(resolved.topics());
@@ -111,9 +155,9 @@ public final class RegexLookups {
                 events, CoordinatorDecision.<GroupEvent, ApiMessage>nothing().outcome(), List.of(), List.of());
     }
 
-    private SortedSet<String> topicsOf(String regex, Caller caller) {
+    private SortedSet<String> topicsOf(String regex) {
         try {
-            return matching(ClientRegex.of(regex), caller);
+            return matching(ClientRegex.of(regex));
         } catch (ClientRegex.Unusable unusable) {
             // For example, a valid expression can need too much stack for a match.
             LOG.warn(
@@ -124,10 +168,10 @@ public final class RegexLookups {
         }
     }
 
-    private SortedSet<String> matching(ClientRegex pattern, Caller caller) throws ClientRegex.Unusable {
+    private SortedSet<String> matching(ClientRegex pattern) throws ClientRegex.Unusable {
         SortedSet<String> matching = new TreeSet<>();
         for (String name : groups.topics().names()) {
-            if (pattern.matches(name) && mayDescribe.test(caller, name)) {
+            if (pattern.matches(name)) {
                 matching.add(name);
             }
         }

@@ -1,0 +1,58 @@
+package io.ottla.broker.security.plugin;
+
+import io.ottla.broker.dispatch.Access;
+import io.ottla.broker.dispatch.Authorizer;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.broker.net.session.Principal;
+import io.ottla.broker.net.session.Session;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.header.RequestHeader;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The authorizer of a node with plug-ins.
+ *
+ * @param builtIn decides on rights if there is no {@code plugin}
+ * @param builders by the names of the listeners that have a principal builder
+ */
+public record PluginGate(Authorizer builtIn, Optional<PluginAuthorizer> plugin, Map<String, BuiltPrincipals> builders)
+        implements Authorizer {
+    @Override
+    public Access accessOf(Principal principal, ConnectionInfo connection, ApiKey api) {
+        return accessOf(principal, connection, new RequestHeader().requestApiKey(api.id()));
+    }
+
+    private Access accessOf(Principal principal, ConnectionInfo connection, RequestHeader header) {
+        return plugin.isPresent()
+                ? new PluginRights(plugin.get(), principal, connection, header)
+                : builtIn.accessOf(principal, connection, ApiKey.find(header.requestApiKey()));
+    }
+
+    @Override
+    public boolean waitsFor(ConnectionInfo connection) {
+        return plugin.isPresent() || builders.containsKey(connection.listenerName());
+    }
+
+    @Override
+    public RequestContext admit(RequestContext context, Session session, ApiKey api) {
+        ConnectionInfo connection = context.connection();
+        BuiltPrincipals builder = builders.get(connection.listenerName());
+        Principal principal = builder == null ? session.principal() : builder.of(connection, session);
+        RequestHeader header = new RequestHeader()
+                .requestApiKey(api.id())
+                .requestApiVersion(context.apiVersion())
+                .correlationId(context.correlationId())
+                .clientId(context.clientId());
+        return new RequestContext(
+                connection,
+                principal,
+                context.apiVersion(),
+                context.correlationId(),
+                context.clientId(),
+                context.requestBytes(),
+                context.receivedAtMs(),
+                accessOf(principal, connection, header));
+    }
+}

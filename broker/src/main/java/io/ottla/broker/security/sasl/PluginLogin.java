@@ -1,0 +1,91 @@
+package io.ottla.broker.security.sasl;
+
+import io.ottla.broker.security.jaas.Credentials;
+import io.ottla.broker.security.sasl.SaslClient.LoginException;
+import io.ottla.plugin.Bridge;
+import io.ottla.plugin.PluginException;
+import io.ottla.plugin.PluginLoader;
+import io.ottla.plugin.PluginThreads;
+import java.net.PasswordAuthentication;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/** This node's logins at other nodes, with a token or password that a plug-in gives before each connection. */
+final class PluginLogin implements ClientLogin {
+    private final LoginClasses classes;
+    private final SaslMechanism mechanism;
+    private final PluginThreads threads;
+
+    /** Null until the first connection, and after {@link #stop}. */
+    private final AtomicReference<Bridge.NodeLogin> running = new AtomicReference<>();
+
+    /** Begins a login with the newest credentials; null before the first ones. */
+    private volatile Function<RandomGenerator, SaslClient> clients;
+
+    private PluginLogin(LoginClasses classes, SaslMechanism mechanism) {
+        this.classes = classes;
+        this.mechanism = mechanism;
+        this.threads = PluginThreads.of(classes.given(), classes.of(mechanism));
+    }
+
+    static ClientLogin of(LoginClasses classes, SaslMechanism mechanism) {
+        return new PluginLogin(classes, mechanism);
+    }
+
+    @Override
+    public SaslMechanism mechanism() {
+        return mechanism;
+    }
+
+    @Override
+    public void prepare() throws LoginException {
+        try {
+            clients = threads.call(mechanism, this::credentials);
+        } catch (PluginException e) {
+            throw new LoginException(e.getMessage());
+        }
+    }
+
+    private Function<RandomGenerator, SaslClient> credentials() throws Exception {
+        if (mechanism == SaslMechanism.OAUTHBEARER) {
+            byte[] message = login().tokenMessage();
+            return random -> new TokenLogin.Client(message);
+        }
+        PasswordAuthentication own = login().password();
+        return new PasswordLogin(mechanism, new Credentials(own.getUserName(), new String(own.getPassword())))::client;
+    }
+
+    private Bridge.NodeLogin login() throws Exception {
+        Bridge.NodeLogin known = running.get();
+        if (known != null) {
+            return known;
+        }
+        Bridge.NodeLogin made = PluginLoader.bridge().login(classes.given(), classes.listener(), mechanism.saslName());
+        Bridge.NodeLogin earlier = running.compareAndExchange(null, made);
+        if (earlier == null) {
+            return made;
+        }
+        made.close();
+        return earlier;
+    }
+
+    @Override
+    public SaslClient client(RandomGenerator random) throws LoginException {
+        if (clients == null) {
+            throw new LoginException("this node has no credentials for its login");
+        }
+        return clients.apply(random);
+    }
+
+    @Override
+    public void stop() {
+        Optional.ofNullable(running.getAndSet(null)).ifPresent(threads::close);
+    }
+
+    @Override
+    public String toString() {
+        return mechanism.saslName();
+    }
+}

@@ -1,0 +1,48 @@
+package io.ottla.broker.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ForeignClassesTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "authorizer.class.name",
+                "create.topic.policy.class.name",
+                "alter.config.policy.class.name",
+                "principal.builder.class",
+                "listener.name.sasl_plaintext.principal.builder.class",
+                "listener.name.sasl_plaintext.scram-sha-256.sasl.login.callback.handler.class"
+            })
+    void aMissingClassStopsTheStartByItsName(String key) {
+        assertThatThrownBy(withLogins().set(key, "a.B")::build)
+                .hasMessageStartingWith(key + " names the class a.B, which is missing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "listener.name.sasl_plaintext.", "listener.name.sasl_plaintext.gssapi."})
+    void aHandlerThatWouldNotBeAskedStopsTheStart(String prefix) {
+        assertThatThrownBy(withLogins().set(prefix + "sasl.server.callback.handler.class", "java.lang.Object")::build)
+                .hasMessageContaining("would never be asked");
+    }
+
+    @Test
+    void aPluginExcusesOnlyUnknownKeysOfItsOwnKind() {
+        Settings.Builder settings = Settings.builder()
+                .set("create.topic.policy.class.name", "java.lang.Object")
+                .set("create.topic.policy.limit", "3");
+        assertThat(settings.build().warnings())
+                .contains("unknown keys are left to the plug-ins: create.topic.policy.limit");
+        assertThatThrownBy(settings.set("authorizer.class", "a.B")::build).hasMessageContaining("less protected");
+    }
+
+    private static Settings.Builder withLogins() {
+        return Settings.builder()
+                .set("listeners", "PLAINTEXT://localhost:1,SASL_PLAINTEXT://localhost:2")
+                .set("sasl.enabled.mechanisms", "SCRAM-SHA-256");
+    }
+}

@@ -1,0 +1,84 @@
+package io.ottla.plugin;
+
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The class loader of all plug-ins. A JVM has only one, since Kafka registers its SASL mechanisms for the whole JVM.
+ *
+ * <p>In the distribution, plug-ins see Kafka's jars and none of the broker's libraries but SLF4J and PCollections, which
+ * Kafka's StandardAuthorizer needs. A program that embeds
+ * the broker brings Kafka's classes itself. Its plug-ins share its class path.
+ */
+public final class PluginLoader extends URLClassLoader {
+    private static final String BRIDGE = "io.ottla.plugin.kafka.";
+    private static final String KAFKA = "org/apache/kafka/common/Configurable.class";
+    private static final List<String> SHARED =
+            List.of("io.ottla.plugin.", "io.ottla.controller.", "io.ottla.wire.", "org.slf4j.", "org.pcollections.");
+    private static final int FOLDER_DEPTH = 4;
+    private static final ClassLoader OF_BROKER = PluginLoader.class.getClassLoader();
+
+    static {
+        registerAsParallelCapable();
+    }
+
+    static final PluginLoader INSTANCE = new PluginLoader(OF_BROKER.getResource(KAFKA) != null);
+
+    private PluginLoader(boolean isEmbedded) {
+        super("plugins", new URL[0], isEmbedded ? OF_BROKER : getPlatformClassLoader());
+        if (!isEmbedded) {
+            addURL(PluginPath.own());
+            PluginPath.folder("tools").ifPresent(tools -> add(PluginPath.jarsIn(tools, 1)));
+        }
+        PluginPath.plugins().ifPresent(plugins -> add(PluginPath.jarsIn(plugins, FOLDER_DEPTH)));
+        add(PluginPath.entriesOf(System.getenv().getOrDefault("CLASSPATH", "")));
+    }
+
+    private void add(List<Path> entries) {
+        try {
+            for (Path entry : entries) {
+                addURL(entry.toUri().toURL());
+            }
+        } catch (MalformedURLException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        boolean isShared = !name.startsWith(BRIDGE) && SHARED.stream().anyMatch(name::startsWith);
+        return isShared ? OF_BROKER.loadClass(name) : super.loadClass(name, resolve);
+    }
+
+    public static Bridge bridge() {
+        try {
+            return (Bridge)
+                    INSTANCE.loadClass(BRIDGE + "KafkaBridge").getConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Tells the user why the class that a key names cannot be loaded; empty if it can. Runs none of its code. */
+    public static Optional<String> obstacle(String key, String className) {
+        String named = key + " names the class " + className;
+        String place = PluginPath.plugins()
+                .map(folder -> "into " + folder + ", or on CLASSPATH")
+                .orElse("on the class path");
+        try {
+            INSTANCE.loadClass(className);
+            return Optional.empty();
+        } catch (ClassNotFoundException e) {
+            return Optional.of(named + ", which is missing: check the name, and put its jar " + place);
+        } catch (NoClassDefFoundError e) {
+            return Optional.of(named + ", which needs " + e.getMessage() + ": put the jar with that class " + place);
+        } catch (LinkageError | SecurityException e) {
+            return Optional.of(named + ", which cannot be loaded: " + e.getMessage());
+        }
+    }
+}

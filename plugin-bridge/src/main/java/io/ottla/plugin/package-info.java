@@ -1,0 +1,12 @@
+/**
+ * Runs plug-ins that were written for Kafka. A node loads this package only if its settings name one.
+ *
+ * <pre>
+ *   the broker's class loader           │  PluginLoader: tools/, plugins/, CLASSPATH
+ *   broker ──► PluginThreads ──► Bridge ┼─► io.ottla.plugin.kafka ──► the plug-in
+ * </pre>
+ *
+ * <p>No type of Kafka crosses the line. A plug-in may block or throw, so its code runs on {@link
+ * io.ottla.plugin.PluginThreads} alone.
+ */
+package io.ottla.plugin;
