@@ -82,7 +82,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
         List<VersionedRecord> records = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>();
         for (NewTopic topic : topics) {
-            outcomes.add(create(topic, input, allowance, records));
+            outcomes.add(create(topic, Optional.empty(), input, allowance, records));
         }
         return Decision.atomic(validateOnly ? List.of() : records, outcomes);
     }
@@ -101,8 +101,13 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
         return total;
     }
 
-    private static Outcome create(
-            NewTopic topic, DecisionInput input, Allowance allowance, List<VersionedRecord> records) {
+    /** Adds the records of one topic. It has an origin if it is restored. */
+    static Outcome create(
+            NewTopic topic,
+            Optional<RestoreTopic.Origin> origin,
+            DecisionInput input,
+            Allowance allowance,
+            List<VersionedRecord> records) {
         Optional<ApiError> badName = TopicNames.validateNew(topic.name(), input.image());
         if (badName.isPresent()) {
             return new Failed(topic.name(), badName.get());
@@ -134,8 +139,9 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
                 if (!allowance.take(planned.partitions().size())) {
                     yield new Failed(topic.name(), THROTTLED);
                 }
-                Uuid id = Ids.random(input.random());
-                records.addAll(planned.records(topic.name(), id, configs.records(), input));
+                Uuid id = origin.isPresent() ? origin.get().id() : Ids.random(input.random());
+                int leaderEpoch = origin.isPresent() ? origin.get().leaderEpoch() : 0;
+                records.addAll(planned.records(topic.name(), id, leaderEpoch, configs.records(), input));
                 yield new Created(topic.name(), id, planned.partitions().size(), replicas, topic.configs());
             }
         };

@@ -25,14 +25,16 @@ sealed interface TopicLayout {
     record Planned(List<PartitionRegistration> partitions) implements TopicLayout {
 
         /** The records that create the topic: the topic itself, its configurations, its partitions. */
-        List<VersionedRecord> records(String name, Uuid id, List<VersionedRecord> configs, DecisionInput input) {
+        List<VersionedRecord> records(
+                String name, Uuid id, int leaderEpoch, List<VersionedRecord> configs, DecisionInput input) {
             MetadataVersion version = input.version();
             List<VersionedRecord> records = new ArrayList<>(1 + configs.size() + partitions.size());
             records.add(new VersionedRecord(new TopicRecord().name(name).topicId(id), 0));
             records.addAll(configs);
             for (int index = 0; index < partitions.size(); index++) {
                 records.add(new VersionedRecord(
-                        partitions.get(index).toRecord(id, index, version), version.partitionRecordVersion()));
+                        partitions.get(index).toRecord(id, index, version).leaderEpoch(leaderEpoch),
+                        version.partitionRecordVersion()));
             }
             return records;
         }

@@ -16,6 +16,7 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.CreateTopics.Assignment;
 import io.ottla.controller.decide.CreateTopics.NewTopic;
+import io.ottla.controller.decide.Mutation;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.CreateTopicsRequest;
@@ -34,7 +35,7 @@ import java.util.function.Supplier;
 
 /**
  * CreateTopics, versions 2 to 7: creates topics. The response is sent when the controller has committed the topics.
- * Other brokers may learn of the topics later.
+ * Other brokers may learn of the topics later. A {@link RestoreField} needs the right to alter the cluster, too.
  */
 public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest, CreateTopicsResponse> {
     /** The first version whose clients know the error THROTTLING_QUOTA_EXCEEDED. */
@@ -59,6 +60,9 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
     @Override
     public Permit<CreateTopicsRequest, CreateTopicsResponse> permit(
             RequestContext context, CreateTopicsRequest request) {
+        if (RestoreField.in(request).isPresent() && !context.access().may(Operation.ALTER)) {
+            return new Permit.Refused<>(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+        }
         boolean mayAll = context.access().sees(Operation.CREATE);
         Permit<CreateTopicsRequest, CreateTopicsResponse> permit = mayAll
                 ? Permit.whole()
@@ -116,7 +120,10 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         names.repeated()
                 .forEach(name ->
                         refused.add(failed(name, new ApiError(ErrorCode.INVALID_REQUEST, "Duplicate topic name."))));
-        CreateTopics command = new CreateTopics(wanted, request.validateOnly());
+        Optional<RestoreField> restore = RestoreField.in(request);
+        Mutation<List<CreateTopics.Outcome>> command = restore.isPresent()
+                ? restore.get().command(wanted.getFirst(), request.validateOnly())
+                : new CreateTopics(wanted, request.validateOnly());
         var metered = new MeteredMutation<>(command, quotas.of(context, FIRST_VERSION_WITH_QUOTA_ERROR));
         controller.submit(
                 metered,
