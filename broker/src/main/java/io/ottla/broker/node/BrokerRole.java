@@ -77,6 +77,7 @@ final class BrokerRole {
                 repair,
                 scrub,
                 new BalanceWiring(node, network, replication.others()),
+                new BackupWiring(tier, service, groups, shareStates),
                 logReports,
                 telemetry,
                 network);

@@ -2,6 +2,7 @@ package io.ottla.storage.remote;
 
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.json.Json;
+import io.ottla.storage.json.JsonFields;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.io.Uuid;
 import java.util.Comparator;
@@ -68,20 +69,20 @@ public final class Manifest {
     /** @throws IllegalArgumentException with the reason why the segment cannot be used */
     public static RemoteSegment parse(RemotePartition partition, String text) {
         try {
-            return read(partition, new Fields(Json.object(text)));
+            return read(partition, new JsonFields(Json.object(text)));
         } catch (Json.InvalidJsonException | ArithmeticException malformed) {
             throw new IllegalArgumentException("it is damaged", malformed);
         }
     }
 
-    private static RemoteSegment read(RemotePartition partition, Fields manifest) {
+    private static RemoteSegment read(RemotePartition partition, JsonFields manifest) {
         if (!manifest.get("version", String.class).equals("1")) {
             throw new IllegalArgumentException("its version is not 1");
         }
         if (manifest.get("compression", Boolean.class) || manifest.has("encryption")) {
             throw new IllegalArgumentException("Aiven's plug-in has compressed or encrypted its segment");
         }
-        Fields metadata = manifest.object("remoteLogSegmentMetadata");
+        JsonFields metadata = manifest.object("remoteLogSegmentMetadata");
         return new RemoteSegment(
                 partition,
                 Uuid.parse(metadata.object("remoteLogSegmentId").get("id", String.class)),
@@ -95,7 +96,7 @@ public final class Manifest {
                 metadata.number("eventTimestampMs"));
     }
 
-    private static List<EpochEntry> epochs(Fields starts) {
+    private static List<EpochEntry> epochs(JsonFields starts) {
         return starts.values().keySet().stream()
                 .map(Object::toString)
                 .map(epoch -> new EpochEntry(Integer.parseInt(epoch), starts.number(epoch)))
@@ -103,13 +104,13 @@ public final class Manifest {
                 .toList();
     }
 
-    private static Map<IndexKind, RemoteSegment.Place> places(Fields indexes) {
+    private static Map<IndexKind, RemoteSegment.Place> places(JsonFields indexes) {
         Map<IndexKind, RemoteSegment.Place> places = new EnumMap<>(IndexKind.class);
         for (IndexKind kind : IndexKind.values()) {
             if (kind == IndexKind.TRANSACTION && !indexes.has(nameOf(kind))) {
                 places.put(kind, RemoteSegment.Place.NONE);
             } else {
-                Fields place = indexes.object(nameOf(kind));
+                JsonFields place = indexes.object(nameOf(kind));
                 places.put(kind, new RemoteSegment.Place(place.integer("position"), place.integer("size")));
             }
         }
@@ -124,30 +125,5 @@ public final class Manifest {
             case LEADER_EPOCH -> "leaderEpoch";
             case TRANSACTION -> "transaction";
         };
-    }
-
-    private record Fields(Map<?, ?> values) {
-        boolean has(String name) {
-            return values.get(name) != null;
-        }
-
-        <T> T get(String name, Class<T> type) {
-            if (!type.isInstance(values.get(name))) {
-                throw new IllegalArgumentException("it lacks a valid " + name);
-            }
-            return type.cast(values.get(name));
-        }
-
-        Fields object(String name) {
-            return new Fields(get(name, Map.class));
-        }
-
-        long number(String name) {
-            return get(name, Long.class);
-        }
-
-        int integer(String name) {
-            return Math.toIntExact(number(name));
-        }
     }
 }
