@@ -1,0 +1,149 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.cli.balance.CommandClock;
+import io.ottla.broker.cli.connect.AdminConnections;
+import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.cli.restore.Restore;
+import io.ottla.broker.cli.restore.Target;
+import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.node.machine.ObjectStores;
+import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.tier.TierSettings;
+import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.object.ObjectStore;
+import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.RemoteKeys;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** The command {@code ottla restore}. */
+public final class RestoreProgram {
+
+    private static final String CONFIG = "--config";
+    private static final String ENVIRONMENT = "--environment";
+    private static final String TOPIC = "--topic";
+    private static final String TAKE_OVER = "--take-over";
+
+    private final Map<String, String> variables;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    RestoreProgram(Map<String, String> variables, PrintStream out, PrintStream err) {
+        this.variables = variables;
+        this.out = out;
+        this.err = err;
+    }
+
+    public static void main(String[] args) throws InterruptedException {
+        StandardOutputLogging.use();
+        System.exit(new RestoreProgram(System.getenv(), System.out, System.err).run(args));
+    }
+
+    private static CommandSpec spec() {
+        CommandSpec restore = CommandSpec.create();
+        restore.usageMessage()
+                .description(
+                        "Brings topics back from the bucket of tiered storage, at their old offsets, with their settings and their groups' offsets.",
+                        "Never overwrites a topic. After an interruption, the same command goes on.")
+                .footer("%nExit codes: 0 success, 1 something is not restored, 2 wrong option or setting.");
+        ClientCommand.addOptions(restore);
+        restore.addOption(CommandLineModel.option(CONFIG, "FILE", "A broker's settings, which name the bucket.")
+                        .type(Path.class)
+                        .build())
+                .addOption(CommandLineModel.option(
+                                ENVIRONMENT,
+                                "FILE",
+                                "In a container: reads the variables KAFKA_* too, as 'ottla start' does.")
+                        .type(Path.class)
+                        .build())
+                .addOption(CommandLineModel.option(TOPIC, "NAME", "Topics, separated by commas; all by default.")
+                        .type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .splitRegex(",")
+                        .build())
+                .addOption(OptionSpec.builder(TAKE_OVER)
+                        .description(
+                                "Claims the bucket of a cluster that is gone. Without it, that bucket is only read.")
+                        .build())
+                .addOption(CommandLineModel.helpOption());
+        return CommandSpec.create().name("ottla").addSubcommand("restore", restore);
+    }
+
+    /** Returns the exit code. */
+    int run(String... args) throws InterruptedException {
+        try {
+            ParseResult parsed = new CommandLine(spec()).parseArgs(args).subcommand();
+            if (parsed.isUsageHelpRequested()) {
+                out.print(parsed.commandSpec().commandLine().getUsageMessage());
+                return ExitCode.OK;
+            }
+            List<String> problems = restore(topics(parsed), tier(parsed), parsed);
+            problems.forEach(this::complain);
+            return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+        } catch (ParameterException e) {
+            complain(CommandLineModel.reason(e) + "; see 'ottla restore --help'");
+            return ExitCode.WRONG_USE;
+        } catch (SettingsException e) {
+            complain(e.getMessage());
+            return ExitCode.WRONG_USE;
+        }
+    }
+
+    /** An empty variable in a script must not stand for all topics. */
+    private static List<String> topics(ParseResult parsed) {
+        List<String> topics = parsed.matchedOptionValue(TOPIC, List.of());
+        if (parsed.hasMatchedOption(TOPIC)
+                && (topics.isEmpty() || topics.stream().anyMatch(String::isBlank))) {
+            throw new ParameterException(parsed.commandSpec().commandLine(), TOPIC + " needs a name");
+        }
+        return topics.stream().map(String::strip).toList();
+    }
+
+    private TierSettings tier(ParseResult parsed) {
+        Optional<Path> config = CommandLineModel.value(parsed, CONFIG, Path.class);
+        Optional<Path> environment = CommandLineModel.value(parsed, ENVIRONMENT, Path.class);
+        Path file = config.or(() -> environment)
+                .orElseThrow(() -> new ParameterException(parsed.commandSpec().commandLine(), CONFIG + " is missing"));
+        return new StartOptions(config, environment, Optional.empty(), Optional.empty(), Map.of())
+                .settings(variables)
+                .tier()
+                .orElseThrow(() -> new SettingsException(file + " is not of a broker with tiered storage; it needs"
+                        + " rsm.config.storage.s3.bucket.name or rsm.config.storage.root"));
+    }
+
+    private List<String> restore(List<String> topics, TierSettings tier, ParseResult parsed)
+            throws InterruptedException {
+        RandomGenerator random = new SecureRandom();
+        List<PeerAddress> servers = ClientCommand.servers(parsed).stream()
+                .map(each -> new PeerAddress(each.host(), each.port()))
+                .toList();
+        try (var connections = new AdminConnections(new Connector(ClientCommand.security(parsed)));
+                ObjectStore store = ObjectStores.open(tier.store(), random)) {
+            say("Restoring from " + tier.store() + (tier.keyPrefix().isEmpty() ? "" : ", prefix " + tier.keyPrefix()));
+            var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));
+            return new Restore(bucket, new Target(connections, servers, CommandClock.REAL), random, this::say)
+                    .run(topics, parsed.matchedOptionValue(TAKE_OVER, false));
+        } catch (IOException e) {
+            return List.of("the restore has stopped, and can be repeated: " + RefusalReason.of(e));
+        }
+    }
+
+    private void say(String line) {
+        out.println(ClientCommand.printable(line));
+    }
+
+    private void complain(String message) {
+        err.println("ottla: " + ClientCommand.printable(message));
+    }
+}

@@ -1,0 +1,89 @@
+package io.ottla.broker.cli.restore;
+
+import io.ottla.storage.remote.RemotePartition;
+import io.ottla.storage.remote.SavedOffset;
+import io.ottla.storage.remote.SavedState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Gives groups their saved offsets, in the partitions in which they have none. */
+final class GroupRestore {
+
+    private final Target target;
+    private final Report report;
+
+    /** Most groups of a partition were saved in the same epoch. */
+    private final Map<Epoch, Long> endOffsets = new HashMap<>();
+
+    private record Epoch(RemotePartition partition, int leaderEpoch) {}
+
+    GroupRestore(Target target, Report report) {
+        this.target = target;
+        this.report = report;
+    }
+
+    void restore(SavedState state, Set<RemotePartition> restored) throws IOException, InterruptedException {
+        List<SavedOffset> all = state.offsets(key ->
+                report.problem("the object " + key + " is damaged, so the offsets of its groups are not restored"));
+        Map<SavedOffset.Group, List<SavedOffset>> byGroup = all.stream()
+                .filter(offset -> restored.contains(offset.partition()))
+                .sorted(Comparator.comparing(offset -> offset.group().id()))
+                .collect(Collectors.groupingBy(SavedOffset::group, LinkedHashMap::new, Collectors.toList()));
+        if (byGroup.isEmpty()) {
+            report.say("The bucket has no offsets of groups for these topics.");
+        }
+        for (var group : byGroup.entrySet()) {
+            report.attempt("the group " + group.getKey().id(), () -> restoreGroup(group.getKey(), group.getValue()));
+        }
+    }
+
+    private void restoreGroup(SavedOffset.Group group, List<SavedOffset> saved)
+            throws IOException, InterruptedException {
+        GroupCalls calls =
+                group.isShare() ? new ShareGroupCalls(target, group.id()) : new ConsumerGroupCalls(target, group.id());
+        Set<GroupCalls.Place> taken = target.patiently(calls::withOffsets);
+        List<SavedOffset> missing = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        for (SavedOffset offset : saved) {
+            if (!taken.contains(new GroupCalls.Place(
+                    offset.partition().topicId(), offset.partition().partition()))) {
+                SavedOffset capped = offset.cappedAt(endOf(new Epoch(offset.partition(), offset.leaderEpoch())));
+                missing.add(capped);
+                if (!capped.equals(offset)) {
+                    notes.add("  In " + offset.partition() + ", it was at offset " + offset.nextOffset()
+                            + ", among lost records. It goes on at " + capped.nextOffset() + ".");
+                }
+            }
+        }
+        var byTopic = missing.stream()
+                .collect(
+                        Collectors.groupingBy(offset -> offset.partition().topic(), TreeMap::new, Collectors.toList()));
+        for (List<SavedOffset> offsets : byTopic.values()) {
+            if (!target.patiently(() -> calls.commit(offsets))) {
+                throw new RestoreException("it has members; stop its consumers");
+            }
+        }
+        int kept = saved.size() - missing.size();
+        report.say("Group " + group.id() + ": restored " + Report.count(missing.size(), "offset")
+                + (kept == 0 ? "" : ", and kept " + kept + " that it has in this cluster"));
+        notes.forEach(report::say);
+    }
+
+    /** The log's present end would let a group skip the records that were written since the restore began. */
+    private long endOf(Epoch epoch) throws IOException, InterruptedException {
+        if (!endOffsets.containsKey(epoch)) {
+            endOffsets.put(
+                    epoch,
+                    target.patiently(() -> target.leaderOf(epoch.partition()).endOf(epoch.leaderEpoch())));
+        }
+        return endOffsets.get(epoch);
+    }
+}

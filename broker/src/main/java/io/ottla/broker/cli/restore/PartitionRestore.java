@@ -1,0 +1,52 @@
+package io.ottla.broker.cli.restore;
+
+import io.ottla.storage.remote.RemotePartition;
+import io.ottla.storage.remote.RemoteSegment;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Checks that the leaders continue after the segments in the bucket, and tells how far each partition reaches. */
+record PartitionRestore(Target target, Report report) {
+
+    void complete(StoredPartition stored) throws IOException, InterruptedException {
+        RemotePartition name = stored.name();
+        long startOffset = target.patiently(() -> target.leaderOf(name).logStartOffset());
+        Optional<RemoteSegment> last = stored.last().filter(segment -> segment.nextOffset() > startOffset);
+        if (last.isPresent()) {
+            checkEnd(last.get());
+            report.say(name + ": offsets " + startOffset + " to " + (last.get().nextOffset() - 1) + ", "
+                    + time(stored.newestMs()));
+        } else {
+            report.say(name + ": no records in the bucket; it starts at offset " + startOffset);
+        }
+        for (long firstOffset : target.patiently(() -> target.leaderOf(name).abortFormerTransactions())) {
+            report.say("  Aborted the transaction that began at offset " + firstOffset
+                    + ". Its end was not uploaded, so it may have been committed.");
+        }
+        stored.faults().forEach(report::problem);
+        for (StoredPartition.Gap gap : stored.gaps()) {
+            if (gap.toOffset() > startOffset) {
+                report.problem("the bucket lacks the offsets " + Math.max(startOffset, gap.fromOffset()) + " to "
+                        + (gap.toOffset() - 1) + " of " + name
+                        + ", and consumers stop there. Put the objects back, or move the consumers to offset "
+                        + gap.toOffset());
+            }
+        }
+    }
+
+    private void checkEnd(RemoteSegment last) throws IOException, InterruptedException {
+        long endOffset =
+                target.patiently(() -> target.leaderOf(last.partition()).endOf(last.lastEpoch()));
+        if (endOffset < last.nextOffset()) {
+            throw new RestoreException("the bucket has " + last.partition() + " up to offset " + (last.nextOffset() - 1)
+                    + ", but its leader has continued at " + endOffset
+                    + ". Either the brokers have another bucket or prefix than --config, or the former cluster has uploaded"
+                    + " more since the first restore. Mend that, and restore into a cluster that lacks the topic");
+        }
+    }
+
+    private static String time(long newestMs) {
+        return newestMs < 0 ? "without timestamps" : "up to " + Instant.ofEpochMilli(newestMs);
+    }
+}

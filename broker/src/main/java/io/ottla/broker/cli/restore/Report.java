@@ -1,0 +1,47 @@
+package io.ottla.broker.cli.restore;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Prints the progress of a restore, and collects its problems. */
+final class Report {
+
+    private final Consumer<String> out;
+    private final List<String> problems = new ArrayList<>();
+
+    Report(Consumer<String> out) {
+        this.out = out;
+    }
+
+    interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+
+    static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    void say(String line) {
+        out.accept(line);
+    }
+
+    void problem(String line) {
+        problems.add(line);
+        say("PROBLEM: " + line);
+    }
+
+    List<String> problems() {
+        return List.copyOf(problems);
+    }
+
+    /** Runs a step whose refusal concerns only {@code subject}. */
+    void attempt(String subject, Step step) throws IOException, InterruptedException {
+        try {
+            step.run();
+        } catch (RestoreException refused) {
+            problem(subject + " is not restored: " + refused.getMessage());
+        }
+    }
+}

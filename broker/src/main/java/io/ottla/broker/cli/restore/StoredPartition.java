@@ -1,0 +1,95 @@
+package io.ottla.broker.cli.restore;
+
+import io.ottla.controller.decide.RestoreTopic;
+import io.ottla.storage.checkpoint.CheckpointText;
+import io.ottla.storage.epoch.EpochEntry;
+import io.ottla.storage.producer.ProducerSnapshot;
+import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.IndexKind;
+import io.ottla.storage.remote.Lineage;
+import io.ottla.storage.remote.RemoteCatalog;
+import io.ottla.storage.remote.RemoteListing;
+import io.ottla.storage.remote.RemotePartition;
+import io.ottla.storage.remote.RemoteSegment;
+import io.ottla.storage.remote.RemoteSpan;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The outline of a partition in the bucket. The catalogs of a whole cluster would not fit into memory.
+ *
+ * @param last the segment after which the log continues
+ * @param newestMs the largest timestamp; negative if there is none
+ * @param gaps the offsets from 0 on that no segment holds
+ * @param faults a line for each unusable segment
+ */
+record StoredPartition(
+        RemotePartition name,
+        Optional<RemoteSegment> last,
+        long newestMs,
+        int highestEpoch,
+        long nextProducerId,
+        List<Gap> gaps,
+        List<String> faults) {
+
+    /** @param toOffset excluded */
+    record Gap(long fromOffset, long toOffset) {}
+
+    static StoredPartition read(Bucket bucket, RemotePartition name) throws IOException {
+        RemoteListing listing = bucket.list(name, RemoteCatalog.EMPTY);
+        RemoteCatalog catalog = listing.catalog().without(listing.dropped());
+        Optional<RemoteSegment> last = catalog.newest();
+        if (last.isEmpty()) {
+            if (!listing.faults().isEmpty()) {
+                throw new RestoreException(listing.faults().getFirst());
+            }
+            return new StoredPartition(name, last, -1, listing.highestEpoch(), 0, List.of(), List.of());
+        }
+        ByteBuffer epochs = bucket.index(last.get(), IndexKind.LEADER_EPOCH);
+        ByteBuffer producers = bucket.index(last.get(), IndexKind.PRODUCER_SNAPSHOT);
+        try {
+            List<RemoteSpan> spans = catalog.spansFrom(0, lineage(epochs, last.get()));
+            long newestMs = spans.stream()
+                    .mapToLong(span -> span.segment().maxTimestampMs())
+                    .max()
+                    .orElse(-1);
+            long nextProducerId = idAfter(ProducerSnapshot.decode(producers));
+            return new StoredPartition(
+                    name, last, newestMs, listing.highestEpoch(), nextProducerId, gapsIn(spans), listing.faults());
+        } catch (IOException | NumberFormatException | ProducerSnapshot.Corrupt damaged) {
+            throw new RestoreException("the object " + bucket.keys().indexes(last.get())
+                    + " is damaged. To restore the records before it, move the three objects of its segment away");
+        }
+    }
+
+    private static Lineage lineage(ByteBuffer checkpoint, RemoteSegment last) throws IOException {
+        List<EpochEntry> epochs = CheckpointText.parse(checkpoint, 2).stream()
+                .map(words -> new EpochEntry(Integer.parseInt(words.get(0)), Long.parseLong(words.get(1))))
+                .toList();
+        return new Lineage(epochs, 0, last.nextOffset());
+    }
+
+    /** Leaves out huge ids, which only a client can have made up. */
+    private static long idAfter(ProducerSnapshot producers) {
+        return producers.entries().stream()
+                .filter(producer -> producer.producerId() < RestoreTopic.PRODUCER_ID_MAX / 2)
+                .mapToLong(producer -> producer.producerId() + 1)
+                .max()
+                .orElse(0);
+    }
+
+    private static List<Gap> gapsIn(List<RemoteSpan> spans) {
+        List<Gap> gaps = new ArrayList<>();
+        long coveredOffset = 0;
+        for (RemoteSpan span : spans) {
+            if (span.fromOffset() > coveredOffset) {
+                gaps.add(new Gap(coveredOffset, span.fromOffset()));
+            }
+            coveredOffset = span.toOffset();
+        }
+        return gaps;
+    }
+}

@@ -1,0 +1,100 @@
+package io.ottla.broker.cli.restore;
+
+import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.Era;
+import io.ottla.storage.remote.SavedState;
+import io.ottla.storage.remote.SavedTopic;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Finds the topics to restore. Several topics in a bucket may have the same name, if clusters have followed each other. */
+final class TopicChoice {
+
+    static final String TAKEN =
+            "the cluster has another topic of this name, and a restore never overwrites one that exists."
+                    + " If a client has just created it, stop the client and delete that topic";
+
+    private final Bucket bucket;
+    private final Target target;
+    private final Report report;
+    private final Map<Uuid, SavedTopic> saved = new HashMap<>();
+
+    /** The ids for each name, with that of the latest cluster first. */
+    private final SortedMap<String, List<Uuid>> byName = new TreeMap<>();
+
+    /** The same topics, as NAME-ID. */
+    private final Map<String, Uuid> byFolder = new HashMap<>();
+
+    private final Map<Uuid, String> names = new LinkedHashMap<>();
+
+    TopicChoice(Bucket bucket, Target target, Report report) throws IOException {
+        this.bucket = bucket;
+        this.target = target;
+        this.report = report;
+        for (SavedTopic topic : new SavedState(bucket).topics().reversed()) {
+            saved.put(topic.id(), topic);
+            names.put(topic.id(), topic.name());
+        }
+        names.putAll(bucket.topics());
+        names.keySet().removeAll(bucket.tombstones().keySet());
+        names.forEach((id, name) -> {
+            byName.computeIfAbsent(name, unused -> new ArrayList<>()).add(id);
+            byFolder.put(name + "-" + id, id);
+        });
+    }
+
+    List<String> allNames() {
+        return List.copyOf(byName.keySet());
+    }
+
+    /**
+     * Returns the topic whose restore has begun, or else the one with the latest upload. Empty if the bucket has no records
+     * that the cluster lacks, and nothing can be created.
+     *
+     * @param wanted NAME or NAME-ID
+     */
+    Optional<StoredTopic> choose(String wanted) throws IOException, InterruptedException {
+        List<Uuid> ids = byFolder.containsKey(wanted) ? List.of(byFolder.get(wanted)) : byName.get(wanted);
+        if (ids == null) {
+            throw new RestoreException(
+                    "the bucket has no such topic, or it was deleted. Check the name, and rsm.config.key.prefix");
+        }
+        String name = names.get(ids.getFirst());
+        Optional<MetadataResponseTopic> live = target.patiently(() -> target.topic(name));
+        List<StoredTopic> stored = new ArrayList<>();
+        for (Uuid id : ids) {
+            if (live.filter(topic -> topic.topicId().equals(id) && !wasRestored(topic))
+                    .isEmpty()) {
+                stored.add(StoredTopic.read(bucket, name, id, Optional.ofNullable(saved.get(id))));
+            }
+        }
+        stored.sort(Comparator.comparingLong(StoredTopic::uploadedMs).reversed());
+        Optional<StoredTopic> chosen = stored.stream()
+                .filter(topic -> topic.partitionCount() > 0)
+                .filter(topic -> live.isEmpty() || live.get().topicId().equals(topic.id()))
+                .findFirst();
+        chosen.ifPresent(stored::remove);
+        for (StoredTopic other : stored.stream().filter(StoredTopic::hasRecords).toList()) {
+            if (chosen.isEmpty()) {
+                throw new RestoreException(TAKEN);
+            }
+            report.say("  The bucket has another topic of this name, which is left out. '--topic " + name + "-"
+                    + other.id() + "' names it.");
+        }
+        return chosen;
+    }
+
+    private static boolean wasRestored(MetadataResponseTopic topic) {
+        return topic.partitions().stream().anyMatch(partition -> Era.startOf(partition.leaderEpoch()) > 0);
+    }
+}

@@ -1,0 +1,106 @@
+package io.ottla.broker.cli.restore;
+
+import io.ottla.broker.api.topic.RestoreField;
+import io.ottla.storage.remote.SavedTopic;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.CreateTopicsRequest;
+import io.ottla.wire.message.CreateTopicsRequest.CreatableTopic;
+import io.ottla.wire.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.ottla.wire.message.CreateTopicsResponse;
+import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/** Creates topics with their old ids and settings, and tells where it departs from them. */
+record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random, Report report) {
+
+    private static final Map<String, String> KEEP_ALL =
+            Map.of("retention.ms", "-1", "retention.bytes", "-1", "cleanup.policy", "delete");
+
+    /** The replicas of a topic whose settings are lost. */
+    private static final int USUAL_REPLICAS = 3;
+
+    void create(StoredTopic topic) throws IOException, InterruptedException {
+        if (target.patiently(() -> exists(topic))) {
+            report.say("  It exists already, from an earlier restore, and is not overwritten.");
+            return;
+        }
+        int replicas = replicasOf(topic);
+        var creatable = new CreatableTopic()
+                .name(topic.name())
+                .replicationFactor((short) replicas)
+                .configs(configsOf(topic).entrySet().stream()
+                        .map(config ->
+                                new CreatableTopicConfig().name(config.getKey()).value(config.getValue()))
+                        .toList());
+        var request = new RestoreField(topic.origin(random), topic.partitionCount())
+                .requestFor(creatable)
+                .timeoutMs(Target.TIMEOUT_MS);
+        target.patiently(() -> send(request, topic));
+        report.say("  Created with " + Report.count(topic.partitionCount(), "partition") + " and "
+                + Report.count(replicas, "replica") + "."
+                + (topic.isTiered()
+                        ? ""
+                        : " It is EMPTY: it was not tiered, so the bucket has neither its records nor its offsets."));
+    }
+
+    private boolean exists(StoredTopic topic) throws IOException {
+        Optional<MetadataResponseTopic> live = target.topic(topic.name());
+        if (live.isPresent() && !live.get().topicId().equals(topic.id())) {
+            throw new RestoreException(TopicChoice.TAKEN);
+        }
+        return live.isPresent();
+    }
+
+    private Void send(CreateTopicsRequest request, StoredTopic topic) throws IOException {
+        var result = target.ask(target.anyBroker(), request, CreateTopicsResponse::read)
+                .topics()
+                .getFirst();
+        if (result.errorCode() == ErrorCode.INVALID_PARTITIONS.code()) {
+            throw new RestoreException(
+                    "the active controller cannot restore topics; run this version of Ottla on all nodes");
+        }
+        // The answer to an earlier attempt may have been lost.
+        if (result.errorCode() != ErrorCode.TOPIC_ALREADY_EXISTS.code()) {
+            target.check("create it", result.errorCode(), result.errorMessage());
+        } else if (!exists(topic)) {
+            throw new IOException(result.errorMessage());
+        }
+        return null;
+    }
+
+    private int replicasOf(StoredTopic topic) {
+        int wanted = topic.saved().map(SavedTopic::replicationFactor).orElse(USUAL_REPLICAS);
+        if (topic.saved().isPresent() && wanted > cluster.brokers()) {
+            report.say("  It had " + wanted + " replicas, but the cluster has only "
+                    + Report.count(cluster.brokers(), "broker") + ". 'ottla balance --replicas " + wanted
+                    + "' adds them later.");
+        }
+        return Math.min(wanted, cluster.brokers());
+    }
+
+    private Map<String, String> configsOf(StoredTopic topic) {
+        Map<String, String> configs =
+                new TreeMap<>(topic.saved().map(SavedTopic::configs).orElse(KEEP_ALL));
+        if (topic.saved().isEmpty()) {
+            report.say(
+                    "  The bucket lacks its settings. It keeps all records until you set retention.ms and local.retention.ms."
+                            + " It had more partitions if the last ones never uploaded.");
+        }
+        topic.saved().map(SavedTopic::defaults).orElse(Map.of()).forEach((key, value) -> {
+            if (!configs.containsKey(key) && cluster.defaults().stream().anyMatch(now -> !value.equals(now.get(key)))) {
+                configs.put(key, value);
+                report.say("  It gets " + key + "=" + value + ", which was the default of its former cluster.");
+            }
+        });
+        // These name brokers of the former cluster.
+        configs.keySet().removeIf(key -> key.endsWith(".replication.throttled.replicas"));
+        if (topic.isTiered()) {
+            configs.put(StoredTopic.TIERED, "true");
+        }
+        return configs;
+    }
+}
