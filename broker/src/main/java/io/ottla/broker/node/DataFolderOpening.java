@@ -48,7 +48,9 @@ final class DataFolderOpening {
                 folder -> MetadataCheck.directoryIds(disk, folder, nodeId),
                 settings.storage().reserve());
         try (FoundFolders found = FoundFolders.find(disk, request)) {
-            refuseTieredLogs(TieredTopics.in(disk, metadataFolder), found);
+            if (settings.tier().isEmpty()) {
+                refuseTieredLogs(TieredTopics.in(disk, metadataFolder), found);
+            }
             MetadataCheck.run(
                     disk,
                     metadataFolder,
@@ -71,11 +73,12 @@ final class DataFolderOpening {
                 .sorted()
                 .toList();
         if (!topics.isEmpty()) {
-            throw new DataFolderException("The data folders hold logs of topics with remote.storage.enable=true: "
-                    + String.join(", ", topics) + ". Ottla has no tiered storage, and cannot serve their remote"
-                    + " records. Nothing was changed. Keep this node on Kafka until these topics are deleted, on other"
-                    + " brokers, or no longer tiered. To start without their replicas, move their partitions' folders"
-                    + " out of the data folders");
+            throw new DataFolderException(
+                    "The data folders hold logs of topics with remote.storage.enable=true: "
+                            + String.join(", ", topics)
+                            + ". Tiered storage is off, so their remote records cannot be served."
+                            + " Nothing was changed. Set remote.log.storage.system.enable=true and the rsm.config settings of"
+                            + " their bucket. To start without their replicas, move their partitions' folders out of the data folders");
         }
     }
 

@@ -97,7 +97,7 @@ public final class ColdReads {
 
     /** The offsets of {@code damage} that are in the log, and in the segment where it begins. */
     public Optional<OffsetRange> rangeOf(Damage damage) {
-        long from = Math.max(damage.fromOffset(), log.logStartOffset);
+        long from = Math.max(damage.fromOffset(), log.localStartOffset());
         long to = Math.min(damage.toOffset(), log.endOfSegment(log.segments.floor(damage.fromOffset())));
         return from < to ? Optional.of(new OffsetRange(from, to)) : Optional.empty();
     }
@@ -129,7 +129,7 @@ public final class ColdReads {
 
     /** True if the offset is in the log, and its records are probably not in memory. */
     private boolean isCold(long offset, int wanted) {
-        return offset >= log.logStartOffset
+        return offset >= log.localStartOffset()
                 && offset < log.logEndOffset
                 && !log.cached.has(offset, wanted, log.environment.cacheClock().age());
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The file {@code leader-epoch-checkpoint}, with a line {@code epoch startOffset} for each epoch. */
-final class LeaderEpochCheckpoint {
+public final class LeaderEpochCheckpoint {
     static final String FILE_NAME = "leader-epoch-checkpoint";
 
     private LeaderEpochCheckpoint() {}
@@ -20,7 +20,7 @@ final class LeaderEpochCheckpoint {
     }
 
     /** Reads the content of the file. An empty file counts as damaged, since it may have lost its content. */
-    static List<EpochEntry> decode(ByteBuffer content) throws IOException {
+    public static List<EpochEntry> decode(ByteBuffer content) throws IOException {
         if (!content.hasRemaining()) {
             throw new IOException("it is empty");
         }

@@ -21,7 +21,8 @@ public record LogConfig(
         Retention retention,
         CompactionConfig compaction,
         boolean logAppendTime,
-        long fileDeleteDelayMs) {
+        long fileDeleteDelayMs,
+        TierConfig tier) {
 
     private static final long DAY_MS = 24L * 60 * 60 * 1000;
     private static final long WEEK_MS = 7 * DAY_MS;
@@ -36,6 +37,8 @@ public record LogConfig(
      */
     public static LogConfig of(Map<String, String> topicConfigs) {
         Values values = new Values(topicConfigs);
+        Retention retention =
+                new Retention(values.number("retention.ms", WEEK_MS), values.number("retention.bytes", -1));
         return new LogConfig(
                 new SegmentConfig(
                         (int) values.number("segment.bytes", 1 << 30),
@@ -46,14 +49,15 @@ public record LogConfig(
                 new FlushConfig(
                         values.number("flush.messages", Long.MAX_VALUE), values.number("flush.ms", Long.MAX_VALUE)),
                 CleanupPolicy.of(List.of(values.text("cleanup.policy", "delete").split(" *, *", -1))),
-                new Retention(values.number("retention.ms", WEEK_MS), values.number("retention.bytes", -1)),
+                retention,
                 new CompactionConfig(
                         Double.parseDouble(values.text("min.cleanable.dirty.ratio", "0.5")),
                         values.number("min.compaction.lag.ms", 0),
                         values.number("max.compaction.lag.ms", Long.MAX_VALUE),
                         values.number("delete.retention.ms", DAY_MS)),
                 "LogAppendTime".equals(values.text("message.timestamp.type", "CreateTime")),
-                values.number("file.delete.delay.ms", 60_000));
+                values.number("file.delete.delay.ms", 60_000),
+                TierConfig.of(retention, topicConfigs::get));
     }
 
     /**

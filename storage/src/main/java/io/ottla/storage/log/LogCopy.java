@@ -118,9 +118,19 @@ public final class LogCopy {
     public void restartAt(long offset, long nowMs) {
         if (copy.logEndOffset() != offset || copy.sizeBytes() > 0) {
             copy.truncateFullyAndStartAt(offset, nowMs);
-            // Copies have no readers, so the files can be deleted at once.
-            environment.deletions().takeAll().forEach(deletion -> deletion.run(environment.disk()));
+            deleteRemovedFiles();
         }
+    }
+
+    /** Removes what was copied. The copy then continues after the log's records in the bucket. */
+    public void continueAfter(LogPast past, long nowMs) {
+        copy.continueAfter(past, nowMs);
+        deleteRemovedFiles();
+    }
+
+    /** Copies have no readers, so the files can be deleted at once. */
+    private void deleteRemovedFiles() {
+        environment.deletions().takeAll().forEach(deletion -> deletion.run(environment.disk()));
     }
 
     /**

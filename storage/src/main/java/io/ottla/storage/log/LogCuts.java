@@ -51,7 +51,7 @@ public final class LogCuts {
     public long repairOffset() {
         int index = log.segments.floor(log.health.damage().getFirst().fromOffset());
         return index <= 0 || isCompacted()
-                ? log.logStartOffset
+                ? log.localStartOffset()
                 : Math.max(log.logStartOffset, log.segments.get(index).baseOffset());
     }
 
@@ -121,7 +121,7 @@ public final class LogCuts {
 
     private boolean removesAll(long offset, CutFile.Reason reason) {
         return offset < log.segments.first().baseOffset()
-                || (reason == CutFile.Reason.REPAIR && offset <= log.logStartOffset);
+                || (reason == CutFile.Reason.REPAIR && offset <= log.localStartOffset());
     }
 
     /** False if the log has changed since the task began. The caller then calls {@link #cancel}. */
@@ -152,7 +152,7 @@ public final class LogCuts {
             return null;
         });
         if (removesAll(task.offset(), task.reason())) {
-            owner.truncateFullyAndStartAt(task.offset(), nowMs);
+            owner.truncateFullyAndStartAt(Math.min(task.offset(), log.logStartOffset), nowMs);
         } else {
             owner.truncateTo(task.offset(), nowMs);
         }
@@ -242,7 +242,7 @@ public final class LogCuts {
                 .filter(LogCuts::isOfRepair)
                 .allMatch(file -> file.firstOffset() > log.segments.first().baseOffset());
         if (isCompacted() && awaitsRepair() && hasOldStart) {
-            log.health.noteDamage(log.logStartOffset, log.logEndOffset);
+            log.health.noteDamage(log.localStartOffset(), log.logEndOffset);
         }
     }
 

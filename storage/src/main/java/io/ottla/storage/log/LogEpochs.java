@@ -59,6 +59,17 @@ public final class LogEpochs {
         fileOutdated |= cache.truncateFromEnd(logEndOffset);
     }
 
+    /** Adds those of {@code earlier} that begin before all known epochs. */
+    void prepend(List<EpochEntry> earlier) {
+        List<EpochEntry> known = cache.entries();
+        clear();
+        earlier.stream()
+                .filter(entry -> known.isEmpty()
+                        || entry.startOffset() < known.getFirst().startOffset())
+                .forEach(entry -> cache.assign(entry.epoch(), entry.startOffset()));
+        known.forEach(entry -> cache.assign(entry.epoch(), entry.startOffset()));
+    }
+
     void clear() {
         cache.clear();
         fileOutdated = true;

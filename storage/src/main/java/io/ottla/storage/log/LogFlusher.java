@@ -136,7 +136,10 @@ final class LogFlusher {
             lastFlushMs = nowMs;
             return begun;
         }
-        return rolled ? begin(log.segments.active().baseOffset()) : Optional.empty();
+        // Uploads wait for the flush, also of segments that were closed before a kill.
+        return rolled || log.config.tier().isEnabled()
+                ? begin(log.segments.active().baseOffset())
+                : Optional.empty();
     }
 
     /**

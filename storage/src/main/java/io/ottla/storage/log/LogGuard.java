@@ -40,6 +40,12 @@ final class LogGuard {
         T run() throws IOException;
     }
 
+    /** A step without a result. */
+    @FunctionalInterface
+    interface Change {
+        void run() throws IOException;
+    }
+
     /** Prepares a step. Throws if the log has failed, or if its files cannot be restored yet. */
     void begin(String doing) {
         log.checkUsable();
@@ -71,6 +77,16 @@ final class LogGuard {
         } catch (IOException refused) {
             throw giveUp(doing, refused);
         }
+    }
+
+    /** Runs a step that removes all records, and drops the staged ones. Any error ends the use of the log. */
+    void restart(Change removal) {
+        run("truncating", () -> {
+            appender.discard();
+            removal.run();
+            appender.restartAt(log.logEndOffset);
+            return null;
+        });
     }
 
     /** Runs a step that can simply be repeated after a shortage. */

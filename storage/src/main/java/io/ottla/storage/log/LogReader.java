@@ -24,8 +24,8 @@ final class LogReader {
     }
 
     ReadResult read(long startOffset, int maxBytes, AtLeast atLeast, long upperBoundOffset) throws IOException {
-        if (startOffset < log.logStartOffset || startOffset > log.logEndOffset) {
-            return new ReadResult.OffsetOutOfRange(startOffset, log.logStartOffset, log.logEndOffset);
+        if (startOffset < log.localStartOffset() || startOffset > log.logEndOffset) {
+            return new ReadResult.OffsetOutOfRange(startOffset, log.localStartOffset(), log.logEndOffset);
         }
         long bound = Math.min(upperBoundOffset, log.logEndOffset);
         int index = log.segments.floor(startOffset);

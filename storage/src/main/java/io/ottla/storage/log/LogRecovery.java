@@ -95,14 +95,14 @@ public final class LogRecovery {
             LeftoverFiles leftovers = new LeftoverFiles(disk, request.folder());
             List<SegmentFileName> names = leftovers.clear(all);
             losses.noteVanished(leftovers.vanishedSegments());
-            return new LogRecovery(disk, request, names, losses).run(leftovers.cutFiles());
+            return new LogRecovery(disk, request, names, losses).run(leftovers.cutFiles(), StartMark.in(all));
         } catch (IOException refused) {
             Path logDir = request.folder().toAbsolutePath().getParent();
             throw StorageFailure.of(logDir, "opening " + request.partition(), refused);
         }
     }
 
-    private RecoveredLog run(List<CutFile> cutFiles) throws IOException {
+    private RecoveredLog run(List<CutFile> cutFiles, long markedStartOffset) throws IOException {
         try {
             openSegments();
             deleteBeforeStart();
@@ -117,7 +117,7 @@ public final class LogRecovery {
             long logEndOffset = settleEnd();
             epochs.settle(segments, request.logStartOffset(), firstOffset(), logEndOffset);
             producers.settle(segments, firstOffset(), logEndOffset);
-            return result(logEndOffset, cutFiles);
+            return result(logEndOffset, cutFiles, markedStartOffset);
         } finally {
             segments.all().forEach(LogSegment::close);
         }
@@ -159,7 +159,7 @@ public final class LogRecovery {
                 entries.isEmpty() ? 0 : entries.getFirst().startOffset());
         if (segments.count() == 0) {
             warnOfMissing(start, request.recoveryPoint());
-        } else if (request.cleanShutdown() && !entries.isEmpty()) {
+        } else if (request.cleanShutdown() && !entries.isEmpty() && !request.isTiered()) {
             warnOfMissing(start, segments.first().baseOffset());
         }
     }
@@ -407,12 +407,19 @@ public final class LogRecovery {
         return request.folder().resolve(SegmentFileName.of(segment.baseOffset(), Kind.LOG));
     }
 
-    /** The first offset that can be read. */
+    /** The records before the first segment of a tiered log are in the bucket. Those of other logs are gone. */
+    private long logStartOffset(long markedStartOffset) {
+        return request.isTiered()
+                ? Math.clamp(markedStartOffset, request.logStartOffset(), firstOffset())
+                : firstOffset();
+    }
+
+    /** The first offset that can be read from the disk. */
     private long firstOffset() {
         return Math.max(request.logStartOffset(), segments.first().baseOffset());
     }
 
-    private RecoveredLog result(long logEndOffset, List<CutFile> cutFiles) throws IOException {
+    private RecoveredLog result(long logEndOffset, List<CutFile> cutFiles, long markedStartOffset) throws IOException {
         List<Long> snapshots = baseOffsets(Kind.PRODUCER_SNAPSHOT);
         if (!snapshots.isEmpty() && snapshots.getLast() > logEndOffset) {
             losses.trustAtMost(LogTrust.UNSURE);
@@ -426,9 +433,11 @@ public final class LogRecovery {
                 cutFiles,
                 !repaired && !epochs.haveChanged(),
                 losses.isListed(segments),
+                markedStartOffset,
                 request.nowMs());
-        LogCheckpoint checkpoint =
-                request.checkpoint().withLogStartOffset(firstOffset()).withRecoveryPoint(recoveryPoint);
+        LogCheckpoint checkpoint = request.checkpoint()
+                .withLogStartOffset(logStartOffset(markedStartOffset))
+                .withRecoveryPoint(recoveryPoint);
         return new RecoveredLog(
                 request.partition(),
                 recovered,

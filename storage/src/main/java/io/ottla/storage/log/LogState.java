@@ -28,6 +28,10 @@ final class LogState {
     long logStartOffset;
     long logEndOffset;
     long highWatermark;
+    /** See {@link LogTier#tieredOffset}. */
+    long tieredOffset = LogTier.UNKNOWN;
+    /** The offset of the {@link StartMark}. */
+    long markedStartOffset;
     /** Retention and compaction leave the records from this offset on alone. */
     long heldOffset = PartitionLog.NOTHING_HELD;
 
@@ -74,7 +78,8 @@ final class LogState {
                 "the last segment begins at the log's end or before",
                 segments.active().baseOffset(),
                 logEndOffset);
-        this.highWatermark = found.checkpoint().logStartOffset();
+        this.highWatermark = localStartOffset();
+        this.markedStartOffset = files.markedStartOffset();
         this.cached = new CachedOffsets(logEndOffset, environment.cacheClock().age());
         this.changed = !files.unchanged();
         this.epochs = new LogEpochs(found.epochs(), changed);
@@ -108,9 +113,9 @@ final class LogState {
                     copied + " ends at offset " + copy.logEndOffset() + ", but " + folder + " at " + logEndOffset);
         }
         long firstOffset = copy.files().segments().getFirst().baseOffset();
-        if (firstOffset > logStartOffset) {
+        if (firstOffset > localStartOffset()) {
             throw new IllegalStateException(copied + " begins at offset " + firstOffset + ", after the start of "
-                    + folder + " at " + logStartOffset);
+                    + folder + " at " + localStartOffset());
         }
         LogCheckpoint checkpoint =
                 copy.checkpoint().withLogStartOffset(logStartOffset).withCleanedOffset(cleanedOffset);
@@ -122,6 +127,14 @@ final class LogState {
                 producers,
                 epochs.cache(),
                 health);
+    }
+
+    long localStartOffset() {
+        return Math.max(logStartOffset, segments.first().baseOffset());
+    }
+
+    boolean hasRemotePart() {
+        return logStartOffset < segments.first().baseOffset();
     }
 
     /** All offsets of the segment at {@code index} are lower than the result. */

@@ -1,24 +1,19 @@
 package io.ottla.storage.log;
 
 import io.ottla.storage.Invariant;
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.ShortageException;
-import io.ottla.storage.retention.Retention;
-import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes records from a log, at its start or at its end. Appended batches stay in memory until they are written. They
  * must be written or discarded before any call except {@link #startAt}. Used by one {@link PartitionLog}.
  */
 final class LogTruncation {
-    private static final Logger LOG = LoggerFactory.getLogger(LogTruncation.class);
 
     private final LogState log;
     private final LogFlusher flusher;
@@ -28,59 +23,18 @@ final class LogTruncation {
         this.flusher = flusher;
     }
 
-    /**
-     * The number of oldest segments that retention would delete. If these are all segments, the caller must start a new
-     * one before it calls {@link #deleteFirst}, or keep the last one.
-     */
-    int superfluousSegments(long nowMs) throws IOException {
-        Retention retention = log.config.cleanup().deletes() ? log.config.retention() : Retention.FOREVER;
-        int count = count(retention, nowMs);
-        return count > 0 && log.health.isWatched() ? confirmed(count, retention, nowMs) : count;
-    }
-
-    /**
-     * Checks the segments that would go only for their age. Followers take over the log's start, so a fault of this
-     * disk would delete records on all replicas.
-     */
-    private int confirmed(int count, Retention retention, long nowMs) throws IOException {
-        int atAnyAge = count(new Retention(-1, retention.retentionBytes()), nowMs);
-        for (int i = atAnyAge; i < count; i++) {
-            try {
-                log.segments.get(i).confirmNewest(log.endOfSegment(i), nowMs);
-            } catch (NoSuchFileException | CorruptLogException unreadable) {
-                LOG.debug("The time index alone tells the age of a segment of {}", log.partition, unreadable);
-            }
-        }
-        int expired = count(retention, nowMs);
-        // Missing records may be as young as the segment after them.
-        boolean endsInHole = expired > atAnyAge
-                && expired < log.segments.count()
-                && log.segments.get(expired).sizeBytes() > 0
-                && log.health.damage().stream().anyMatch(range -> range.contains(log.endOfSegment(expired - 1) - 1));
-        return endsInHole ? expired - 1 : expired;
-    }
-
-    private int count(Retention retention, long nowMs) throws IOException {
-        return retention.count(
-                log.segments.all(),
-                new Retention.Bounds(
-                        log.logStartOffset,
-                        Math.min(log.highWatermark, Math.max(log.heldOffset, log.logStartOffset)),
-                        log.logEndOffset),
-                nowMs);
-    }
-
-    /** Deletes the {@code count} oldest segments. At least one must remain. */
+    /** Deletes the {@code count} oldest segments, and leaves the log's start alone. At least one must remain. */
     void deleteFirst(int count, long nowMs) throws IOException {
-        long newStart = log.segments.get(count).baseOffset();
-        if (newStart > log.logStartOffset) {
-            startAt(newStart);
-        }
+        StartMark.update(log);
         delete(log.segments.removeFirst(count), nowMs);
+        log.health.keepWithin(log.localStartOffset(), log.logEndOffset);
     }
 
-    /** Moves the log's start to {@code offset}. The next retention deletes the segments before it. */
+    /** Moves the log's start forward to {@code offset}. The next retention deletes the segments before it. */
     void startAt(long offset) {
+        if (offset <= log.logStartOffset) {
+            return;
+        }
         Invariant.check(offset <= log.logEndOffset, "the log's start is never above its end", offset, log.logEndOffset);
         log.logStartOffset = offset;
         log.highWatermark = Math.max(log.highWatermark, offset);
@@ -93,7 +47,8 @@ final class LogTruncation {
     void truncateTo(long offset, long nowMs) throws IOException {
         Invariant.check(offset < log.logEndOffset, "a truncation lowers the log's end", offset, log.logEndOffset);
         if (offset < log.segments.first().baseOffset()) {
-            restartAt(offset, nowMs);
+            // A tiered log keeps its start. As a leader, it would otherwise delete the records before the offset.
+            restartAt(Math.min(offset, log.logStartOffset), nowMs);
             return;
         }
         log.changed = true;
@@ -110,6 +65,7 @@ final class LogTruncation {
         log.logEndOffset = offset;
         log.logStartOffset = Math.min(log.logStartOffset, offset);
         log.highWatermark = Math.min(log.highWatermark, offset);
+        log.tieredOffset = LogTier.UNKNOWN;
         log.epochs.endAt(offset);
         log.health.keepWithin(log.logStartOffset, offset);
         if (!log.producers.undoFrom(offset)) {
@@ -144,20 +100,47 @@ final class LogTruncation {
 
     /** Removes all records. The next one gets {@code offset}. */
     void restartAt(long offset, long nowMs) throws IOException {
+        removeAll(offset, nowMs);
+        beginAt(offset, nowMs);
+        log.snapshots.deleteWhere(snapshot -> true);
+        writeEmptySnapshot(offset);
+    }
+
+    /**
+     * Removes all records, and goes on after {@code past}. The new segment comes last. A crash before it leaves the first
+     * of the old records, or an empty log at the old start.
+     */
+    void continueAfter(LogPast past, long nowMs) throws IOException {
+        Invariant.check(!flusher.isRunning(), "no flush writes older epochs over those of the past");
+        removeAll(past.logStartOffset(), nowMs);
+        log.snapshots.deleteWhere(snapshot -> true);
+        log.snapshots.replace(past.endOffset(), past.producers());
+        AtomicFile.replace(
+                log.environment.disk(),
+                log.folder.resolve(LeaderEpochCheckpoint.FILE_NAME),
+                LeaderEpochCheckpoint.encode(past.epochs()));
+        log.epochs.prepend(past.epochs());
+        log.producers.restore(past.producers(), past.endOffset(), nowMs);
+        beginAt(past.endOffset(), nowMs);
+    }
+
+    private void removeAll(long logStartOffset, long nowMs) throws IOException {
         log.changed = true;
-        List<LogSegment> all = log.segments.removeFrom(0);
-        delete(all.reversed(), nowMs);
+        delete(log.segments.removeFrom(0).reversed(), nowMs);
+        log.logStartOffset = logStartOffset;
+        log.tieredOffset = LogTier.UNKNOWN;
+        log.epochs.clear();
+        log.producers.clear(logStartOffset);
+        StartMark.update(log);
+    }
+
+    private void beginAt(long offset, long nowMs) throws IOException {
         log.segments.add(LogSegment.create(log.environment.files(), log.folder, offset, nowMs, log.drawJitterMs()));
         forceNames();
-        log.logStartOffset = offset;
         log.logEndOffset = offset;
         log.highWatermark = offset;
-        log.epochs.clear();
         log.health.keepWithin(offset, offset);
-        log.snapshots.deleteWhere(snapshot -> true);
-        log.producers.clear(offset);
         flusher.noteRestarted(offset);
-        writeEmptySnapshot(offset);
     }
 
     /**

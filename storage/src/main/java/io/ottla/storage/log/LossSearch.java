@@ -104,7 +104,7 @@ final class LossSearch {
         long firstOffset = baseOffsets.getFirst();
         long startOffset = switch (evidence) {
             case SEGMENT_LIST -> listed.isEmpty() ? firstOffset : Math.max(listed.firstKey(), request.logStartOffset());
-            case STORED_START -> request.logStartOffset();
+            case STORED_START -> request.isTiered() ? firstOffset : request.logStartOffset();
             case NONE -> firstOffset;
         };
         if (!vanished.isEmpty()) {

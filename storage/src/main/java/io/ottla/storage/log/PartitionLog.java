@@ -17,7 +17,7 @@ import java.util.OptionalLong;
  * The log of one partition. One thread owns it and calls all methods; none of them waits for another thread.
  *
  * <p>Appending, reading, flushing and truncating are methods of this class. Other jobs have a class each:
- * {@link #epochs}, {@link #search}, {@link #compactor}, {@link #coldReads}, {@link #producers}.
+ * {@link #epochs}, {@link #search}, {@link #compactor}, {@link #coldReads}, {@link #producers}, {@link #tier}.
  *
  * <p>The methods throw:
  *
@@ -59,6 +59,7 @@ public final class PartitionLog {
         this.guard = new LogGuard(log, appender, truncation);
         this.compactor =
                 new LogCompactor(log, flusher, reader, guard, found.checkpoint().cleanedOffset());
+        configure(config);
         if (!log.cutFiles.isEmpty()) {
             cuts().noteInterruptedRepair();
         }
@@ -75,9 +76,13 @@ public final class PartitionLog {
         return log.folder;
     }
 
-    /** Replaces the configuration. It applies from the next call on. */
+    /** Replaces the configuration. A log that is no longer tiered gives up its records in the bucket. */
     public void configure(LogConfig config) {
         log.config = config;
+        if (!config.tier().isEnabled()) {
+            log.tieredOffset = LogTier.UNKNOWN;
+            truncation.startAt(log.localStartOffset());
+        }
     }
 
     public int segmentCount() {
@@ -125,6 +130,10 @@ public final class PartitionLog {
         return new LogCuts(this, log, guard, truncation);
     }
 
+    public LogTier tier() {
+        return new LogTier(this, log, guard);
+    }
+
     public LogCompactor compactor() {
         return compactor;
     }
@@ -141,9 +150,9 @@ public final class PartitionLog {
         return log.logStartOffset;
     }
 
-    /** The log's start. If a damaged log has lost its oldest segments, the offset after them. */
+    /** The log's start. If a damaged log without tiering has lost its oldest segments, the offset after them. */
     public long firstStoredOffset() {
-        return log.health.isDamaged() ? log.firstStoredOffset() : log.logStartOffset;
+        return log.health.isDamaged() && !log.config.tier().isEnabled() ? log.firstStoredOffset() : log.logStartOffset;
     }
 
     /** The end of the written log. Staged batches do not count. */
@@ -151,14 +160,14 @@ public final class PartitionLog {
         return log.logEndOffset;
     }
 
-    /** After a restart, this is the log's start until {@link #updateHighWatermark} is called. */
+    /** After a restart, this is the log's local start until {@link #updateHighWatermark} is called. */
     public long highWatermark() {
         return log.highWatermark;
     }
 
-    /** Sets the high watermark, limited to the log's start and end; returns the new value. */
+    /** Sets the high watermark, limited to the log's local start and end; returns the new value. */
     public long updateHighWatermark(long highWatermark) {
-        log.highWatermark = Math.clamp(highWatermark, log.logStartOffset, log.logEndOffset);
+        log.highWatermark = Math.clamp(highWatermark, log.localStartOffset(), log.logEndOffset);
         log.producers.highWatermarkAdvanced(log.highWatermark);
         return log.highWatermark;
     }
@@ -227,6 +236,7 @@ public final class PartitionLog {
         try {
             appender.write();
             SegmentList.update(log);
+            StartMark.update(log);
         } catch (IOException refused) {
             throw guard.takeBack("appending to", refused);
         }
@@ -341,9 +351,7 @@ public final class PartitionLog {
         if (offset > log.highWatermark) {
             return false;
         }
-        if (offset > log.logStartOffset) {
-            truncation.startAt(offset);
-        }
+        truncation.startAt(offset);
         return true;
     }
 
@@ -358,18 +366,9 @@ public final class PartitionLog {
             // compaction, this method is called again.
             return 0;
         }
-        return guard.runOrTakeBack("deleting old segments of", () -> {
-            appender.write();
-            int count = truncation.superfluousSegments(nowMs);
-            if (count == log.segments.count() && !appender.rollAtEnd(nowMs)) {
-                count--;
-            }
-            if (count > 0) {
-                truncation.deleteFirst(count, nowMs);
-                reader.forget();
-            }
-            return count;
-        });
+        reader.forget();
+        LogRetention retention = new LogRetention(log, appender, flusher, truncation);
+        return guard.runOrTakeBack("deleting old segments of", () -> retention.apply(nowMs));
     }
 
     /**
@@ -397,14 +396,18 @@ public final class PartitionLog {
      * offset}, too. The caller writes them to their checkpoints.
      */
     public void truncateFullyAndStartAt(long offset, long nowMs) {
-        guard.run("truncating", () -> {
-            appender.discard();
-            reader.forget();
-            compactor.noteTruncated(offset);
-            truncation.restartAt(offset, nowMs);
-            appender.restartAt(offset);
-            return null;
-        });
+        restartAt(offset, () -> truncation.restartAt(offset, nowMs));
+    }
+
+    /** Like {@link #truncateFullyAndStartAt}, for a tiered log that is not {@linkplain #isBusy busy}. */
+    public void continueAfter(LogPast past, long nowMs) {
+        restartAt(past.endOffset(), () -> truncation.continueAfter(past, nowMs));
+    }
+
+    private void restartAt(long offset, LogGuard.Change removal) {
+        reader.forget();
+        compactor.noteTruncated(offset);
+        guard.restart(removal);
     }
 
     // Moving to another data folder.

@@ -1,6 +1,8 @@
 package io.ottla.storage.log;
 
 import io.ottla.storage.producer.ProducerAppend;
+import io.ottla.storage.producer.ProducerSettings;
+import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.storage.segment.BatchVisitor;
 import io.ottla.storage.segment.LogSegment;
@@ -20,6 +22,13 @@ final class ProducerReplay implements BatchVisitor {
     ProducerReplay(ProducerStateTable producers, ProducerSnapshotFiles snapshots) {
         this.producers = producers;
         this.snapshots = snapshots;
+    }
+
+    /** The producers of a log at an earlier offset, with those that have expired since. */
+    static ProducerSnapshot stateAt(LogState log, long offset) throws IOException {
+        ProducerStateTable then = new ProducerStateTable(log.partition, ProducerSettings.DEFAULTS);
+        new ProducerReplay(then, log.snapshots).rebuild(log.segments.all(), log.logStartOffset, offset, 0);
+        return then.snapshot();
     }
 
     /** Replaces the producer state by the one at {@code endOffset}. */

@@ -10,6 +10,7 @@ import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.storage.segment.SegmentFileName.Stage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,6 +68,13 @@ final class ProducerSnapshotFiles {
         remember(offset);
     }
 
+    /** Forces a snapshot that was written to disk. */
+    void force(long offset) throws IOException {
+        try (DiskFile file = disk.open(path(offset), Disk.Mode.WRITE)) {
+            file.force();
+        }
+    }
+
     private void remember(long offset) {
         int place = Arrays.binarySearch(offsets, offset);
         if (place < 0) {
@@ -94,7 +102,7 @@ final class ProducerSnapshotFiles {
             }
             try {
                 return Optional.of(new Loaded(known[i], read(known[i])));
-            } catch (ProducerSnapshot.Corrupt unreadable) {
+            } catch (ProducerSnapshot.Corrupt | NoSuchFileException unreadable) {
                 LOG.warn("Deleting the damaged producer snapshot {}: {}", path(known[i]), unreadable.getMessage());
                 delete(known[i]);
             }

@@ -13,6 +13,7 @@ import java.util.List;
  * @param unchanged true if the recovery had nothing to repair, as after a clean stop. Then the next clean stop writes
  *     nothing, unless the log changes before it
  * @param isListed true if the {@link SegmentList} needs no update
+ * @param markedStartOffset the offset of the {@link StartMark}; 0 without one
  * @param recoveredMs when the recovery ran
  */
 public record RecoveredFiles(
@@ -22,6 +23,7 @@ public record RecoveredFiles(
         List<CutFile> cutFiles,
         boolean unchanged,
         boolean isListed,
+        long markedStartOffset,
         long recoveredMs) {
 
     /**
@@ -29,6 +31,7 @@ public record RecoveredFiles(
      * the files. So {@code unchanged} is false, and the next clean stop writes the epochs and producers.
      */
     RecoveredFiles movedTo(Path newFolder) {
-        return new RecoveredFiles(newFolder, segments, snapshots, cutFiles, false, false, recoveredMs);
+        return new RecoveredFiles(
+                newFolder, segments, snapshots, cutFiles, false, false, markedStartOffset, recoveredMs);
     }
 }

@@ -29,6 +29,10 @@ public record RecoveryRequest(
         return new RecoveryRequest(partition, folder, config, producerSettings, checkpoint, false, nowMs);
     }
 
+    boolean isTiered() {
+        return config.tier().isEnabled();
+    }
+
     long logStartOffset() {
         return checkpoint.logStartOffset();
     }

@@ -196,8 +196,8 @@ public final class Scrubber {
 
     /** Empty if the log is done with. */
     private OptionalLong startOfPiece(PartitionLog log) {
-        long reached =
-                Math.max(log.logStartOffset(), log.partition().equals(position.partition()) ? position.offset() : 0);
+        long reached = Math.max(
+                log.tier().localStartOffset(), log.partition().equals(position.partition()) ? position.offset() : 0);
         if (failures >= ATTEMPTS) {
             LOG.error(
                     "Could not check {} from offset {} on, since {} cannot be read. Check its disk",

@@ -246,7 +246,7 @@ final class LogFolderOwner {
             return;
         }
         TopicSettings settings = view.settingsOf(name.topic());
-        if (settings.isTiered()) {
+        if (!view.canServe(settings)) {
             LOG.error("Did not create a log for {}: {}", name, TopicSettings.WHY_TIERED_IS_OFFLINE);
             openingFailed(name);
             reportFailed(topicId, name.partition());

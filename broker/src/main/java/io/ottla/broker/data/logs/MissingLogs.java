@@ -34,7 +34,7 @@ final class MissingLogs {
     static SortedSet<TopicPartition> find(LogDirs dirs, ClusterView view, TopicsImage beforeStop) {
         SortedSet<TopicPartition> missing = new TreeSet<>();
         for (TopicImage topic : view.image().topics().all()) {
-            if (view.settingsOf(topic.name()).isTiered()) {
+            if (!view.canServe(view.settingsOf(topic.name()))) {
                 continue;
             }
             topic.partitions().forEach((id, partition) -> {
@@ -80,6 +80,9 @@ final class MissingLogs {
                 : "These have no other replica, so their records are gone: " + gone
                         + ". If you still have the former data folder, stop the broker, delete the new folders of its"
                         + " partitions, and mount it or add it to log.dirs again";
+        if (missing.stream().anyMatch(name -> view.settingsOf(name.topic()).isTiered())) {
+            outcome += ". Tiered topics keep the records that were uploaded";
+        }
         LOG.warn("Found no log for {} partitions, such as {}. {}", missing.size(), missing.getFirst(), outcome);
     }
 

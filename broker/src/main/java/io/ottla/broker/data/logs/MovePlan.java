@@ -19,7 +19,7 @@ final class MovePlan {
      * @param copiedTo the log is copied up to this offset
      * @param durableTo the copy is durable up to this offset. The copy is flushed only when it reaches the log's end.
      *     Until then, this offset is lower than {@code copiedTo}
-     * @param logStart the log start offset
+     * @param logStart the first offset on disk
      * @param logEnd the log end offset
      * @param truncated whether the log was truncated since the copy began
      * @param busy whether another thread works on the log's files

@@ -6,11 +6,13 @@ import io.ottla.storage.dirs.FutureFolder;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.ReplicaSwap;
 import io.ottla.storage.log.LogCopy;
+import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
@@ -133,7 +135,7 @@ final class ReplicaMove {
         return MovePlan.next(new MovePlan.Progress(
                 copiedTo,
                 durableTo,
-                partition.log().logStartOffset(),
+                partition.log().tier().localStartOffset(),
                 partition.log().logEndOffset(),
                 // mustRestart is still set if an earlier step could not copy anew, because the disk was full.
                 truncated || mustRestart,
@@ -160,8 +162,9 @@ final class ReplicaMove {
      * thread.
      *
      * @param logEnd the log end offset when the slice was read
+     * @param past present if the records before the slice are in the bucket only
      */
-    void copyInBackground(LogSlice slice, long fromOffset, long logEnd, long nowMs) {
+    void copyInBackground(LogSlice slice, long fromOffset, long logEnd, Optional<LogPast> past, long nowMs) {
         throttle.accept(slice.sizeInBytes());
         flushed = false;
         try {
@@ -172,6 +175,7 @@ final class ReplicaMove {
             }
             // Other moves may have filled the disk since the slice was read.
             copy.requireRoomFor(slice.sizeInBytes(), nowMs);
+            past.ifPresent(remote -> copy.continueAfter(remote, nowMs));
         } catch (RuntimeException refused) {
             slice.release();
             throw refused;

@@ -8,8 +8,10 @@ import io.ottla.storage.BrokenInvariantException;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.AtLeast;
 import io.ottla.storage.log.LogCheckpoint;
+import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.LogRecovery;
 import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.log.LogTier;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.log.ReadResult;
 import io.ottla.storage.log.RecoveredLog;
@@ -180,8 +182,11 @@ final class ShardMoves {
             table.coldReads().scrub(partition, fromOffset, PIECE_BYTES, (read, next) -> step(move, next));
             return;
         }
+        LogTier tier = partition.log().tier();
+        Optional<LogPast> past;
         LogSlice slice;
         try {
+            past = fromOffset == tier.localStartOffset() ? tier.past() : Optional.empty();
             slice = read(partition, fromOffset, PIECE_BYTES, end);
         } catch (Shortage passing) {
             tryLater(move, turn);
@@ -189,7 +194,7 @@ final class ShardMoves {
         }
         long nowMs = turn.nowMs();
         copiers.submit(
-                () -> move.copyInBackground(slice, fromOffset, end, nowMs),
+                () -> move.copyInBackground(slice, fromOffset, end, past, nowMs),
                 failure -> table.shard().sendEvenIfFull(next -> copied(move, failure, next)));
     }
 

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  *                  again until it succeeds, the topic is deleted, or the broker stops
  *   damaged        the partition is offline, and its folder stays as it is
  *   not permitted  a file belongs to another user: the partition is offline, and its folder stays as it is
- *   tiered         the topic uses remote storage: the partition is offline, and its folder stays as it is
+ *   tiered         this broker has no tiered storage: the partition is offline, and its folder stays as it is
  *   disk failed    the whole data folder goes offline
  * </pre>
  *
@@ -209,7 +209,7 @@ final class StartupRecovery {
         List<Unopened> unopened = new ArrayList<>();
         for (Known known : some) {
             TopicPartition name = known.found().partition();
-            if (view.settingsOf(name.topic()).isTiered()) {
+            if (!view.canServe(view.settingsOf(name.topic()))) {
                 LOG.error("Did not open {}: {}", name, TopicSettings.WHY_TIERED_IS_OFFLINE);
                 unopened.add(new Unopened(known, false));
                 continue;

@@ -38,6 +38,8 @@ public record ClusterView(
         TopicSettings byDefault,
         ProducerSettings producers) {
 
+    private static final String TIERED = "remote.storage.enable";
+
     /** The view before the first change of the image. */
     public static ClusterView empty(
             int nodeId, Uuid incarnationId, BrokerConfigs fileConfigs, ProducerSettings producers, ClusterImage image) {
@@ -153,6 +155,9 @@ public record ClusterView(
     private static PMap<String, TopicSettings> with(
             PMap<String, TopicSettings> settings, String topic, ClusterImage image, BrokerConfigs configs) {
         Map<String, String> overrides = image.configs().ofTopic(topic);
+        if (overrides.containsKey(TIERED) && !InternalTopics.mayBeTiered(topic)) {
+            overrides = HashTreePMap.from(overrides).minus(TIERED);
+        }
         return overrides.isEmpty()
                 ? settings.minus(topic)
                 : settings.plus(topic, TopicSettings.of(configs.topicValues(overrides)));
@@ -175,6 +180,14 @@ public record ClusterView(
     /** Tells if this broker has a replica of {@code partition}, which is null if it does not exist. */
     public boolean hosts(PartitionRegistration partition) {
         return partition != null && partition.replicas().contains(nodeId);
+    }
+
+    /**
+     * False for a tiered topic if this broker has no tiered storage. Its replicas then stay offline, since the older
+     * records may be in the bucket only.
+     */
+    public boolean canServe(TopicSettings settings) {
+        return !settings.isTiered() || (Boolean) fileConfigs.get("remote.log.storage.system.enable");
     }
 
     public TopicSettings settingsOf(String topic) {

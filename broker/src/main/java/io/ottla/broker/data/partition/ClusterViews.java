@@ -135,6 +135,11 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
     }
 
     @Override
+    public boolean canServe(TopicSettings settings) {
+        return current.canServe(settings);
+    }
+
+    @Override
     public long epochOf(int brokerId) {
         BrokerRegistration broker = current.image().nodes().broker(brokerId);
         return broker == null ? NO_EPOCH : broker.epoch();

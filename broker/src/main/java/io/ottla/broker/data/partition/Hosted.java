@@ -23,6 +23,6 @@ sealed interface Hosted {
 
     record Online(Partition partition) implements Hosted {}
 
-    /** The partition's data folder failed, its log is damaged, or its topic is tiered. */
+    /** The partition's data folder failed, its log is damaged, or it needs tiered storage, which is off. */
     record Offline() implements Hosted {}
 }

@@ -12,6 +12,11 @@ public final class InternalTopics {
 
     private InternalTopics() {}
 
+    /** False for these topics, and for the one in which Kafka lists remote segments. */
+    static boolean mayBeTiered(String topic) {
+        return !contains(topic) && !topic.equals("__remote_log_metadata");
+    }
+
     public static boolean contains(String topic) {
         return NAMES.contains(topic);
     }

@@ -21,6 +21,9 @@ public interface PartitionKnowledge {
 
     ReplicaLocation replicaLocation(TopicPartition name);
 
+    /** See {@link ClusterView#canServe}. */
+    boolean canServe(TopicSettings settings);
+
     /** Reports a failed data folder. Several shards may report the same folder. Only the first report counts. */
     void logDirFailed(StorageFailure failure);
 

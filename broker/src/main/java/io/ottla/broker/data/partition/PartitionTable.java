@@ -55,7 +55,7 @@ public final class PartitionTable {
     private final EarlyRequests early = new EarlyRequests();
     private final Watchers watchers = new Watchers();
     private final ReplicatedPartitions replicated = new ReplicatedPartitions(this);
-    private final PartitionLifecycle lifecycle = new TableLifecycle(this, hosted);
+    private final PartitionLifecycle lifecycle;
     /** Null until a topic has a delay. */
     private DelayedPartitions delayed;
 
@@ -76,6 +76,7 @@ public final class PartitionTable {
         this.shard = shard;
         this.knowledge = knowledge;
         this.disk = disk;
+        this.lifecycle = new TableLifecycle(this, hosted, knowledge);
         this.failures = new PartitionFailures(this, knowledge);
         this.coldReads = new ColdReadGate(this, readers);
         this.flushes = new PartitionFlushes(this, disk);
@@ -447,7 +448,9 @@ public final class PartitionTable {
         partition.writeStaged();
         flushIfDue(partition, turn);
         try {
-            if (partition.log().applyRetention(turn.nowMs()) > 0) {
+            int segments = partition.log().segmentCount();
+            if (partition.log().applyRetention(turn.nowMs()) > 0
+                    || partition.log().segmentCount() > segments) {
                 touch(partition, turn);
             }
         } catch (Shortage shortage) {

@@ -17,11 +17,13 @@ final class TableLifecycle implements PartitionLifecycle {
 
     private final PartitionTable table;
     private final Map<TopicPartition, Hosted> hosted;
+    private final PartitionKnowledge knowledge;
 
     /** @param hosted the table's own map, which this class changes */
-    TableLifecycle(PartitionTable table, Map<TopicPartition, Hosted> hosted) {
+    TableLifecycle(PartitionTable table, Map<TopicPartition, Hosted> hosted, PartitionKnowledge knowledge) {
         this.table = table;
         this.hosted = hosted;
+        this.knowledge = knowledge;
     }
 
     @Override
@@ -35,7 +37,7 @@ final class TableLifecycle implements PartitionLifecycle {
     }
 
     private void opened(Partition partition, ShardTurn turn) {
-        if (partition.settings().isTiered()) {
+        if (!knowledge.canServe(partition.settings())) {
             // The setting was turned on while the log was being opened.
             table.openingFailed(partition.name());
             table.failures().becameTiered(partition, turn);
@@ -86,7 +88,7 @@ final class TableLifecycle implements PartitionLifecycle {
         if (partition == null || !partition.topicId().equals(topicId)) {
             return;
         }
-        if (settings.isTiered()) {
+        if (!knowledge.canServe(settings)) {
             table.failures().becameTiered(partition, turn);
             return;
         }

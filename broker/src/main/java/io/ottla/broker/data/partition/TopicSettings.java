@@ -8,6 +8,7 @@ import io.ottla.storage.log.CleanupPolicy;
 import io.ottla.storage.log.FlushConfig;
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.SegmentConfig;
+import io.ottla.storage.log.TierConfig;
 import io.ottla.storage.retention.Retention;
 import io.ottla.wire.batch.BatchRules;
 import io.ottla.wire.batch.Compression;
@@ -22,9 +23,6 @@ import java.util.Set;
  * @param batches the rules for batches that clients send
  * @param minInSyncReplicas {@code min.insync.replicas}
  * @param acceptsLoss {@code unclean.leader.election.enable}
- * @param isTiered {@code remote.storage.enable}, which only a controller of Kafka turns on. This broker keeps its
- *     replicas of such a topic offline. As a leader, it would take its first local record for the log's start. Kafka's
- *     brokers would adopt that start, and delete the older records from the remote storage
  * @param deliveryDelayMs {@code ottla.delivery.delay.ms}; 0 for a topic that delivers at once
  * @param throttledLeaders {@code leader.replication.throttled.replicas}: each is {@code partition:broker} or {@code *}
  */
@@ -33,13 +31,12 @@ public record TopicSettings(
         BatchRules batches,
         int minInSyncReplicas,
         boolean acceptsLoss,
-        boolean isTiered,
         long deliveryDelayMs,
         Set<String> throttledLeaders) {
-    /** The reason why a replica of a tiered topic is offline, and the remedy. For the broker's log. */
-    public static final String WHY_TIERED_IS_OFFLINE = "its topic has remote.storage.enable=true, and Ottla has no"
-            + " tiered storage. Reassign the partition to brokers of Kafka, or turn the setting off and then restart"
-            + " this broker";
+    /** The reason why a broker {@linkplain ClusterView#canServe cannot serve} a replica, and the remedy. For its log. */
+    public static final String WHY_TIERED_IS_OFFLINE =
+            "its topic has remote.storage.enable=true, but tiered storage is off on this broker."
+                    + " Give it remote.log.storage.system.enable=true and the cluster's rsm.config settings, and restart it";
 
     private static final int REPACKED_SHARE_OF_HEAP = 16;
 
@@ -58,12 +55,23 @@ public record TopicSettings(
                 batches(values),
                 values.intValue("min.insync.replicas"),
                 values.booleanValue("unclean.leader.election.enable"),
-                values.booleanValue("remote.storage.enable"),
                 values.longValue(OttlaConfigKeys.DELIVERY_DELAY_MS),
                 Set.copyOf(values.list("leader.replication.throttled.replicas")));
     }
 
+    /** {@code remote.storage.enable}. */
+    public boolean isTiered() {
+        return log.tier().isEnabled();
+    }
+
     private static LogConfig log(ConfigValues values) {
+        Retention retention = new Retention(retentionMs(values), values.longValue("retention.bytes"));
+        TierConfig tier = TierConfig.of(retention, values::get);
+        CleanupPolicy cleanup = CleanupPolicy.of(values.list("cleanup.policy"));
+        if (tier.isEnabled()) {
+            // A new default of the brokers may ask for compaction, which would make the two tiers differ.
+            cleanup = cleanup.deletes() ? CleanupPolicy.DELETE : CleanupPolicy.NONE;
+        }
         return new LogConfig(
                 new SegmentConfig(
                         segmentBytes(values),
@@ -72,15 +80,16 @@ public record TopicSettings(
                         values.intValue("segment.index.bytes"),
                         values.intValue("index.interval.bytes")),
                 new FlushConfig(values.longValue("flush.messages"), values.longValue("flush.ms")),
-                CleanupPolicy.of(values.list("cleanup.policy")),
-                new Retention(retentionMs(values), values.longValue("retention.bytes")),
+                cleanup,
+                retention,
                 new CompactionConfig(
                         values.doubleValue("min.cleanable.dirty.ratio"),
                         values.longValue("min.compaction.lag.ms"),
                         values.longValue("max.compaction.lag.ms"),
                         values.longValue("delete.retention.ms")),
                 stampsAppendTime(values),
-                values.longValue("file.delete.delay.ms"));
+                values.longValue("file.delete.delay.ms"),
+                tier);
     }
 
     /** The retention of a delayed record begins when it is due, so that consumers have the whole time to read it. */

@@ -54,7 +54,9 @@ final class SourceCheck {
             firstOffset = log.cuts().repairOffset();
             nextOffset = firstOffset;
         }
-        read(Math.max(log.logStartOffset(), Math.min(nextOffset, log.highWatermark() - 1)), turn);
+        // The leader may have uploaded records only in the bucket.
+        nextOffset = Math.max(nextOffset, log.tier().tieredOffset());
+        read(Math.max(log.tier().localStartOffset(), Math.min(nextOffset, log.highWatermark() - 1)), turn);
     }
 
     private void read(long offset, ShardTurn turn) {

@@ -116,7 +116,7 @@ final class TroubledReplica {
         }
         // The cut files stay until the copy is complete.
         double share = (log.logEndOffset() - log.cuts().repairOffset())
-                / (double) Math.max(1, log.logEndOffset() - log.logStartOffset());
+                / (double) Math.max(1, log.logEndOffset() - log.tier().localStartOffset());
         boolean hasRoom = log.space().hasRoomFor((long) (share * log.sizeBytes()), turn.nowMs());
         return mayRepair && hasRoom ? Damage.REPAIRABLE : Damage.DEFERRED;
     }
