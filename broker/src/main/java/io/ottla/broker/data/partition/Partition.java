@@ -339,6 +339,8 @@ public final class Partition {
             return;
         }
         PendingAcks waiting = acks == ACKS_ALL ? waitingForReplicas : waitingForLeader;
+        // A marker is written at once, which moves the buffer's position.
+        int start = batch.position();
         StageResult staged;
         try {
             staged = log.stage(batch, request);
@@ -348,14 +350,14 @@ public final class Partition {
             return;
         }
         if (staged instanceof StageResult.Appended appended) {
-            probe.appended(name.topic(), batch);
+            probe.appended(name.topic(), batch, start);
             waiting.add(
                     appended.lastOffset() + 1,
                     new AppendReply.Acknowledged(
                             appended.firstOffset(), appended.logAppendTimeMs(), appended.logStartOffset()),
                     to);
         } else if (staged instanceof StageResult.Duplicate earlier) {
-            probe.appended(name.topic(), batch);
+            probe.appended(name.topic(), batch, start);
             waiting.add(
                     earlier.lastOffset() + 1,
                     new AppendReply.Acknowledged(

@@ -8,8 +8,12 @@ import java.nio.ByteBuffer;
 public interface TrafficProbe {
     TrafficProbe NONE = new TrafficProbe() {};
 
-    /** A leader has taken a batch of a client or a coordinator, or has found that it is a duplicate. */
-    default void appended(String topic, ByteBuffer batch) {}
+    /**
+     * A leader has taken a batch of a client or a coordinator, or has found that it is a duplicate.
+     *
+     * @param start the index of the batch in {@code bytes}
+     */
+    default void appended(String topic, ByteBuffer bytes, int start) {}
 
     /** A replica has refused a batch. */
     default void refused(String topic, ErrorCode error, int bytes) {}

@@ -101,10 +101,11 @@ final class TrafficBeans implements TrafficProbe {
     }
 
     @Override
-    public void appended(String topic, ByteBuffer batch) {
+    public void appended(String topic, ByteBuffer bytes, int start) {
+        RecordBatch batch = RecordBatch.at(bytes, start);
         add(topic, Metric.PRODUCES, 1);
-        add(topic, Metric.BYTES_IN, batch.remaining());
-        add(topic, Metric.MESSAGES_IN, RecordBatch.at(batch, batch.position()).recordCount());
+        add(topic, Metric.BYTES_IN, batch.sizeInBytes());
+        add(topic, Metric.MESSAGES_IN, batch.recordCount());
     }
 
     @Override

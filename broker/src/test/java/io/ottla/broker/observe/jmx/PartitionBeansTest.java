@@ -12,6 +12,9 @@ import io.ottla.wire.io.Uuid;
 import java.time.Duration;
 import java.util.List;
 import javax.management.JMException;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,6 +37,19 @@ class PartitionBeansTest {
 
     private Object count(String metric) throws JMException {
         return shown.read(TRAFFIC + metric, "Count");
+    }
+
+    @Test
+    void theMarkerOfATransactionCountsAsOneMessage() throws Exception {
+        watch(1);
+        broker.createTopic("t", 1);
+        MemoryRecords marker = MemoryRecords.withEndTransactionMarker(
+                7, (short) 0, new EndTransactionMarker(ControlRecordType.COMMIT, 0));
+
+        broker.partition("t", 0).appendMarker(marker.buffer(), (short) 0, broker.nowMs(), reply -> {});
+
+        assertThat(count("MessagesInPerSec,topic=t")).isEqualTo(1L);
+        assertThat(count("BytesInPerSec,topic=t")).isEqualTo((long) marker.sizeInBytes());
     }
 
     @Test
