@@ -31,7 +31,7 @@ final class MetadataAcls implements AclMutator {
     private final ActiveController controller;
 
     /** The ACLs that the authorizer has; null before the first ones. */
-    private volatile Map<Uuid, Acl> known;
+    private volatile Map<Acl, Uuid> known;
 
     private MetadataAcls(ClusterMetadataAuthorizer authorizer, ActiveController controller) {
         this.authorizer = authorizer;
@@ -44,28 +44,29 @@ final class MetadataAcls implements AclMutator {
         return acls;
     }
 
-    void follow(Map<Uuid, Acl> acls) {
+    void follow(Map<Uuid, Acl> byId) {
+        // An ACL that was deleted and made again keeps its former id. Kafka's authorizer refuses to hold it twice.
+        Map<Acl, Uuid> acls = new HashMap<>();
+        byId.forEach((id, acl) -> acls.put(acl, known == null ? id : known.getOrDefault(acl, id)));
         if (known == null) {
             Map<org.apache.kafka.common.Uuid, StandardAcl> all = new HashMap<>();
-            acls.forEach((id, acl) -> all.put(foreign(id), foreign(acl)));
+            acls.forEach((acl, id) -> all.put(foreign(id), foreign(acl)));
             authorizer.loadSnapshot(all);
             authorizer.completeInitialLoad();
         } else {
             // In this order, no step allows what both the old and the new ACLs refuse.
             for (byte permission : List.of(Acl.DENY, Acl.ALLOW)) {
-                onlyIn(acls, known, permission).forEach(id -> authorizer.addAcl(foreign(id), foreign(acls.get(id))));
+                onlyIn(acls, known, permission).forEach(acl -> authorizer.addAcl(foreign(acls.get(acl)), foreign(acl)));
             }
             for (byte permission : List.of(Acl.ALLOW, Acl.DENY)) {
-                onlyIn(known, acls, permission).forEach(id -> authorizer.removeAcl(foreign(id)));
+                onlyIn(known, acls, permission).forEach(acl -> authorizer.removeAcl(foreign(known.get(acl))));
             }
         }
         known = acls;
     }
 
-    private static Stream<Uuid> onlyIn(Map<Uuid, Acl> these, Map<Uuid, Acl> others, byte permission) {
-        return these.entrySet().stream()
-                .filter(acl -> acl.getValue().permissionType() == permission && !others.containsKey(acl.getKey()))
-                .map(Map.Entry::getKey);
+    private static Stream<Acl> onlyIn(Map<Acl, Uuid> these, Map<Acl, Uuid> others, byte permission) {
+        return these.keySet().stream().filter(acl -> acl.permissionType() == permission && !others.containsKey(acl));
     }
 
     private static org.apache.kafka.common.Uuid foreign(Uuid id) {
