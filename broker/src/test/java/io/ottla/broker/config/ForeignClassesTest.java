@@ -31,6 +31,18 @@ class ForeignClassesTest {
     }
 
     @Test
+    void aPrincipalBuilderLeavesTheDemandsOnTokensInForce() {
+        Settings.Builder settings = withLogins()
+                .set("sasl.enabled.mechanisms", "OAUTHBEARER")
+                .set("principal.builder.class", "java.lang.Object");
+        assertThatThrownBy(settings::build).hasMessageContaining("set sasl.oauthbearer.jwks.endpoint.url");
+        settings.set(
+                "listener.name.sasl_plaintext.oauthbearer.sasl.jaas.config",
+                "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required unsecuredValidatorRequiredScope=admin;");
+        assertThatThrownBy(settings::build).hasMessageContaining("unsecuredValidatorRequiredScope");
+    }
+
+    @Test
     void aPluginExcusesOnlyUnknownKeysOfItsOwnKind() {
         Settings.Builder settings = Settings.builder()
                 .set("create.topic.policy.class.name", "java.lang.Object")

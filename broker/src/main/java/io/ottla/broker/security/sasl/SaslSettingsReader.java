@@ -2,6 +2,7 @@ package io.ottla.broker.security.sasl;
 
 import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.broker.security.oauth.IssuerTls;
+import io.ottla.broker.security.oauth.TokenSettings;
 import io.ottla.broker.security.oauth.TokenSource;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
@@ -61,13 +62,16 @@ public final class SaslSettingsReader {
         List<SaslMechanism> own = byHosting.get(false);
         // SCRAM needs no options, but its modules must be known too.
         own.forEach(this::modules);
+        String tokenCheck = given.getOrDefault(prefix + TOKEN_CHECK, "").strip();
+        if (tokenCheck.isEmpty() && byHosting.get(true).contains(SaslMechanism.OAUTHBEARER)) {
+            // Ottla chooses the handler here, so it must refuse the rules that this handler would ignore.
+            TokenSettings unused = new OauthSettingsReader(this).read(tokenCheck);
+        }
         return new SaslSettings(
                 mechanisms,
                 own.contains(SaslMechanism.PLAIN) ? plainUsers() : Map.of(),
                 own.contains(SaslMechanism.OAUTHBEARER)
-                        ? Optional.of(new OauthSettingsReader(this)
-                                .read(given.getOrDefault(prefix + TOKEN_CHECK, "")
-                                        .strip()))
+                        ? Optional.of(new OauthSettingsReader(this).read(tokenCheck))
                         : Optional.empty(),
                 mechanisms.contains(SaslMechanism.GSSAPI)
                         ? Optional.of(new KerberosSettingsReader(this).service())
