@@ -26,7 +26,7 @@ public final class TemporaryFolders {
     }
 
     /** Deletes the folders that are empty. Called after a failed start, when another broker may use the folders. */
-    static void deleteEmpty(List<Path> folders) {
+    public static void deleteEmpty(List<Path> folders) {
         for (Path folder : folders) {
             try {
                 Files.deleteIfExists(folder);

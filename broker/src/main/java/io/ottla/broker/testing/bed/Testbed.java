@@ -5,6 +5,7 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.TestListener;
+import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.broker.observe.web.KnownHosts;
 import io.ottla.broker.testing.OttlaControl;
 import io.ottla.broker.testing.call.WrongArgumentException;
@@ -64,6 +65,9 @@ public final class Testbed implements AutoCloseable {
             return new ControlEndpoint(
                     wanted, new KnownHosts(names), control.thenApply(ready -> new Routes(ready, this::advertise)));
         } catch (IOException e) {
+            if (settings.storage().deleteOnClose()) {
+                TemporaryFolders.deleteEmpty(settings.storage().logDirs());
+            }
             throw new BrokerStartException(
                     "ottla.test.listener cannot be opened at " + wanted + ": " + e.getMessage(), e);
         }

@@ -55,6 +55,18 @@ class ControlEndpointTest {
     }
 
     @Test
+    void aTakenPortLeavesNoFolder() {
+        Settings second = Settings.builder()
+                .listen("localhost", 0)
+                .temporaryData()
+                .set("ottla.test.listener", control.toString())
+                .build();
+
+        assertThatThrownBy(() -> Ottla.start(second)).hasMessageContaining("ottla.test.listener cannot be opened");
+        assertThat(second.storage().logDirs().getFirst()).doesNotExist();
+    }
+
+    @Test
     void aResetNamesTheFaultsThatWereNeverHit() throws IOException {
         assertThat(call("POST /faults", "{'api':'Produce','topic':'t','times':1,'do':'loseAnswer'}"))
                 .isEqualTo("200 {'brokers':[1],'id':1}");
