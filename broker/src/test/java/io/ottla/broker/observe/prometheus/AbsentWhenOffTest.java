@@ -40,6 +40,8 @@ class AbsentWhenOffTest {
                         || line.contains("httpserver")
                         || line.contains(".balance.")
                         || line.contains("io.ottla.broker.testing")
+                        || line.contains("io.ottla.broker.cli.LogFiles")
+                        || line.contains("logback.core.rolling")
                         || line.contains("org.jose4j")
                         || line.matches(".*] io[.]ottla[.]\\S*[pP]lugin.*")
                         || line.contains("] org.apache.kafka")
