@@ -133,6 +133,8 @@ gc_log=
 set -- "$mark:$node_id:$roles" -XX:+IgnoreUnrecognizedVMOptions ${KAFKA_HEAP_OPTS:-} ${KAFKA_JVM_PERFORMANCE_OPTS:-} \
   ${KAFKA_GC_LOG_OPTS:-$gc_log} $(jmx_options) ${KAFKA_LOG4J_OPTS:-} ${KAFKA_OPTS:-} $extra_options ${OTTLA_OPTS:-}
 export OTTLA_OPTS="$*"
+# The options have the port now.
+unset JMX_PORT OTTLA_REMOTE_JMX
 
 [ "$daemon" = yes ] || exec "${start[@]}"
 

@@ -26,7 +26,7 @@ final class UnknownKeys {
      */
     private static final List<Map.Entry<String, String>> OF_OTHERS = List.of(
             Map.entry("zookeeper.", "Ottla needs no ZooKeeper"),
-            Map.entry("jmx.", "only Java options turn on JMX; ottla.metrics.listener offers metrics over HTTP"),
+            Map.entry("jmx.", "OTTLA_REMOTE_JMX=true turns on JMX; ottla.metrics.listener offers metrics over HTTP"),
             Map.entry("rsm.config.", "only plug-ins of Kafka know them"),
             Map.entry("rlmm.config.", "Ottla keeps the list of remote segments in the bucket"),
             Map.entry("confluent.", "only Confluent's own server knows them"));

@@ -121,7 +121,7 @@ class WrongSettingsTest {
         assertThat(settings.warnings())
                 .containsExactly(
                         "unknown key zookeeper.connect is ignored: Ottla needs no ZooKeeper",
-                        "unknown key jmx.port is ignored: only Java options turn on JMX; ottla.metrics.listener offers metrics over"
+                        "unknown key jmx.port is ignored: OTTLA_REMOTE_JMX=true turns on JMX; ottla.metrics.listener offers metrics over"
                                 + " HTTP",
                         "unknown keys are ignored: confluent.license.topic.replication.factor,"
                                 + " confluent.support.metrics.enable: only Confluent's own server knows them");

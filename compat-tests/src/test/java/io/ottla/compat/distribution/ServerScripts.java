@@ -55,6 +55,11 @@ record ServerScripts(Path home) implements AutoCloseable {
         return run("start", variables, arguments);
     }
 
+    /** Runs {@code ottla start} without Kafka's script. */
+    ToolResult startDirectly(Map<String, String> variables) {
+        return run("bin/ottla", variables, "start");
+    }
+
     ToolResult stop(String... arguments) {
         return run("stop", Map.of(), arguments);
     }

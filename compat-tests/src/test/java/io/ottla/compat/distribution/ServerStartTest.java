@@ -111,6 +111,20 @@ class ServerStartTest {
     }
 
     @Test
+    void ottlaStartOpensThePortForJmxOnlyOnRequest() throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+
+        ToolResult unasked = scripts.startDirectly(Map.of("JMX_PORT", "9999"));
+        ToolResult asked = scripts.startDirectly(
+                Map.of("OTTLA_REMOTE_JMX", "true", "KAFKA_JMX_PORT", "9999", "KAFKA_JMX_HOSTNAME", "localhost"));
+
+        assertThat(unasked.text()).doesNotContain(JMX);
+        assertThat(unasked.errors()).contains("set OTTLA_REMOTE_JMX=true");
+        assertThat(asked.text()).contains(JMX + ".port=9999", "server.hostname=localhost", "-Dottla.jmx=true");
+        assertThat(asked.errors()).contains("opening port 9999");
+    }
+
+    @Test
     void aDaemonThatCannotBeLaunchedTellsTheCaller() throws IOException {
         ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
 
