@@ -19,6 +19,11 @@ public interface Authorizer {
         return false;
     }
 
+    /** True if a request may wait for a plug-in after its handler has returned. The next one must not overtake it. */
+    default boolean waitsLater(ApiKey api) {
+        return false;
+    }
+
     /**
      * Returns the context with the principal and the rights that plug-ins give to the request. Waits for them.
      *

@@ -136,6 +136,9 @@ public final class Dispatcher implements RequestHandler {
     private <Q extends ApiMessage, R extends ApiMessage> void handle(
             Exchange exchange, ApiHandler<Q, R> handler, RequestHeader header, WireReader bytes) {
         RequestContext context = context(exchange, handler.key(), header);
+        if (authorizer.waitsLater(handler.key())) {
+            exchange.holdNext();
+        }
         if (exchange.frameBytes() <= handler.quickFrameBytesMax()) {
             read(exchange, handler, context, bytes, exchange.receivedAtNs());
         } else {

@@ -56,16 +56,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private long requestBytes;
     private long idleChecks;
     private long loginChecks;
-    /** The throttle times that are not over. The connection reads nothing while there is one. */
-    private int throttles;
+    /** The throttle times and the steps of a request that are not over. Nothing is read while there is one. */
+    private int holds;
 
     private boolean paused;
     private boolean endsWhenAnswered;
     private boolean ended;
     private boolean inReadBurst;
     private boolean isResuming;
-    /** The steps of a request that other threads are running. One step may begin the next before it ends. */
-    private int offloads;
 
     /** @param login null on a listener without logins */
     Connection(ConnectionInfo info, Channel channel, NetworkContext network, IoLoop loop, Login login) {
@@ -131,7 +129,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         if (endsWhenAnswered || ended) {
             return false;
         }
-        if (offloads > 0 || throttles > 0 || !hasRoom(1)) {
+        if (holds > 0 || !hasRoom(1)) {
             pause();
             return false;
         }
@@ -192,16 +190,23 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         }
     }
 
+    /** Takes no further request until {@link #endHold}. */
+    void hold() {
+        holds++;
+        pause();
+    }
+
+    void endHold() {
+        holds--;
+        resumeReading();
+    }
+
     /** Handles a request on another thread. Until {@code work} is done, the connection takes no further request. */
     void offload(Exchange exchange, Runnable work, Executor threads) {
-        offloads++;
-        pause();
+        hold();
         threads.execute(() -> {
             handle(exchange, work);
-            LateTasks.offer(loop.eventLoop(), () -> {
-                offloads--;
-                resumeReading();
-            });
+            LateTasks.offer(loop.eventLoop(), this::endHold);
         });
     }
 
@@ -276,7 +281,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     private boolean mayResume() {
         // A half-read frame is read to its end, even without room. Only then can its memory be freed.
-        return paused && !ended && offloads == 0 && throttles == 0 && (reader.isMidFrame() || hasRoom(2));
+        return paused && !ended && holds == 0 && (reader.isMidFrame() || hasRoom(2));
     }
 
     /** Handles kept frames until the connection pauses again. Returns false if it could take none. */
@@ -390,15 +395,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     }
 
     private void mute(int throttleTimeMs) {
-        if (throttleTimeMs == 0) {
-            return;
+        if (throttleTimeMs != 0) {
+            hold();
+            LoopTimers.after(loop.eventLoop(), throttleTimeMs, TimeUnit.MILLISECONDS, this::endHold);
         }
-        throttles++;
-        pause();
-        LoopTimers.after(loop.eventLoop(), throttleTimeMs, TimeUnit.MILLISECONDS, () -> {
-            throttles--;
-            resumeReading();
-        });
     }
 
     // Closing.

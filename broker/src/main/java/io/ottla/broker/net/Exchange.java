@@ -27,6 +27,7 @@ public final class Exchange {
     private Runnable whenAnswered;
 
     private Runnable whenNextArrives = () -> {};
+    private boolean holdsNext;
     private volatile boolean isAnswerNear;
     private volatile boolean hasSocket;
     private volatile Answer answer;
@@ -107,11 +108,14 @@ public final class Exchange {
 
     /**
      * Runs slow {@code work} of this request outside the I/O loop, so other connections need not wait. The connection's
-     * next request is handled after the work. A caller outside the I/O loop runs the work itself.
+     * next request is handled after the work. A caller that is offloaded already runs the work itself.
      */
     public void offload(Runnable work) {
         if (connection.eventLoop().inEventLoop()) {
             connection.offload(this, work, connection.slowRequests());
+        } else if (Thread.currentThread().isVirtual()) {
+            // All requests that wait share a few carrier threads, which slow work would keep for itself.
+            LateTasks.offer(connection.eventLoop(), () -> offload(work));
         } else {
             work.run();
         }
@@ -146,6 +150,12 @@ public final class Exchange {
         whenNextArrives = action;
     }
 
+    /** Makes the connection's next request wait for the answer to this one. Called on the I/O loop, before the answer. */
+    public void holdNext() {
+        holdsNext = true;
+        connection.hold();
+    }
+
     void nextArrived() {
         whenNextArrives.run();
     }
@@ -153,6 +163,10 @@ public final class Exchange {
     /** Called when the answer has been encoded or dropped. */
     void end() {
         release();
+        if (holdsNext) {
+            // The loop may be in the middle of a read.
+            LateTasks.offer(connection.eventLoop(), connection::endHold);
+        }
         if (whenAnswered != null) {
             whenAnswered.run();
         }

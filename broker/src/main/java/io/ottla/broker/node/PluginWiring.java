@@ -4,6 +4,7 @@ import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.ForeignClasses;
 import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.Security;
+import io.ottla.broker.control.link.ForwardedApis;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.security.plugin.BuiltPrincipals;
@@ -151,6 +152,6 @@ final class PluginWiring {
     }
 
     Authorizer around(Authorizer builtIn) {
-        return new PluginGate(builtIn, authorizer, Map.copyOf(builders));
+        return new PluginGate(builtIn, authorizer, Map.copyOf(builders), ForwardedApis::isForwarded);
     }
 }

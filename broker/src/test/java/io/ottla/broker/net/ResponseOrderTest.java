@@ -18,6 +18,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class ResponseOrderTest {
 
+    /** On a virtual thread, slow work would keep the few carrier threads from the requests of other connections. */
+    @Test
+    void aRequestThatHasWaitedDoesSlowWorkOnTheThreadsForIt() throws Exception {
+        try (TestServer server = new TestServer();
+                FrameClient client = server.connect()) {
+            client.send("slow");
+            Exchange slow = server.next();
+
+            slow.await(() -> slow.offload(
+                    () -> slow.answer(RawResponse.of(Thread.currentThread().getName()))));
+
+            assertThat(client.readText()).startsWith("ottla-slow-request");
+        }
+    }
+
     @Test
     void aSlowRequestIsNotOvertakenByTheNext() throws Exception {
         try (TestServer server = new TestServer();

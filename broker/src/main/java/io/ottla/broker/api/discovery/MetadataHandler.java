@@ -69,8 +69,9 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
                 && autoCreation.isPresent()
                 && selection instanceof TopicSelection.ByNames;
         if (selection instanceof TopicSelection.All && hasManyPartitions(images.get())) {
-            responder.offload(
-                    () -> responder.send(answer(context, request, visible(context, selection, false), Map.of())));
+            Runnable listing =
+                    () -> responder.send(answer(context, request, visible(context, selection, false), Map.of()));
+            responder.offload(() -> context.access().run(listing, responder::fail));
             return;
         }
         VisibleTopics visible = visible(context, selection, createsMissing);

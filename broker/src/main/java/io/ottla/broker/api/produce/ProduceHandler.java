@@ -108,6 +108,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         if (sorted.isPresent()) {
             append(context, request, sorted.get(), responder);
         } else {
+            ProduceRequestSorter.askAhead(call);
             responder.offload(() -> append(
                     context, request, blocks.withRoomFor(request, () -> ProduceRequestSorter.sort(call)), responder));
         }

@@ -52,6 +52,18 @@ final class ProduceRequestSorter {
     /** @param unpack says if the request's compressed batches are unpacked */
     record Call(RequestContext context, ProduceRequest request, ClusterView view, BatchRules.Unpack unpack) {}
 
+    /** Asks a plug-in for the rights that {@link #sort} needs. The threads for slow requests do not wait for it. */
+    static void askAhead(Call call) {
+        Access access = call.context().access();
+        if (access.waits()) {
+            TopicsImage topics = call.view().image().topics();
+            boolean byId = call.context().apiVersion() >= FIRST_VERSION_BY_TOPIC_ID;
+            for (ProduceRequest.TopicProduceData topic : call.request().topicData()) {
+                boolean unused = mayWrite(access, byId ? nameOf(topics.topic(topic.topicId())) : topic.name());
+            }
+        }
+    }
+
     /** Sorts a request, however long it takes. */
     static Sorted sort(Call call) {
         return sort(call, NO_LIMIT).orElseThrow();

@@ -10,14 +10,20 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.header.RequestHeader;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The authorizer of a node with plug-ins.
  *
  * @param builtIn decides on rights if there is no {@code plugin}
  * @param builders by the names of the listeners that have a principal builder
+ * @param isForController true for the APIs that go to the active controller, which asks policies and authorizer
  */
-public record PluginGate(Authorizer builtIn, Optional<PluginAuthorizer> plugin, Map<String, BuiltPrincipals> builders)
+public record PluginGate(
+        Authorizer builtIn,
+        Optional<PluginAuthorizer> plugin,
+        Map<String, BuiltPrincipals> builders,
+        Predicate<ApiKey> isForController)
         implements Authorizer {
     @Override
     public Access accessOf(Principal principal, ConnectionInfo connection, ApiKey api) {
@@ -33,6 +39,11 @@ public record PluginGate(Authorizer builtIn, Optional<PluginAuthorizer> plugin, 
     @Override
     public boolean waitsFor(ConnectionInfo connection) {
         return plugin.isPresent() || builders.containsKey(connection.listenerName());
+    }
+
+    @Override
+    public boolean waitsLater(ApiKey api) {
+        return isForController.test(api);
     }
 
     @Override
