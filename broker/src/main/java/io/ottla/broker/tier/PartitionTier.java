@@ -47,7 +47,7 @@ final class PartitionTier {
             if (partition.settings().isTiered()) {
                 return leads ? UPLOADS : READS;
             }
-            return NONE;
+            return leads && partition.settings().log().tier().deletesOnDisable() ? DROPS : NONE;
         }
     }
 
@@ -60,7 +60,11 @@ final class PartitionTier {
         term = new Term(tiering, name, partition.leadership().epoch(), new CompletableFuture<>());
         attempts = new Attempts(tiering);
         role = Role.of(partition);
-        duty = Optional.empty();
+        duty = switch (role) {
+            case UPLOADS -> Optional.of(new Uploader(this));
+            case DROPS -> Optional.of(new Dropper(this));
+            case READS, NONE -> Optional.empty();
+        };
     }
 
     static boolean hasDuty(Partition partition) {
@@ -172,9 +176,14 @@ final class PartitionTier {
                 });
     }
 
+    /** Makes a listing the next job. */
+    void listAgain() {
+        outdatedMs = Long.MIN_VALUE;
+    }
+
     /** Pauses the duty, which then goes on with a new listing. */
     void fail(String verb, String reason) {
-        outdatedMs = Long.MIN_VALUE;
+        listAgain();
         attempts.failed("Tiered storage cannot " + verb + " the segments of " + term.name() + ": " + reason, turn);
     }
 

@@ -3,6 +3,8 @@ package io.ottla.broker.tier;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.storage.object.StoredObject;
 import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.RemoteCatalog;
+import io.ottla.storage.remote.RemoteListing;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.storage.remote.Summary;
@@ -48,7 +50,21 @@ record Term(Tiering tiering, RemotePartition name, int leaderEpoch, CompletableF
         }
     }
 
-    void delete(List<RemoteSegment> segments, Waiting waiting) throws IOException {
+    void announce(List<RemoteSegment> segments, Waiting waiting) throws IOException {
+        tiering.listener().stored(segments, leaderEpoch, waiting);
+    }
+
+    /** Lists the partition, and ends the job if a later leader or term has begun. */
+    RemoteListing listAsLatest(RemoteCatalog known) throws IOException {
+        RemoteListing listing = bucket().list(name, known);
+        if (listing.highestEpoch() > leaderEpoch) {
+            throw new IOException("the bucket knows the later leader epoch " + listing.highestEpoch());
+        }
+        check();
+        return listing;
+    }
+
+    void deleteSegments(List<RemoteSegment> segments, Waiting waiting) throws IOException {
         if (!segments.isEmpty()) {
             tiering.listener().deleting(segments, leaderEpoch, waiting);
         }
@@ -59,11 +75,15 @@ record Term(Tiering tiering, RemotePartition name, int leaderEpoch, CompletableF
         }
     }
 
-    void delete(List<StoredObject> orphans, List<Summary> summaries) throws IOException {
-        for (StoredObject orphan : orphans) {
+    /** Lists the partition first, since an orphan may have got its manifest. */
+    void deleteOrphans(RemoteCatalog known, long nowMs) throws IOException {
+        for (StoredObject orphan : listAsLatest(known).abandoned(nowMs)) {
             check();
             bucket().store().delete(orphan.key());
         }
+    }
+
+    void deleteSummaries(List<Summary> summaries) throws IOException {
         for (Summary summary : summaries) {
             check();
             bucket().store().delete(bucket().keys().summary(name, summary));

@@ -54,6 +54,34 @@ class ChecksLikeReferenceTest {
                 .isEqualTo(theirs.validate(ConfigResource.Type.TOPIC, "t", Map.of(), after));
     }
 
+    static List<Map<String, String>> tieredTopics() {
+        return List.of(
+                Map.of(),
+                Map.of("cleanup.policy", ""),
+                Map.of("cleanup.policy", "compact,delete"),
+                Map.of("local.retention.ms", "-1"),
+                Map.of("local.retention.ms", "-1", "retention.ms", "-1"),
+                Map.of("local.retention.ms", "11", "retention.ms", "10"),
+                Map.of("local.retention.bytes", "-1", "retention.bytes", "10"),
+                Map.of("local.retention.bytes", "10", "retention.bytes", "10"),
+                Map.of("remote.copy.lag.ms", "11", "local.retention.ms", "10"),
+                Map.of("remote.copy.lag.bytes", "11", "retention.bytes", "10"),
+                Map.of("remote.copy.lag.bytes", "11"),
+                Map.of("remote.log.copy.disable", "true"),
+                Map.of("remote.log.copy.disable", "true", "local.retention.ms", "10"),
+                Map.of("remote.log.copy.disable", "true", "local.retention.bytes", "10"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("tieredTopics")
+    void aTieredTopicIsCheckedAsByKafka(Map<String, String> limits) {
+        Map<String, String> file = with(FILE, "remote.log.storage.system.enable", "true");
+        Map<String, String> after = with(limits, "remote.storage.enable", "true");
+
+        assertThat(outcome(() -> TopicConfigCheck.check(Map.of(), after, BrokerConfigs.of(file))))
+                .isEqualTo(new ReferenceBroker(file).validate(ConfigResource.Type.TOPIC, "t", Map.of(), after));
+    }
+
     @Test
     void disablingRemoteStorageIsCheckedAsByKafka() {
         Map<String, String> before = Map.of("remote.storage.enable", "true");

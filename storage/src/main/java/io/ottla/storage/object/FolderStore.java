@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 
 /** Keeps each object as a file, whose path below the root is the key. Several processes may share the folder. */
 public final class FolderStore implements ObjectStore {
-    /** The folder in which files are written, before they are renamed to their keys. */
+    /** The ending of a file that is being written. It is then renamed to its key. */
     private static final String UNFINISHED = ".unfinished";
 
     private static final int PART_BYTES = 256 * 1024;
@@ -33,11 +33,11 @@ public final class FolderStore implements ObjectStore {
     @Override
     public void put(String key, ObjectBody body) throws IOException {
         Path file = pathOf(key);
-        Path unfinished = root.resolve(UNFINISHED).resolve(Long.toHexString(random.nextLong()));
-        createDurably(unfinished.getParent());
+        Path unfinished = file.resolveSibling(Long.toHexString(random.nextLong()) + UNFINISHED);
+        createDurably(root);
+        disk.createFolders(file.getParent());
         try {
             write(unfinished, body);
-            disk.createFolders(file.getParent());
             disk.rename(unfinished, file);
         } finally {
             disk.delete(unfinished);
@@ -80,11 +80,17 @@ public final class FolderStore implements ObjectStore {
 
     @Override
     public List<StoredObject> list(String prefix) throws IOException {
+        return files(prefix).stream()
+                .filter(file -> !file.key().endsWith(UNFINISHED))
+                .toList();
+    }
+
+    private List<StoredObject> files(String prefix) throws IOException {
         List<StoredObject> found = new ArrayList<>();
         for (String key : entries(prefix)) {
             Disk.Entry entry = disk.stat(pathOf(key));
             if (entry.kind() == Disk.Kind.FOLDER) {
-                found.addAll(list(key + "/"));
+                found.addAll(files(key + "/"));
             } else if (entry.kind() == Disk.Kind.FILE) {
                 found.add(new StoredObject(key, entry.sizeBytes(), entry.modifiedMs()));
             }
@@ -96,11 +102,24 @@ public final class FolderStore implements ObjectStore {
     public List<String> folders(String prefix) throws IOException {
         List<String> found = new ArrayList<>();
         for (String key : entries(prefix)) {
-            if (disk.stat(pathOf(key)).kind() == Disk.Kind.FOLDER) {
+            if (isFolder(key) && hasObject(key)) {
                 found.add(key.substring(prefix.length()));
             }
         }
         return found;
+    }
+
+    private boolean isFolder(String key) throws IOException {
+        return disk.stat(pathOf(key)).kind() == Disk.Kind.FOLDER;
+    }
+
+    private boolean hasObject(String folder) throws IOException {
+        for (String key : entries(folder + "/")) {
+            if (isFolder(key) ? hasObject(key) : !key.endsWith(UNFINISHED)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The paths that begin with {@code prefix} and have no further slash. */
@@ -109,7 +128,8 @@ public final class FolderStore implements ObjectStore {
         try {
             return disk.list(pathOf(folder)).stream()
                     .map(name -> folder + name)
-                    .filter(key -> key.startsWith(prefix) && !key.equals(UNFINISHED))
+                    // Only root may read this folder, which the top of a volume has.
+                    .filter(key -> key.startsWith(prefix) && !key.equals("lost+found"))
                     .toList();
         } catch (NoSuchFileException missing) {
             return List.of();
@@ -137,9 +157,9 @@ public final class FolderStore implements ObjectStore {
 
     @Override
     public void dropUnfinished(String prefix, long beforeMs) throws IOException {
-        for (StoredObject file : list(UNFINISHED + "/")) {
-            if (file.modifiedMs() < beforeMs) {
-                disk.delete(pathOf(file.key()));
+        for (StoredObject file : files(prefix)) {
+            if (file.key().endsWith(UNFINISHED) && file.modifiedMs() < beforeMs) {
+                delete(file.key());
             }
         }
     }

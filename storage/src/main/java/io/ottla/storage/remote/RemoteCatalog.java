@@ -90,6 +90,28 @@ public final class RemoteCatalog {
         return end;
     }
 
+    /**
+     * Like {@link #coveredUntil}, without the segments that end on another branch. The disk must not begin within one of
+     * those, since a follower could not start from its producer snapshot.
+     */
+    public long tieredUntil(long offset, Lineage log) {
+        long end = offset;
+        for (RemoteSegment segment : segments.subList(firstReachingAbove(offset), segments.size())) {
+            if (segment.baseOffset() <= end && log.sharedUntil(segment.lineage()) == segment.nextOffset()) {
+                end = Math.max(end, segment.nextOffset());
+            }
+        }
+        return end;
+    }
+
+    private int firstReachingAbove(long offset) {
+        int index = firstAfter(offset);
+        while (index > 0 && reach[index - 1] > offset) {
+            index--;
+        }
+        return index;
+    }
+
     /** All records of the log from {@code offset} on that the bucket has, each once. Gaps may lie between the spans. */
     public List<RemoteSpan> spansFrom(long offset, Lineage log) {
         List<RemoteSpan> spans = new ArrayList<>();

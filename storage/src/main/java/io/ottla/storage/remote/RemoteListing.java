@@ -3,6 +3,7 @@ package io.ottla.storage.remote;
 import io.ottla.storage.object.StoredObject;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -36,6 +37,20 @@ public record RemoteListing(
         return Math.max(
                 summaries.isEmpty() ? -1 : summaries.getLast().leaderEpoch(),
                 catalog.newest().map(RemoteSegment::lastEpoch).orElse(-1));
+    }
+
+    /** The summary of this leader with the highest start. */
+    public Optional<Summary> summaryOf(int leaderEpoch) {
+        return summaries.reversed().stream()
+                .filter(summary -> summary.leaderEpoch() == leaderEpoch)
+                .findFirst();
+    }
+
+    /** The orphans that are too old to be in use. */
+    public List<StoredObject> abandoned(long nowMs) {
+        return orphans.stream()
+                .filter(orphan -> orphan.modifiedMs() < nowMs - Bucket.ABANDONED_MS)
+                .toList();
     }
 
     /** True if no leader has left a segment or a summary. */

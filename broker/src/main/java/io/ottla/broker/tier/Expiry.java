@@ -1,0 +1,163 @@
+package io.ottla.broker.tier;
+
+import io.ottla.storage.log.LogConfig;
+import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.remote.Lineage;
+import io.ottla.storage.remote.RemoteListing;
+import io.ottla.storage.remote.RemoteRetention;
+import io.ottla.storage.remote.RemoteSegment;
+import io.ottla.storage.remote.RemoteSpan;
+import io.ottla.storage.remote.Summary;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Removes a leader's old records from the bucket. First the log's start moves, then a summary notes it, and only then the
+ * segments below it go. So each later leader learns why they are missing. Owned by the shard.
+ */
+final class Expiry {
+    /** Uploads wait for a job that deletes. */
+    private static final int SEGMENTS_PER_JOB = 100;
+
+    /** A summary is renewed when it lacks this many manifests. */
+    private static final int UNSUMMARIZED_MAX = 16;
+
+    private final PartitionTier tier;
+    private final Term term;
+    private long retentionDueMs = Long.MIN_VALUE;
+    private boolean isSummaryAllowed;
+    private boolean mayHaveWaste;
+    private int summarizedSegments;
+    private Optional<String> gap = Optional.empty();
+    private boolean isGapLogged;
+
+    Expiry(PartitionTier tier) {
+        this.tier = tier;
+        term = tier.term;
+    }
+
+    /** Describes the first records that are in neither tier. */
+    Optional<String> gap() {
+        return gap;
+    }
+
+    /** Takes over the start that earlier leaders have noted, and applies the retention once in each interval. */
+    void moveLogStart(RemoteListing listing) {
+        PartitionLog log = tier.partition.log();
+        startAt(listing.logStartOffset(Lineage.of(log)));
+        if (tier.turn.steadyMs() < retentionDueMs) {
+            return;
+        }
+        retentionDueMs = tier.turn.steadyMs() + term.tiering().settings().intervalMs();
+        isSummaryAllowed = true;
+        mayHaveWaste = true;
+        LogConfig config = tier.partition.settings().log();
+        if (config.cleanup().deletes()) {
+            List<RemoteSpan> spans = listing.catalog().spansFrom(log.logStartOffset(), Lineage.of(log));
+            long keptFrom = RemoteRetention.startOffset(
+                    config.retention(), spans, log.tier().localStartOffset(), log.sizeBytes(), tier.turn.nowMs());
+            startAt(Math.min(keptFrom, log.heldOffset()));
+        }
+        findGap(listing, log);
+    }
+
+    private void startAt(long offset) {
+        PartitionLog log = tier.partition.log();
+        long committed = Math.min(offset, log.highWatermark());
+        if (committed > log.logStartOffset()) {
+            log.advanceLogStartOffset(committed);
+            tier.table.touch(tier.partition, tier.turn);
+        }
+    }
+
+    private void findGap(RemoteListing listing, PartitionLog log) {
+        Lineage lineage = Lineage.of(log);
+        long localStartOffset = log.tier().localStartOffset();
+        long fromOffset = listing.catalog().coveredUntil(log.logStartOffset(), lineage);
+        if (fromOffset >= localStartOffset) {
+            gap = Optional.empty();
+            isGapLogged = false;
+            return;
+        }
+        long toOffset = listing.catalog().spansFrom(fromOffset, lineage).stream()
+                .mapToLong(RemoteSpan::fromOffset)
+                .reduce(localStartOffset, Math::min);
+        boolean isNew = gap.isEmpty();
+        gap = Optional.of("Tiered storage cannot find the segments of " + term.name() + ": "
+                + describeGap(fromOffset, toOffset, listing));
+        if (isNew) {
+            // An earlier leader may have noted a higher start during the last listing.
+            tier.listAgain();
+        } else if (!isGapLogged) {
+            isGapLogged = term.tiering().warn(gap.get());
+        }
+    }
+
+    static String describeGap(long fromOffset, long toOffset, RemoteListing listing) {
+        String cause = listing.faults().isEmpty()
+                ? "Check that all brokers share one store, and have the rsm.config.key.prefix of the uploads"
+                : listing.faults().getFirst();
+        return "the offsets from " + fromOffset + " to " + (toOffset - 1) + " are missing. " + cause
+                + ". If they are lost, move the log's start to " + toOffset + " with 'ottla kafka-delete-records'";
+    }
+
+    /** Begins a job, and tells if one was due. The listing has a summary of this leader. */
+    boolean begin(RemoteListing listing) {
+        Summary noted = listing.summaryOf(term.leaderEpoch()).orElseThrow();
+        boolean isOutdated = noted.logStartOffset() < tier.partition.log().logStartOffset()
+                || listing.catalog().segments().size() >= summarizedSegments + UNSUMMARIZED_MAX;
+        if (isOutdated && isSummaryAllowed) {
+            summarize(listing);
+            return true;
+        }
+        mayHaveWaste = mayHaveWaste && deleteWaste(listing, noted);
+        return mayHaveWaste;
+    }
+
+    /** Writes a summary, and lists the bucket after it. */
+    void summarize(RemoteListing listing) {
+        Summary summary = new Summary(term.leaderEpoch(), tier.partition.log().logStartOffset());
+        StoreJob<RemoteListing> job = waiting -> {
+            term.bucket().summarize(term.name(), summary, listing.catalog());
+            RemoteListing after = term.bucket().list(term.name(), listing.catalog());
+            if (!after.summaries().contains(summary)) {
+                throw new IOException("the store does not list the summary that it has just taken");
+            }
+            return after;
+        };
+        tier.run(Lane.LIST, "summarize", job, after -> {
+            summarizedSegments = listing.catalog().segments().size();
+            isSummaryAllowed = false;
+            mayHaveWaste = true;
+        });
+    }
+
+    private boolean deleteWaste(RemoteListing listing, Summary noted) {
+        long startOffset = Math.min(noted.logStartOffset(), tier.partition.log().logStartOffset());
+        List<RemoteSegment> segments = listing.catalog().segments().stream()
+                .filter(segment -> segment.nextOffset() <= startOffset)
+                .limit(SEGMENTS_PER_JOB)
+                .toList();
+        List<Summary> summaries =
+                listing.summaries().stream().filter(noted::supersedes).toList();
+        long nowMs = tier.turn.nowMs();
+        boolean hasOrphans = !listing.abandoned(nowMs).isEmpty();
+        if (segments.isEmpty() && summaries.isEmpty() && !hasOrphans) {
+            return false;
+        }
+        StoreJob<RemoteListing> job = waiting -> {
+            term.deleteSegments(segments, waiting);
+            term.deleteSummaries(summaries);
+            if (hasOrphans) {
+                term.deleteOrphans(listing.catalog(), nowMs);
+            }
+            return term.bucket().list(term.name(), listing.catalog());
+        };
+        tier.run(Lane.EXPIRE, "delete", job, after -> {
+            summarizedSegments -= segments.size();
+            mayHaveWaste = segments.size() == SEGMENTS_PER_JOB;
+        });
+        return true;
+    }
+}

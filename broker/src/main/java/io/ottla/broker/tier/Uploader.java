@@ -1,0 +1,135 @@
+package io.ottla.broker.tier;
+
+import io.ottla.controller.decide.Ids;
+import io.ottla.storage.log.ClosedSegment;
+import io.ottla.storage.log.LogTier;
+import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.SegmentUpload;
+import io.ottla.storage.remote.Lineage;
+import io.ottla.storage.remote.RemoteCatalog;
+import io.ottla.storage.remote.RemoteListing;
+import io.ottla.wire.io.Uuid;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The duty of a tiered partition's leader.
+ *
+ * <ol>
+ *   <li>It writes a summary, and lists the bucket after that. {@link Dropper} says why.
+ *   <li>It tells the {@link TierListener} of the segments. From now on, the log knows how far it is uploaded.
+ *   <li>It uploads closed segments, and takes turns with {@link Expiry}.
+ * </ol>
+ */
+final class Uploader implements Duty {
+    private final PartitionTier tier;
+    private final Term term;
+    private final Expiry expiry;
+    private final UploadQueue queue = new UploadQueue();
+
+    /** The listing from which {@link #reliable} and {@link #announced} were computed. */
+    private RemoteListing observed;
+
+    private RemoteCatalog reliable = RemoteCatalog.EMPTY;
+    private final Set<Uuid> announced = new HashSet<>();
+    private long coveredOffset;
+    private boolean isExpirysTurn;
+
+    Uploader(PartitionTier tier) {
+        this.tier = tier;
+        term = tier.term;
+        expiry = new Expiry(tier);
+        log().tier().setTieredOffset(LogTier.UNKNOWN);
+    }
+
+    private PartitionLog log() {
+        return tier.partition.log();
+    }
+
+    @Override
+    public void observe() {
+        tier.listing().ifPresent(listing -> {
+            expiry.moveLogStart(listing);
+            moveTieredOffset(listing);
+        });
+        queue.update(tier.partition, tier.turn);
+    }
+
+    private void moveTieredOffset(RemoteListing listing) {
+        if (!listing.equals(observed)) {
+            observed = listing;
+            reliable = listing.catalog().without(listing.dropped());
+            announced.retainAll(reliable.ids());
+            coveredOffset = 0;
+        }
+        if (listing.summaryOf(term.leaderEpoch()).isPresent() && isAllAnnounced()) {
+            coveredOffset =
+                    reliable.tieredUntil(Math.max(coveredOffset, log().tier().localStartOffset()), Lineage.of(log()));
+            log().tier().setTieredOffset(coveredOffset);
+        } else {
+            log().tier().setTieredOffset(LogTier.UNKNOWN);
+        }
+    }
+
+    private boolean isAllAnnounced() {
+        return announced.size() == reliable.segments().size();
+    }
+
+    @Override
+    public void work(RemoteListing listing) {
+        long localStartOffset = log().tier().localStartOffset();
+        if (listing.isEmpty() && log().logStartOffset() < localStartOffset) {
+            // Uploads would spread the log over two places.
+            tier.fail("find", Expiry.describeGap(log().logStartOffset(), localStartOffset, listing));
+        } else if (listing.summaryOf(term.leaderEpoch()).isEmpty()) {
+            expiry.summarize(listing);
+        } else if (!isAllAnnounced()) {
+            announce(listing);
+        } else {
+            // Without turns, a busy topic would never expire, and a missing right to delete would stop the uploads.
+            isExpirysTurn = !isExpirysTurn;
+            boolean hasBegun =
+                    isExpirysTurn ? expiry.begin(listing) || upload(listing) : upload(listing) || expiry.begin(listing);
+            if (!hasBegun) {
+                tier.attempts.succeeded();
+            }
+        }
+    }
+
+    private void announce(RemoteListing listing) {
+        RemoteCatalog found = reliable.without(announced);
+        StoreJob<RemoteListing> job = waiting -> {
+            term.announce(found.segments(), waiting);
+            return listing;
+        };
+        tier.run(Lane.EXPIRE, "announce", job, same -> announced.addAll(found.ids()));
+    }
+
+    private boolean upload(RemoteListing listing) {
+        Optional<ClosedSegment> next = queue.first();
+        Optional<SegmentUpload> files = next.flatMap(segment -> log().tier().upload(segment.baseOffset()));
+        if (files.isEmpty()) {
+            return false;
+        }
+        Uuid id = Ids.random(term.tiering().random());
+        var job = new UploadJob(term, id, next.get(), files.get(), Lineage.of(log()), tier.turn.nowMs());
+        tier.run(Lane.COPY, "upload", waiting -> listing.with(job.run(waiting)), longer -> announced.add(id));
+        return true;
+    }
+
+    @Override
+    public Optional<TierSnapshot.Led> figures() {
+        RemoteCatalog catalog = tier.listing().map(RemoteListing::catalog).orElse(RemoteCatalog.EMPTY);
+        return Optional.of(new TierSnapshot.Led(
+                term.name(),
+                log().logStartOffset(),
+                log().tier().localStartOffset(),
+                log().sizeBytes(),
+                catalog.sizeBytes(),
+                catalog.segments().size(),
+                queue.backlog(tier.turn),
+                expiry.gap().isPresent(),
+                tier.attempts.trouble().or(expiry::gap)));
+    }
+}

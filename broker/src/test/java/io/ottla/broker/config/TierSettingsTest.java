@@ -1,0 +1,74 @@
+package io.ottla.broker.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The keys that name a store. */
+class TierSettingsTest {
+    /** @param pairs keys below {@code rsm.config.} with their values, separated by blanks */
+    private static Settings.Builder with(String pairs) {
+        Settings.Builder builder = Settings.builder();
+        for (String pair : pairs.split(" ", -1)) {
+            String[] parts = pair.split("=", 2);
+            builder.set("rsm.config." + parts[0], parts[1]);
+        }
+        return builder;
+    }
+
+    @Test
+    void namingABucketIsEnough() {
+        Settings settings =
+                with("storage.s3.bucket.name=b storage.aws.access.key.id=k storage.aws.secret.access.key=hush")
+                        .build();
+
+        assertThat(settings.warnings()).isEmpty();
+        assertThat(settings.tier().orElseThrow().toString())
+                .contains("the bucket b")
+                .doesNotContain("hush");
+    }
+
+    @Test
+    void aStoreStaysOffIfTheFileSaysSoOrIsKafkas() {
+        assertThat(with("storage.root=/b").set(TierKeys.ENABLE, "false").build().tier())
+                .isEmpty();
+        assertThat(with("storage.root=/b")
+                        .set(TierKeys.PLUGIN, "a.Plugin")
+                        .build()
+                        .tier())
+                .isEmpty();
+    }
+
+    @Test
+    void aMisspeltKeyGetsAHint() {
+        assertThat(with("storage.root=/b key.prefx=a").build().warnings())
+                .singleElement()
+                .asString()
+                .contains("did you mean rsm.config.key.prefix?");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            key.prefix=a | exactly one store
+            storage.root=/b storage.s3.bucket.name=b | exactly one store
+            storage.root=data/b | outside the data folders
+            storage.root=/b key.prefix=../a | within the folder
+            storage.root=/b compression.enabled=true | compression
+            storage.root=/b encryption.enabled=true | encryption
+            storage.root=/b segment.format=iceberg | Iceberg
+            storage.backend.class=io.aiven.kafka.tieredstorage.storage.gcs.GcsStorage | GCS
+            storage.s3.bucket.name=s3://b/a | without s3://
+            storage.s3.bucket.name=b storage.aws.secret.access.key=hush | aws.access.key.id
+            storage.s3.bucket.name=b storage.s3.endpoint.url=localhost:9000 | https://host:9000
+            storage.s3.bucket.name=b storage.s3.endpoint.url=http://a:hush@localhost | without a user
+            """)
+    void aWrongSettingStopsTheStart(String pairs, String hint) {
+        assertThatThrownBy(with(pairs).set(TierKeys.ENABLE, "true")::build)
+                .isInstanceOf(SettingsException.class)
+                .hasMessageContaining(hint)
+                .hasMessageNotContaining("hush");
+    }
+}

@@ -1,0 +1,164 @@
+package io.ottla.broker.tier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.storage.object.ObjectBody;
+import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.RemoteCatalog;
+import io.ottla.storage.remote.RemoteSegment;
+import io.ottla.storage.remote.SegmentWriter;
+import io.ottla.storage.remote.Summary;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Objects go by retention, with tiering, or with their topic, and for no other reason. */
+class RemoteDeletionTest {
+    private final LeaderWithBucket leader = new LeaderWithBucket();
+
+    @BeforeEach
+    void uploadThreeSegments() {
+        leader.set("message.timestamp.type", "LogAppendTime");
+        leader.produce(2);
+        leader.pass(60_000);
+        leader.produce(2);
+    }
+
+    private void turnOff() {
+        leader.set("remote.log.delete.on.disable", true);
+        leader.set("remote.storage.enable", false);
+        leader.pass();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retention.ms, 60000", "retention.bytes, 100"})
+    void retentionCountsBothTiers(String key, long limit) throws IOException {
+        leader.freeDisk();
+        leader.set(key, limit);
+        leader.pass();
+
+        assertThat(leader.log().logStartOffset()).isEqualTo(2);
+        assertThat(leader.uploaded()).containsExactly(2L);
+        assertThat(leader.listing().summaries()).containsExactly(new Summary(0, 2));
+    }
+
+    @Test
+    void noSegmentGoesBeforeTheBucketKnowsTheStart() throws IOException {
+        leader.store.before = WatchedStore.refusing("put .*summary");
+        leader.log().advanceLogStartOffset(2);
+        leader.pass();
+
+        assertThat(leader.uploaded()).hasSize(3);
+    }
+
+    @Test
+    void aNewLeaderTakesOverTheNotedStart() throws IOException {
+        leader.bucket.summarize(leader.name, new Summary(0, 2), RemoteCatalog.EMPTY);
+        leader.electAgain();
+
+        assertThat(leader.log().logStartOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void aDeposedLeaderDeletesNothing() throws IOException {
+        leader.bucket.summarize(leader.name, new Summary(1, 0), RemoteCatalog.EMPTY);
+        leader.log().advanceLogStartOffset(2);
+        leader.pass();
+
+        assertThat(leader.uploaded()).hasSize(3);
+    }
+
+    @Test
+    void uploadsGoOnWithoutTheRightToDelete() {
+        leader.store.before = WatchedStore.refusing("delete .*");
+        leader.log().advanceLogStartOffset(2);
+        leader.produce(2);
+
+        assertThat(leader.tieredOffset()).isEqualTo(5);
+    }
+
+    @Test
+    void objectsWithoutAManifestGoAfterADayAndUnknownOnesStay() throws IOException {
+        String unknown = leader.bucket.keys().segmentsOf(leader.name) + "notes.log";
+        leader.bucket.store().put(unknown, ObjectBody.of(new byte[1]));
+        new SegmentWriter(leader.bucket, leader.name, 3, Uuid.ZERO).putLog(ObjectBody.of(new byte[1]));
+        leader.pass(Bucket.ABANDONED_MS / 2);
+        assertThat(leader.listing().orphans()).hasSize(1);
+
+        leader.pass(Bucket.ABANDONED_MS / 2);
+
+        assertThat(leader.listing().orphans()).isEmpty();
+        assertThat(leader.keys()).contains(unknown);
+    }
+
+    @Test
+    void turningTieringOffEmptiesTheBucket() throws IOException {
+        turnOff();
+
+        assertThat(leader.keys()).containsExactly("p/ottla/owner");
+    }
+
+    @Test
+    void deletionsThatArriveAfterTieringIsOnAgainLoseNothing() throws IOException {
+        List<RemoteSegment> old = leader.listing().catalog().segments();
+        leader.store.before = WatchedStore.refusing("delete .*");
+        turnOff();
+        leader.set("remote.storage.enable", true);
+        leader.pass();
+        for (RemoteSegment segment : old) {
+            leader.bucket.delete(segment);
+        }
+
+        assertThat(leader.uploaded()).containsExactly(0L, 1L, 2L);
+    }
+
+    @Test
+    void turningOffStopsAtALeaderThatHasMissedTheNote() throws IOException {
+        leader.store.before = WatchedStore.on(
+                "put .*dropped", call -> leader.bucket.summarize(leader.name, new Summary(1, 0), RemoteCatalog.EMPTY));
+        turnOff();
+
+        assertThat(leader.uploaded()).hasSize(3);
+    }
+
+    @Test
+    void aTopicThatIsDeletedDuringAnOutageIsSweptAfterIt() throws IOException {
+        leader.store.before = WatchedStore.refusing(".*");
+        leader.deletedInLog.add(leader.name.topicId());
+        leader.broker.deleteTopic(leader.name.topicId());
+        leader.pass();
+        leader.deletedInLog.clear();
+        leader.store.before = WatchedStore.NOTHING;
+        leader.pass();
+        assertThat(leader.keys()).containsExactly("p/ottla/deleted/" + leader.name.topicId(), "p/ottla/owner");
+
+        leader.pass(Bucket.ABANDONED_MS);
+
+        assertThat(leader.keys()).containsExactly("p/ottla/owner");
+    }
+
+    @Test
+    void aTopicThatJustVanishesIsKeptUntilTheMetadataLogShowsItsDeletion() throws IOException {
+        leader.broker.deleteTopic(leader.name.topicId());
+        leader.pass(Bucket.ABANDONED_MS);
+        assertThat(leader.uploaded()).hasSize(3);
+
+        leader.deletedInLog.add(leader.name.topicId());
+        leader.pass(Bucket.ABANDONED_MS);
+        leader.pass();
+
+        assertThat(leader.uploaded()).isEmpty();
+    }
+
+    @Test
+    void aTombstoneDoesNotHarmATopicThatExists() throws IOException {
+        leader.bucket.noteDeleted(leader.name.topicId());
+        leader.pass();
+
+        assertThat(leader.uploaded()).hasSize(3);
+    }
+}
