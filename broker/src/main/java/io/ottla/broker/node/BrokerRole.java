@@ -31,6 +31,7 @@ final class BrokerRole {
     private final GroupWiring groups;
     private final ReplicationWiring replication;
     private final TrafficWiring traffic;
+    private final TierReadWiring tierReads;
     private final ShareStateWiring shareStates;
     private final ShareWiring shares;
     private final RepairWiring repair;
@@ -55,6 +56,7 @@ final class BrokerRole {
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
+        tierReads = new TierReadWiring(node, tier, service);
         var deadLetters = new DeadLetterWiring(node, service, replication);
         shares = new ShareWiring(node, service, shareStates, deadLetters, traffic.quotas());
         repair = new RepairWiring(node, network, service, replication, membership::epoch);
@@ -72,6 +74,7 @@ final class BrokerRole {
                 membership,
                 stalls,
                 traffic,
+                tierReads,
                 shares,
                 replication,
                 repair,
@@ -137,6 +140,10 @@ final class BrokerRole {
                 () -> stalls.trouble().isPresent(),
                 () -> repairs().map(Repairs::snapshot).orElse(List.of()),
                 () -> replication.copied().map(CopiedPartitions::kept).orElse(List.of()));
+    }
+
+    TierReadWiring tierReads() {
+        return tierReads;
     }
 
     ShareWiring shares() {

@@ -60,6 +60,11 @@ public interface Disk {
      */
     Optional<String> cacheId(Path file) throws IOException;
 
+    /** True if an existing path is known to lie on a disk of this machine, and not behind a network. Slow. */
+    default boolean isLocal(Path path) {
+        return false;
+    }
+
     /** True if there is a file or folder of this name. */
     default boolean exists(Path path) throws IOException {
         return stat(path).kind() != Kind.MISSING;

@@ -144,6 +144,15 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    public boolean isLocal(Path path) {
+        try {
+            return Files.getFileStore(path).type().matches("ext[234]|xfs|btrfs|zfs|tmpfs|overlay|apfs");
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    @Override
     public Space space(Path folder) throws IOException {
         // Files.getFileStore would be slower: it reads the list of all mounted file systems.
         File asked = folder.toFile();

@@ -29,6 +29,13 @@ public final class LogSlice implements Records, ReadResult {
         this.followed = followed;
     }
 
+    /** A slice of a file with remote records. It pins the file, and counts as {@linkplain #isFollowed followed}. */
+    public static LogSlice ofRemote(PinnedFile file, long segmentBaseOffset, long position, int sizeInBytes) {
+        return sizeInBytes == 0
+                ? empty(segmentBaseOffset, position)
+                : new LogSlice(file.pin(), segmentBaseOffset, position, sizeInBytes, true);
+    }
+
     /** An empty slice. It need not be released. */
     static LogSlice empty(long segmentBaseOffset, long position) {
         return new LogSlice(null, segmentBaseOffset, position, 0, false);

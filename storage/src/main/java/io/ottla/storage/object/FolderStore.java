@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Keeps each object as a file, whose path below the root is the key. Several processes may share the folder. */
@@ -22,6 +23,9 @@ public final class FolderStore implements ObjectStore {
     private final Disk disk;
     private final Path root;
     private final RandomGenerator random;
+
+    /** Null until it is needed. */
+    private volatile Boolean isLocal;
 
     /** @param root is created by the first put */
     public FolderStore(Disk disk, Path root, RandomGenerator random) {
@@ -71,8 +75,20 @@ public final class FolderStore implements ObjectStore {
 
     @Override
     public ReadableByteChannel get(String key, long position, long lengthMax) throws IOException {
+        return new Range(open(key), position, lengthMax);
+    }
+
+    @Override
+    public Optional<DiskFile> openIfLocal(String key) throws IOException {
+        if (isLocal == null) {
+            isLocal = disk.isLocal(root);
+        }
+        return isLocal ? Optional.of(open(key)) : Optional.empty();
+    }
+
+    private DiskFile open(String key) throws IOException {
         try {
-            return new Range(disk.open(pathOf(key), Disk.Mode.READ), position, lengthMax);
+            return disk.open(pathOf(key), Disk.Mode.READ);
         } catch (NoSuchFileException missing) {
             throw new MissingObjectException(key);
         }

@@ -1,5 +1,6 @@
 package io.ottla.storage.object;
 
+import io.ottla.storage.disk.DiskFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -51,5 +52,14 @@ public interface ObjectStore extends AutoCloseable {
         } catch (MissingObjectException missing) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Opens an object that is a file on a disk of this machine, and so can be sent without a copy. Otherwise empty.
+     *
+     * @throws MissingObjectException when such a store has no such object
+     */
+    default Optional<DiskFile> openIfLocal(String key) throws IOException {
+        return Optional.empty();
     }
 }

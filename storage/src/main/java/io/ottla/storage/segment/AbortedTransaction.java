@@ -1,6 +1,9 @@
 package io.ottla.storage.segment;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
@@ -60,5 +63,19 @@ public record AbortedTransaction(long producerId, long firstOffset, long lastOff
     static AbortedTransaction read(ByteBuffer source, int at) {
         return new AbortedTransaction(
                 source.getLong(at + 2), source.getLong(at + 10), source.getLong(at + 18), source.getLong(at + 26));
+    }
+
+    /** Reads the whole index of the segment with these offsets. Empty if it shows damage. */
+    public static Optional<List<AbortedTransaction>> readIndex(ByteBuffer index, long baseOffset, long nextOffset) {
+        List<AbortedTransaction> entries = new ArrayList<>();
+        for (int at = index.position(); at < index.limit(); at += SIZE) {
+            if (index.limit() - at < SIZE || !isKnownVersion(index, at)) {
+                return Optional.empty();
+            }
+            entries.add(read(index, at));
+        }
+        boolean isSound =
+                entries.stream().allMatch(entry -> entry.canEndIn(baseOffset) && entry.lastOffset < nextOffset);
+        return isSound ? Optional.of(entries) : Optional.empty();
     }
 }

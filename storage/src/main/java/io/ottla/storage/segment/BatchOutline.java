@@ -10,7 +10,7 @@ import io.ottla.wire.batch.RecordBatch;
  */
 public record BatchOutline(int position, int sizeInBytes, long baseOffset, long lastOffset, long transactionOf) {
     /** @param dueOffset the first offset that the batch may have for its reader */
-    static BatchOutline of(RecordBatch header, int position, long dueOffset) {
+    public static BatchOutline of(RecordBatch header, int position, long dueOffset) {
         // A legacy message has no leader epoch. If it is compressed, it names only the last of its offsets.
         long baseOffset = header.partitionLeaderEpoch() == RecordBatch.NO_LEADER_EPOCH
                 ? Math.min(dueOffset, header.baseOffset())

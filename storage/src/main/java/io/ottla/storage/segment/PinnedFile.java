@@ -17,7 +17,8 @@ public final class PinnedFile {
     private final String name;
     private final AtomicInteger holders = new AtomicInteger(1);
 
-    PinnedFile(DiskFile file, String name) {
+    /** The caller is the first user. */
+    public PinnedFile(DiskFile file, String name) {
         this.file = file;
         this.name = name;
     }

@@ -7,6 +7,7 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.RemoteRecords;
 import io.ottla.broker.data.partition.TrafficProbe;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.Gather;
@@ -38,6 +39,9 @@ import java.util.List;
  * later records are in the next segment, which this read cannot reach. A read is also urgent if its answer lets a
  * follower raise the high watermark.
  *
+ * <p>Remote records that are on their way count like records that are not written yet, so they hold up no other
+ * partition. A fetch that has nothing else waits for them, at least for {@code remote.fetch.max.wait.ms}.
+ *
  * <p>A follower's fetch that skips unchanged partitions waits for the next change, however small.
  */
 final class Fetch {
@@ -51,6 +55,7 @@ final class Fetch {
     private FetchContext context;
     private final FetchTerms terms;
     private final Reply reply;
+    private final long startMs;
     private final List<FetchPartition> wanted = new ArrayList<>();
     /** The names of the {@code wanted} partitions, in the same order. */
     private final List<TopicPartition> names = new ArrayList<>();
@@ -91,7 +96,8 @@ final class Fetch {
         this.readsNewsOnly = context.readsNewsOnly();
         this.terms = terms;
         this.reply = reply;
-        this.deadlineMs = home.turn().steadyMs() + Math.max(0, terms.maxWaitMs());
+        this.startMs = home.turn().steadyMs();
+        this.deadlineMs = startMs + Math.max(0, terms.maxWaitMs());
     }
 
     void start() {
@@ -153,7 +159,7 @@ final class Fetch {
                 partitions::ownerOf,
                 (turn, part) -> {
                     PartitionTable table = partitions.tableOf(part.shard());
-                    ShardFetch reader = new ShardFetch(terms, news(table, turn));
+                    ShardFetch reader = new ShardFetch(table.sources(), terms, news(table, turn));
                     for (int i = 0; i < part.size(); i++) {
                         int place = part.place(i);
                         FetchPartition asked = wanted.get(place);
@@ -187,16 +193,24 @@ final class Fetch {
     private void evaluate(List<FetchedRecords> fetched) {
         long bytes = 0;
         int partitionsFound = 0;
-        boolean urgent = timeIsUp || home.turn().steadyMs() >= deadlineMs;
+        boolean urgent = timeIsUp;
+        boolean isAnyPending = false;
         for (FetchedRecords partition : fetched) {
             bytes += partition.recordsSizeInBytes();
             partitionsFound += partition.recordsSizeInBytes() > 0 ? 1 : 0;
             urgent |= partition.exhausted();
+            isAnyPending |= partition.throttling() == Throttling.REMOTE_PENDING;
             if (partition.isWithheld()) {
                 deadlineMs = Math.min(deadlineMs, home.turn().steadyMs() + LeaderThrottle.RETRY_MS);
             }
         }
-        if (urgent || partitionsFound >= FetchBudget.PARTITIONS_MAX || bytes >= terms.minBytes()) {
+        int minBytes = terms.minBytes();
+        if (isAnyPending && bytes == 0) {
+            minBytes = Math.max(1, minBytes);
+            deadlineMs = Math.max(deadlineMs, startMs + remote().fetchWaitMs());
+        }
+        urgent |= home.turn().steadyMs() >= deadlineMs;
+        if (urgent || partitionsFound >= FetchBudget.PARTITIONS_MAX || bytes >= minBytes) {
             charge(FetchBudget.fit(fetched, terms.maxBytes()));
         } else if (readsNewsOnly) {
             fetched.forEach(FetchedRecords::release);
@@ -204,8 +218,12 @@ final class Fetch {
             watchAll();
         } else {
             fetched.forEach(FetchedRecords::release);
-            watch(fetched, terms.minBytes() - bytes);
+            watch(fetched, minBytes - bytes);
         }
+    }
+
+    private RemoteRecords remote() {
+        return partitions.tableOf(home.shard()).sources().remote();
     }
 
     private void watch(List<FetchedRecords> fetched, long missingBytes) {
@@ -348,6 +366,9 @@ final class Fetch {
             int bytes = fetched.get(place).recordsSizeInBytes();
             String topic = names.get(place).topic();
             probe.fetched(topic, fetched.get(place).error(), bytes, terms.fromFollower());
+            if (fetched.get(place).throttling() == Throttling.REMOTE) {
+                remote().charge(bytes);
+            }
             if (traffic != null && bytes > 0) {
                 traffic.read(topic, bytes);
             }

@@ -17,7 +17,9 @@ record FetchPart(ShardFetch shard, FetchPartition asked, Gather.Part<FetchedReco
     @Override
     public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
         FetchedRecords fetched = shard.read(partition, asked, startOffset, maxBytes, turn.nowMs());
-        if (fetched.recordsSizeInBytes() > 0 && partition.leadership().replicated()) {
+        if (fetched.recordsSizeInBytes() > 0
+                && fetched.throttling() != Throttling.REMOTE
+                && partition.leadership().replicated()) {
             partition.log().coldReads().noteSent(shard.readerId(), startOffset, turn.steadyMs());
         }
         part.answer(place, fetched);

@@ -138,7 +138,7 @@ final class FetchWatch implements ProgressWaits.Waiter {
 
     /** Reads in the same way as the fetch itself, so that both agree on what is enough. */
     private boolean isEnough(ShardTurn turn) {
-        ShardFetch reader = new ShardFetch(terms, ShardFetch.FollowerNews.NONE);
+        ShardFetch reader = new ShardFetch(table.sources(), terms, ShardFetch.FollowerNews.NONE);
         long bytes = 0;
         for (int i = 0; i < names.size() && bytes < bytesNeeded; i++) {
             Partition partition = table.online(names.get(i));

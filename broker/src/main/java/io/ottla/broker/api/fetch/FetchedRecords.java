@@ -37,16 +37,12 @@ record FetchedRecords(
     }
 
     static FetchedRecords failed(FetchTarget target, ErrorCode error) {
+        return failed(target, error, Offsets.UNKNOWN, true);
+    }
+
+    static FetchedRecords failed(FetchTarget target, ErrorCode error, Offsets offsets, boolean exhausted) {
         return new FetchedRecords(
-                target,
-                error,
-                Offsets.UNKNOWN,
-                null,
-                null,
-                Optional.empty(),
-                OptionalInt.empty(),
-                true,
-                Throttling.NONE);
+                target, error, offsets, null, null, Optional.empty(), OptionalInt.empty(), exhausted, Throttling.NONE);
     }
 
     /** Sends the client to the replica {@code follower}. */

@@ -1,8 +1,11 @@
 package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.data.fetchsession.FetchPartition;
+import io.ottla.broker.data.partition.Arrival;
+import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.RecordSources;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.AtLeast;
 import io.ottla.storage.log.LogSlice;
@@ -16,24 +19,35 @@ import java.util.OptionalInt;
 /** Reads one partition for a fetch. Runs on the partition's shard. */
 record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms, ShardFetch.FollowerNews news) {
 
-    FetchedRecords read(long startOffset, int maxBytes, AtLeast atLeast, long nowMs) {
+    FetchedRecords read(RecordSources sources, long startOffset, int maxBytes, AtLeast atLeast, long nowMs) {
         Optional<FetchedRecords> other = insteadOfRecords();
         if (other.isPresent()) {
             return other.get();
         }
+        Arrival<Batches> batches = sources.batchesAt(partition, startOffset, terms.isolation());
+        if (batches.hasFailed()) {
+            // The error does not end a wait. The next attempt may succeed, and the client would ask again at once.
+            return FetchedRecords.failed(
+                    asked.target(),
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    FetchedRecords.Offsets.UNKNOWN,
+                    terms.minBytes() <= 0);
+        }
+        return batches.isReady() ? read(batches.value(), maxBytes, atLeast, nowMs) : empty(Throttling.REMOTE_PENDING);
+    }
+
+    private FetchedRecords read(Batches batches, int maxBytes, AtLeast atLeast, long nowMs) {
         FetchedRecords.Offsets offsets = offsets();
-        ReadResult result = partition.log().read(startOffset, maxBytes, atLeast, partition.bound(terms.isolation()));
+        ReadResult result = batches.read(maxBytes, atLeast);
         if (result instanceof ReadResult.OffsetOutOfRange) {
             return FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_OUT_OF_RANGE);
         }
         LogSlice slice = (LogSlice) result;
-        if (needsOutcomes() && partition.log().mayLackMarker(startOffset, slice)) {
+        if (needsOutcomes() && batches.mayLackMarker(slice)) {
             slice.release();
             return FetchedRecords.failed(asked.target(), ErrorCode.KAFKA_STORAGE_ERROR);
         }
-        Throttling throttling = terms.fromFollower() && !slice.isEmpty()
-                ? terms.throttle().of(partition, terms.follower(), nowMs)
-                : Throttling.NONE;
+        Throttling throttling = slice.isEmpty() ? Throttling.NONE : throttling(nowMs);
         if (throttling == Throttling.WITHHELD) {
             slice.release();
             return FetchedRecords.withheld(asked.target(), offsets, lacksHighWatermark(offsets));
@@ -43,11 +57,18 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 ErrorCode.NONE,
                 offsets,
                 slice.isEmpty() ? null : slice,
-                aborted(slice),
+                aborted(batches, slice),
                 Optional.empty(),
                 OptionalInt.empty(),
                 slice.isFollowed() || lacksHighWatermark(offsets),
                 throttling);
+    }
+
+    private Throttling throttling(long nowMs) {
+        if (terms.fromFollower()) {
+            return terms.throttle().of(partition, terms.follower(), nowMs);
+        }
+        return RecordSources.isBelowLocalStart(partition, asked.fetchOffset()) ? Throttling.REMOTE : Throttling.NONE;
     }
 
     /** True if the reader must wait for another replica where this one cannot tell how a transaction has ended. */
@@ -59,10 +80,10 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
 
     /** Answers without the partition's records, because the response is full. The next fetch can read them. */
     FetchedRecords passOver() {
-        Optional<FetchedRecords> other = insteadOfRecords();
-        if (other.isPresent()) {
-            return other.get();
-        }
+        return insteadOfRecords().orElseGet(() -> empty(Throttling.NONE));
+    }
+
+    private FetchedRecords empty(Throttling throttling) {
         List<AbortedTransaction> aborted = terms.isolation() == Isolation.LAST_STABLE ? List.of() : null;
         return new FetchedRecords(
                 asked.target(),
@@ -73,7 +94,7 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 Optional.empty(),
                 OptionalInt.empty(),
                 false,
-                Throttling.NONE);
+                throttling);
     }
 
     /**
@@ -99,6 +120,11 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
             if (end.epoch() < asked.lastFetchedEpoch() || end.endOffset() < asked.fetchOffset()) {
                 return Optional.of(FetchedRecords.diverging(asked.target(), offsets(), end));
             }
+        }
+        if (terms.fromFollower() && RecordSources.isBelowLocalStart(partition, asked.fetchOffset())) {
+            // The follower needs the log's start to go on from the bucket.
+            return Optional.of(
+                    FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE, offsets(), true));
         }
         if (terms.fromFollower() && isInLog(asked.fetchOffset())) {
             news.learn(partition, asked);
@@ -143,14 +169,14 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 : error;
     }
 
-    private List<AbortedTransaction> aborted(LogSlice slice) {
+    private List<AbortedTransaction> aborted(Batches batches, LogSlice slice) {
         if (terms.isolation() != Isolation.LAST_STABLE) {
             return null;
         }
         if (slice.isEmpty()) {
             return List.of();
         }
-        return partition.log().abortedTransactions(asked.fetchOffset(), slice).stream()
+        return batches.abortedIn(slice).stream()
                 .sorted((one, other) -> Long.compare(one.firstOffset(), other.firstOffset()))
                 .toList();
     }

@@ -2,6 +2,7 @@ package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.RecordSources;
 
 /**
  * Reads the partitions of one shard for a fetch. A shard owns some of the broker's partitions, and only one thread at a
@@ -11,6 +12,7 @@ import io.ottla.broker.data.partition.Partition;
  * FetchBudget#fit} removes the records that exceed this limit.
  */
 final class ShardFetch {
+    private final RecordSources sources;
     private final FetchTerms terms;
     private final FollowerNews news;
     private final FetchBudget budget;
@@ -25,7 +27,8 @@ final class ShardFetch {
         void learn(Partition partition, FetchPartition asked);
     }
 
-    ShardFetch(FetchTerms terms, FollowerNews news) {
+    ShardFetch(RecordSources sources, FetchTerms terms, FollowerNews news) {
+        this.sources = sources;
         this.terms = terms;
         this.news = news;
         this.budget = new FetchBudget(terms.maxBytes());
@@ -45,8 +48,8 @@ final class ShardFetch {
             return passOver(partition, asked).asExhausted();
         }
         int allowed = Math.min(maxBytes, budget.bytesLeft());
-        FetchedRecords fetched =
-                new ReadPartition(partition, asked, terms, news).read(startOffset, allowed, budget.atLeast(), nowMs);
+        FetchedRecords fetched = new ReadPartition(partition, asked, terms, news)
+                .read(sources, startOffset, allowed, budget.atLeast(), nowMs);
         budget.spend(fetched.recordsSizeInBytes());
         return maxBytes < wantedBytes(asked) && !fetched.isWithheld() ? fetched.asExhausted() : fetched;
     }

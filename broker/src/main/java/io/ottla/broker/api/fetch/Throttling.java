@@ -1,6 +1,6 @@
 package io.ottla.broker.api.fetch;
 
-/** How the {@link LeaderThrottle} treats the records that a fetch has read from one partition. */
+/** How the {@link LeaderThrottle}, or the quota of tiered storage, treats the records that a fetch has read from one partition. */
 enum Throttling {
     /** The throttle does not apply. */
     NONE,
@@ -9,5 +9,9 @@ enum Throttling {
     /** The records count, and are sent only within the rate. */
     LIMITED,
     /** The records were left out, so the next fetch must read the partition again. */
-    WITHHELD
+    WITHHELD,
+    /** The records are from tiered storage, and count against its quota. */
+    REMOTE,
+    /** The records wait for tiered storage, or for its quota. */
+    REMOTE_PENDING
 }

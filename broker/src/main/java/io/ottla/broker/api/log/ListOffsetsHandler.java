@@ -37,13 +37,18 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
     private final PartitionQuery<Item, Answer> query;
 
     /** @param place the index of the partition's answer among all answers */
-    private record Item(int place, TopicPartition partition, OffsetLookup lookup) {}
+    private record Item(int place, TopicPartition partition, OffsetLookup lookup, RemoteWait remoteWait) {}
 
     public ListOffsetsHandler(Partitions partitions) {
         this.query = new PartitionQuery<>(
                 partitions,
                 Item::partition,
-                (partition, item, turn) -> item.lookup().in(partition),
+                (partition, item, turn) -> item.remoteWait()
+                        .answer(
+                                item.lookup(),
+                                partition,
+                                partitions.tableOf(item.partition()).sources(),
+                                turn),
                 Answer::failed);
     }
 
@@ -90,7 +95,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
                 } else if (!lookup.isSupported()) {
                     answers.add(Answer.failed(ErrorCode.UNSUPPORTED_VERSION));
                 } else {
-                    items.add(new Item(answers.size(), name, lookup));
+                    items.add(new Item(answers.size(), name, lookup, new RemoteWait(request.timeoutMs())));
                     answers.add(null);
                 }
             }
@@ -112,13 +117,16 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
                         answers.set(item.place(), found.get(i));
                         found.get(i)
                                 .further()
-                                .ifPresent(
-                                        further -> unanswered.add(new Item(item.place(), item.partition(), further)));
+                                .ifPresent(further -> unanswered.add(
+                                        new Item(item.place(), item.partition(), further, item.remoteWait())));
                     }
                     if (unanswered.isEmpty()) {
                         whenAll.run();
                     } else {
-                        ask(unanswered, answers, whenAll, onFailure);
+                        RemoteWait.afterAll(
+                                unanswered.stream().map(Item::remoteWait).toList(),
+                                () -> ask(unanswered, answers, whenAll, onFailure),
+                                onFailure);
                     }
                 },
                 onFailure);

@@ -1,7 +1,9 @@
 package io.ottla.broker.api.log;
 
+import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.RecordSources;
 import io.ottla.storage.log.FoundOffset;
 import io.ottla.storage.log.TimestampSearch;
 import io.ottla.wire.api.ErrorCode;
@@ -9,9 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A search of ListOffsets in one partition. The client gives a time, or a negative number with a special meaning. Some
- * of these numbers are about remote storage, which Ottla does not have. They get the same answers as from a Kafka
- * broker without remote storage.
+ * A search of ListOffsets in one partition. The client gives a time, or a negative number with a special meaning.
  *
  * @param replicaId the id of the broker that asks, or a negative number for a client
  * @param fromOffset where a search by time begins, or continues
@@ -51,6 +51,10 @@ record OffsetLookup(
             return new Answer(error, NOTHING, Optional.empty());
         }
 
+        static Answer goingOn(OffsetLookup further) {
+            return new Answer(ErrorCode.NONE, NOTHING, Optional.of(further));
+        }
+
         private static Answer of(FoundOffset found) {
             return new Answer(ErrorCode.NONE, found, Optional.empty());
         }
@@ -62,33 +66,59 @@ record OffsetLookup(
     }
 
     /** Searches the partition. Called on the partition's shard. */
-    Answer in(Partition partition) {
+    Arrival<Answer> in(Partition partition, RecordSources sources) {
         ErrorCode error = replicaId == DEBUGGING_TOOL
                 ? partition.checkEpoch(currentLeaderEpoch)
                 : partition.checkLeader(currentLeaderEpoch);
         if (error != ErrorCode.NONE) {
-            return Answer.failed(error);
-        }
-        if (timestampMs == EARLIEST || timestampMs == EARLIEST_LOCAL) {
-            return Answer.of(partition.log().search().earliest());
-        }
-        if (timestampMs == LATEST_TIERED || timestampMs == EARLIEST_PENDING_UPLOAD) {
-            return Answer.of(Answer.NOTHING);
+            return Arrival.of(Answer.failed(error));
         }
         if (timestampMs == LATEST) {
-            return isCatchingUp(partition) ? notAvailable() : Answer.of(latest(partition));
+            return Arrival.of(isCatchingUp(partition) ? notAvailable() : Answer.of(latest(partition)));
         }
         if (timestampMs == MAX_TIMESTAMP) {
-            return visible(partition, partition.log().search().maxTimestamp().orElse(Answer.NOTHING));
+            return sources.maxTimestamp(partition)
+                    .then(found -> Arrival.of(visible(partition, found.orElse(Answer.NOTHING))));
         }
-        return switch (partition.log().search().firstAtOrAfter(timestampMs, fromOffset)) {
+        if (timestampMs >= 0) {
+            return sources.firstAtOrAfter(partition, timestampMs, fromOffset)
+                    .then(result -> Arrival.of(after(result, partition)));
+        }
+        long offset = boundary(partition);
+        return Arrival.of(Answer.of(
+                offset < 0
+                        ? Answer.NOTHING
+                        : new FoundOffset(
+                                offset, -1, partition.log().epochs().at(offset).orElse(-1))));
+    }
+
+    /** The wanted start or end of a tier; -1 if there is none, or it is not known yet. */
+    private long boundary(Partition partition) {
+        long logStartOffset = partition.log().logStartOffset();
+        if (timestampMs == EARLIEST) {
+            return logStartOffset;
+        }
+        if (!partition.settings().isTiered()) {
+            return timestampMs == EARLIEST_LOCAL ? logStartOffset : -1;
+        }
+        long localStartOffset = partition.log().tier().localStartOffset();
+        long tieredOffset = partition.log().tier().tieredOffset();
+        if (timestampMs == EARLIEST_LOCAL) {
+            return localStartOffset;
+        }
+        if (timestampMs == LATEST_TIERED) {
+            return tieredOffset > logStartOffset ? tieredOffset - 1 : -1;
+        }
+        return tieredOffset < 0 && localStartOffset > logStartOffset ? -1 : Math.max(tieredOffset, logStartOffset);
+    }
+
+    private Answer after(TimestampSearch result, Partition partition) {
+        return switch (result) {
             case TimestampSearch.Found found -> visible(partition, found.record());
             case TimestampSearch.NothingFound nothing -> Answer.of(Answer.NOTHING);
-            case TimestampSearch.Unfinished unfinished -> {
-                OffsetLookup further = new OffsetLookup(
-                        timestampMs, currentLeaderEpoch, replicaId, isolation, version, unfinished.nextOffset());
-                yield new Answer(ErrorCode.NONE, Answer.NOTHING, Optional.of(further));
-            }
+            case TimestampSearch.Unfinished unfinished ->
+                Answer.goingOn(new OffsetLookup(
+                        timestampMs, currentLeaderEpoch, replicaId, isolation, version, unfinished.nextOffset()));
         };
     }
 

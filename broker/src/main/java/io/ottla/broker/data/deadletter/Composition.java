@@ -1,5 +1,7 @@
 package io.ottla.broker.data.deadletter;
 
+import io.ottla.broker.data.partition.Arrival;
+import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReader;
@@ -70,8 +72,10 @@ record Composition(
         @Override
         public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
             // The records were delivered, so they are committed. A new leader's high watermark may not show that yet.
-            if (partition.log().read(startOffset, maxBytes, AtLeast.ONE_BATCH, partition.bound(Isolation.LOG_END))
-                    instanceof LogSlice slice) {
+            Arrival<Batches> batches = table.sources().batchesAt(partition, startOffset, Isolation.LOG_END);
+            if (!batches.isReady()) {
+                onFault.accept("their records have not arrived from tiered storage");
+            } else if (batches.value().read(maxBytes, AtLeast.ONE_BATCH) instanceof LogSlice slice) {
                 build(letters, Optional.of(slice), nowMs);
             } else {
                 failed(ErrorCode.OFFSET_OUT_OF_RANGE);

@@ -52,6 +52,7 @@ public final class PartitionTable {
     private final Set<Partition> compacted = new LinkedHashSet<>();
     private final DirtyCheckpoints dirtyCheckpoints = new DirtyCheckpoints();
     private final ProgressWaits waits = new ProgressWaits();
+    private final RecordSources sources = new RecordSources();
     private final EarlyRequests early = new EarlyRequests();
     private final Watchers watchers = new Watchers();
     private final ReplicatedPartitions replicated = new ReplicatedPartitions(this);
@@ -335,6 +336,10 @@ public final class PartitionTable {
         } else {
             findOpen(name, receiver);
         }
+    }
+
+    public RecordSources sources() {
+        return sources;
     }
 
     /** Checks records on other threads. */

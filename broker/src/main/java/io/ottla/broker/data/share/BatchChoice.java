@@ -1,9 +1,9 @@
 package io.ottla.broker.data.share;
 
+import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.share.flight.Selection;
-import io.ottla.storage.log.BatchWalk;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BatchOutline;
@@ -33,17 +33,16 @@ final class BatchChoice {
     }
 
     /** Returns the range of the log that has the chosen records; empty if there are none. */
-    Optional<LogSlice> walk(Partition partition, long startOffset, QueueSettings settings) {
+    Optional<LogSlice> walk(Partition partition, Batches batches, long startOffset, QueueSettings settings) {
         boundOffset = partition.bound(settings.isolation());
         if (settings.isolation() == Isolation.LAST_STABLE) {
             horizonOffset =
                     Math.min(boundOffset, startOffset + settings.limits().recordLocksMax());
-            aborted = partition.log().abortedTransactions(startOffset, horizonOffset);
+            aborted = batches.abortedBefore(horizonOffset);
         }
-        BatchWalk walk = partition.log().walk();
-        walk.from(startOffset, this::offer);
+        batches.walk(this::offer);
         if (firstChosen != null) {
-            return Optional.of(walk.slice(firstChosen, lastChosen));
+            return Optional.of(batches.slice(firstChosen, lastChosen));
         }
         // Offsets without records must be passed even if no batch was offered. They would end each wait at once.
         long gapEndOffset = firstFound == null ? boundOffset : Math.min(boundOffset, firstFound.baseOffset());

@@ -1,7 +1,10 @@
 package io.ottla.broker.data.share;
 
 import io.ottla.broker.data.deadletter.DeadLetters;
+import io.ottla.broker.data.partition.Arrival;
+import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.RecordSources;
 import io.ottla.broker.data.share.flight.Acknowledgement;
 import io.ottla.broker.data.share.flight.Demand;
 import io.ottla.broker.data.share.flight.Effects;
@@ -202,6 +205,22 @@ final class LedShare {
     /** The offset below which the group may read. */
     long boundOffset() {
         return partition.bound(settings().isolation());
+    }
+
+    /** The next batches, if they are remote. Begins their download. */
+    Optional<Arrival<Batches>> remoteBatches() {
+        RecordSources sources = table.partitions().sources();
+        if (sources.remote() == null || !sources.isRemote(partition, nextFetchOffset())) {
+            return Optional.empty();
+        }
+        return Optional.of(table.partitions()
+                .failures()
+                .guardedRead(
+                        partition,
+                        table.turn(),
+                        () -> sources.batchesAt(
+                                partition, nextFetchOffset(), settings().isolation()),
+                        error -> Arrival.failed()));
     }
 
     Selection select(Demand demand) {

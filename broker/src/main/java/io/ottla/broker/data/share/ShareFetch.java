@@ -1,5 +1,6 @@
 package io.ottla.broker.data.share;
 
+import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.share.session.ShareSession;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
@@ -127,6 +128,11 @@ public final class ShareFetch {
         if (!share.canDeliver()) {
             // The load is tried again, so its failure does not end the wait.
             share.loadFailure().ifPresent(failure -> deliveries.add(Delivery.failed(target, failure)));
+            return true;
+        }
+        if (share.remoteBatches().filter(Arrival::hasFailed).isPresent()) {
+            // The download is tried again too.
+            deliveries.add(Delivery.failed(target, ErrorCode.KAFKA_STORAGE_ERROR));
             return true;
         }
         return new ShareRead(table, share, session, budget, this::add, () -> moveTo(table, () -> visit(table))).start();

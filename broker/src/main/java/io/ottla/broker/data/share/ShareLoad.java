@@ -1,8 +1,10 @@
 package io.ottla.broker.data.share;
 
+import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.ProgressWaits;
+import io.ottla.broker.data.partition.RecordSources;
 import io.ottla.broker.data.share.flight.StateCut;
 import io.ottla.broker.data.share.state.ShareState;
 import io.ottla.broker.data.share.state.ShareStates;
@@ -120,9 +122,18 @@ final class ShareLoad implements ProgressWaits.Waiter {
                 .guardedRead(
                         partition,
                         table.turn(),
-                        () -> stepAfter(
-                                partition.log().search().firstAtOrAfter(timestampMs, fromOffset), stored, timestampMs),
+                        () -> step(stored, timestampMs, fromOffset),
                         error -> () -> share.loadFailed(ShareErrors.of(error))));
+    }
+
+    private Runnable step(ShareState stored, long timestampMs, long fromOffset) {
+        RecordSources sources = table.partitions().sources();
+        Arrival<TimestampSearch> result = sources.firstAtOrAfter(share.partition(), timestampMs, fromOffset);
+        Runnable again = () -> share.later(() -> search(stored, timestampMs, fromOffset));
+        // After a failure, a new load would search for a later time, and so skip records.
+        return result.isReady()
+                ? stepAfter(result.value(), stored, timestampMs)
+                : () -> sources.remote().whenChanged(again);
     }
 
     private Runnable stepAfter(TimestampSearch result, ShareState stored, long timestampMs) {

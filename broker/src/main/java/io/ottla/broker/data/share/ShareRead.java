@@ -1,8 +1,11 @@
 package io.ottla.broker.data.share;
 
+import io.ottla.broker.data.partition.Arrival;
+import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReader;
+import io.ottla.broker.data.partition.RecordSources;
 import io.ottla.broker.data.share.flight.Selection;
 import io.ottla.broker.data.share.session.ShareSession;
 import io.ottla.broker.shard.ShardTurn;
@@ -70,16 +73,24 @@ final class ShareRead implements PartitionReader {
 
     private Delivery acquire(Partition partition, long startOffset, int maxBytes) {
         QueueSettings settings = share.settings();
+        RecordSources sources = table.partitions().sources();
+        Arrival<Batches> batches = sources.batchesAt(partition, startOffset, settings.isolation());
+        if (!batches.isReady()) {
+            return Delivery.nothing(share.target());
+        }
         Selection selection = share.select(budget.recordsLeft());
         BatchChoice choice = new BatchChoice(selection, maxBytes, budget.isUntouched());
-        Optional<LogSlice> slice = choice.walk(partition, startOffset, settings);
+        Optional<LogSlice> slice = choice.walk(partition, batches.value(), startOffset, settings);
         // Another replica may know how a transaction has ended, where this one has lost its marker.
         boolean needsOutcomes = settings.isolation() == Isolation.LAST_STABLE
                 && partition.leadership().replicated()
                 && !partition.settings().acceptsLoss();
-        if (slice.isPresent() && needsOutcomes && partition.log().mayLackMarker(startOffset, slice.get())) {
+        if (slice.isPresent() && needsOutcomes && batches.value().mayLackMarker(slice.get())) {
             slice.get().release();
             return Delivery.failed(share.target(), ErrorCode.KAFKA_STORAGE_ERROR);
+        }
+        if (slice.isPresent() && sources.isRemote(partition, startOffset)) {
+            sources.remote().charge(slice.get().sizeInBytes());
         }
         var acquired = share.acquire(session.memberId(), selection);
         return slice.isEmpty()

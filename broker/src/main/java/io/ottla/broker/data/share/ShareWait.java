@@ -1,5 +1,7 @@
 package io.ottla.broker.data.share;
 
+import io.ottla.broker.data.partition.Arrival;
+import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.ProgressWaits;
 import io.ottla.broker.data.share.flight.SharePartition;
 import io.ottla.broker.data.share.session.ShareSession;
@@ -12,6 +14,7 @@ import io.ottla.storage.log.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
@@ -131,6 +134,10 @@ final class ShareWait {
             long offset = share.nextFetchOffset();
             if (offset == SharePartition.NO_OFFSET || (minBytes > 0 && offset >= share.boundOffset())) {
                 return 0;
+            }
+            Optional<Arrival<Batches>> remote = share.remoteBatches();
+            if (remote.isPresent()) {
+                return remote.get().isReady() ? PLENTY : 0;
             }
             return minBytes <= 1
                     ? PLENTY

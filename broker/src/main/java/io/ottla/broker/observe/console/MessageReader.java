@@ -91,7 +91,7 @@ final class MessageReader {
             for (TopicPartition partition : partitions) {
                 Long start = starts.get(partition);
                 Long end = ends.get(partition);
-                if (start == null || end == null) {
+                if (start == null || end == null || (window.timeMs().isPresent() && !froms.containsKey(partition))) {
                     page.addProblem("the offsets of " + partition + " are unknown at the moment");
                 } else if (start < end) {
                     // The broker returns -1 if all messages are older than the wanted time. Then none is read. Without

@@ -88,7 +88,10 @@ final class MessageScan {
             if (batches.isPresent()) {
                 addBatches(batches.get());
             } else {
-                skip(asked, endOfDamage(), "the broker finds damage on its disk, which its log describes");
+                skip(
+                        asked,
+                        endOfDamage(),
+                        "the broker finds damage on its disk, or cannot read its bucket; see its log");
             }
         } while (nextOffset > asked && wantsMore() && workBytes < FETCH_BYTES);
     }

@@ -1,5 +1,7 @@
 package io.ottla.broker.observe.lag;
 
+import io.ottla.broker.data.partition.Arrival;
+import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
@@ -59,30 +61,38 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
     @Override
     public BatchHeader header(LedPartition source, long offset) throws IOException {
         TopicPartition name = source.partition();
-        PartitionTable table = partitions.tableOf(name);
-        HeaderReader reader = new HeaderReader(offset, new CompletableFuture<>());
-        partitions
-                .ownerOf(name)
-                .send(turn -> table.find(
-                        name,
-                        PartitionReceiver.of(
-                                partition -> table.read(
-                                        name, reader.startIn(partition), RecordBatch.HEADER_SIZE, turn, reader),
-                                reader::failed)));
+        HeaderReader reader = new HeaderReader(partitions.tableOf(name), offset, new CompletableFuture<>());
+        partitions.ownerOf(name).send(turn -> reader.begin(name, turn));
         return ShardAnswers.await(reader.header());
     }
 
     /** Reads the header of a batch, once the batch is in memory. */
-    private record HeaderReader(long offset, CompletableFuture<BatchHeader> header) implements PartitionReader {
-        long startIn(Partition partition) {
+    private record HeaderReader(PartitionTable table, long offset, CompletableFuture<BatchHeader> header)
+            implements PartitionReader {
+        void begin(TopicPartition name, ShardTurn turn) {
+            table.find(
+                    name,
+                    PartitionReceiver.of(
+                            partition -> table.read(name, startIn(partition), RecordBatch.HEADER_SIZE, turn, this),
+                            this::failed));
+        }
+
+        private long startIn(Partition partition) {
             return Math.max(offset, partition.log().logStartOffset());
         }
 
         @Override
         public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
-            ReadResult result =
-                    partition.log().read(startIn(partition), maxBytes, AtLeast.ONE_BATCH, partition.highWatermark());
-            header.complete(result instanceof LogSlice slice ? headerIn(slice) : BatchHeader.UNKNOWN);
+            Arrival<Batches> batches =
+                    table.sources().batchesAt(partition, startIn(partition), Isolation.HIGH_WATERMARK);
+            if (batches.isReady()) {
+                ReadResult result = batches.value().read(maxBytes, AtLeast.ONE_BATCH);
+                header.complete(result instanceof LogSlice slice ? headerIn(slice) : BatchHeader.UNKNOWN);
+            } else if (batches.hasFailed() || header.isDone()) {
+                header.complete(BatchHeader.UNKNOWN);
+            } else {
+                table.sources().remote().whenChanged(() -> begin(partition.name(), turn));
+            }
         }
 
         private static BatchHeader headerIn(LogSlice slice) {

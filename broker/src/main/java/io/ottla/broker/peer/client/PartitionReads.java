@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /** Asks the leaders of partitions for offsets and batches, like a consumer without a group. */
 public final class PartitionReads {
@@ -31,6 +32,9 @@ public final class PartitionReads {
     private static final int PARTITIONS_OF_REQUEST_MAX = 2_000;
 
     private static final int LIST_OFFSETS_TIMEOUT_MS = 5_000;
+
+    /** A fetch without a minimum of bytes waits only for tiered storage. */
+    private static final int REMOTE_WAIT_MS = 4_000;
 
     private PartitionReads() {}
 
@@ -102,6 +106,7 @@ public final class PartitionReads {
     public static Fetched fetch(BrokerCalls brokers, LedPartition source, long offset, int bytesMax)
             throws IOException {
         FetchRequest request = new FetchRequest()
+                .maxWaitMs(REMOTE_WAIT_MS)
                 .maxBytes(bytesMax)
                 .sessionEpoch(-1)
                 .topics(List.of(new FetchRequest.FetchTopic()
@@ -111,16 +116,22 @@ public final class PartitionReads {
                                 .partition(source.partition().partition())
                                 .fetchOffset(offset)
                                 .partitionMaxBytes(bytesMax)))));
+        long beganNanos = System.nanoTime();
         FetchResponse answer = brokers.ask(source.leader(), ApiKey.FETCH, request, FetchResponse::read);
         if (answer.responses().isEmpty()) {
             return new Fetched(answer.errorCode(), Optional.empty());
         }
         FetchResponse.PartitionData data =
                 answer.responses().getFirst().partitions().getFirst();
-        return new Fetched(
-                data.errorCode(),
-                Optional.of(
-                        data.records() instanceof BufferRecords records ? records.buffer() : ByteBuffer.allocate(0)));
+        ByteBuffer batches =
+                data.records() instanceof BufferRecords records ? records.buffer() : ByteBuffer.allocate(0);
+        // Only the wait tells late records from none at all, as in a compacted log.
+        boolean hasWaited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos) > REMOTE_WAIT_MS / 2;
+        if (hasWaited && !batches.hasRemaining() && offset < data.highWatermark()) {
+            throw new IOException("the records of " + source.partition()
+                    + " have not arrived in time; if they are remote, check the bucket");
+        }
+        return new Fetched(data.errorCode(), Optional.of(batches));
     }
 
     /** @param batches if there are several, the last may be cut off. Empty if the answer leaves the partition out, as it does for a throttled client */

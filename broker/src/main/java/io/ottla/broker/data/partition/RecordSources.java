@@ -1,0 +1,54 @@
+package io.ottla.broker.data.partition;
+
+import io.ottla.storage.log.FoundOffset;
+import io.ottla.storage.log.TimestampSearch;
+import java.util.Optional;
+
+/** Leads the readers of one shard to the tier that has their records. Owned by the shard. */
+public final class RecordSources {
+    private RemoteRecords remote;
+
+    /** Adds tiered storage, before clients get in. */
+    public void add(RemoteRecords records) {
+        remote = records;
+    }
+
+    /** Null on a broker without tiered storage. There, no offset is remote and all answers are ready. */
+    public RemoteRecords remote() {
+        return remote;
+    }
+
+    /** True if only tiered storage has the record at this offset. */
+    public boolean isRemote(Partition partition, long offset) {
+        return remote != null && isBelowLocalStart(partition, offset);
+    }
+
+    /** True if the offset is in a tiered log, but not in its local part. */
+    public static boolean isBelowLocalStart(Partition partition, long offset) {
+        return partition.settings().isTiered()
+                && offset >= partition.log().logStartOffset()
+                && offset < partition.log().tier().localStartOffset();
+    }
+
+    public Arrival<Batches> batchesAt(Partition partition, long offset, Isolation isolation) {
+        return isRemote(partition, offset)
+                ? remote.batchesAt(partition, offset, isolation)
+                : Arrival.of(new LocalBatches(partition.log(), offset, partition.bound(isolation)));
+    }
+
+    /** Like {@link io.ottla.storage.log.OffsetSearch#firstAtOrAfter}, in both tiers. */
+    public Arrival<TimestampSearch> firstAtOrAfter(Partition partition, long timestampMs, long fromOffset) {
+        long startOffset = Math.max(fromOffset, partition.log().logStartOffset());
+        return isRemote(partition, startOffset)
+                ? remote.firstAtOrAfter(partition, timestampMs, startOffset)
+                : Arrival.of(partition.log().search().firstAtOrAfter(timestampMs, startOffset));
+    }
+
+    /** Like {@link io.ottla.storage.log.OffsetSearch#maxTimestamp}, in both tiers. */
+    public Arrival<Optional<FoundOffset>> maxTimestamp(Partition partition) {
+        Optional<FoundOffset> local = partition.log().search().maxTimestamp();
+        return isRemote(partition, partition.log().logStartOffset())
+                ? remote.maxTimestamp(partition, local)
+                : Arrival.of(local);
+    }
+}

@@ -1,0 +1,216 @@
+package io.ottla.broker.tier.read;
+
+import io.ottla.broker.data.partition.Arrival;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.tier.StoreJob;
+import io.ottla.storage.remote.RemoteSegment;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Downloads of one kind, by key. Owned by a shard.
+ *
+ * <pre>
+ *   queued ──its turn, and room──► running ──► ready  ──unused for long, or evicted──► gone
+ *                                          └─► failed ──a pause──────────────────────► gone
+ * </pre>
+ *
+ * <p>Values that their readers have {@linkplain #pass passed} are evicted first, and then the least recently used. A new
+ * value stays long enough to be read. So in a full cache, readers take turns. An empty cache takes a value of any size.
+ */
+final class Cache<K, V> implements ReadLoop.Expiring {
+    private static final long KEPT_MS = 1_000;
+    private static final long HEAP_BYTES = 16 << 20;
+    private static final int HEAP_ENTRIES = 4_096;
+
+    private final ReadLoop loop;
+    private final Limits limits;
+    private final Consumer<V> onDrop;
+    /** The least recently used first. */
+    private final LinkedHashMap<K, Entry> entries = new LinkedHashMap<>();
+
+    private final Queue<Entry> queued = new ArrayDeque<>();
+    private final AtomicLong sizeBytes = new AtomicLong();
+    private int pending;
+
+    /** @param fits tells if the cache may grow to this many bytes, for a download of this partition */
+    record Limits(int entriesMax, long idleMaxMs, BiPredicate<Partition, Long> fits) {}
+
+    /** @param sizeBytes the expected size of the value */
+    record Order<V>(
+            Partition partition, RemoteSegment segment, int sizeBytes, StoreJob<V> job, Consumer<Throwable> onFailure) {
+        Order(Partition partition, RemoteSegment segment, int sizeBytes, StoreJob<V> job) {
+            this(partition, segment, sizeBytes, job, failure -> {});
+        }
+    }
+
+    private final class Entry {
+        private final K key;
+        private final Order<V> order;
+        private Arrival<V> arrival = Arrival.pending();
+        private long arrivedMs;
+        private long usedMs;
+        private boolean isPassed;
+
+        Entry(K key, Order<V> order) {
+            this.key = key;
+            this.order = order;
+        }
+
+        boolean isSettled() {
+            return arrival.isReady() && nowMs() - arrivedMs >= KEPT_MS;
+        }
+
+        boolean isExpired() {
+            long idleMs = Math.min(limits.idleMaxMs(), loop.reads.settings().idleMs());
+            return switch (arrival.state()) {
+                case READY -> loop.isStopped() || (isSettled() && nowMs() - usedMs >= idleMs);
+                case FAILED -> nowMs() - arrivedMs >= ReadLoop.FAILURE_MS;
+                case PENDING -> false;
+            };
+        }
+    }
+
+    Cache(ReadLoop loop, Limits limits, Consumer<V> onDrop) {
+        this.loop = loop;
+        this.limits = limits;
+        this.onDrop = onDrop;
+        loop.add(this);
+    }
+
+    /** A cache of small values, such as indexes. */
+    static <K, V> Cache<K, V> inHeap(ReadLoop loop) {
+        int shards = loop.reads.shardCount();
+        return new Cache<>(
+                loop,
+                new Limits(HEAP_ENTRIES / shards, Long.MAX_VALUE, (partition, bytes) -> bytes <= HEAP_BYTES / shards),
+                value -> {});
+    }
+
+    /** Returns the value, or orders it. While too many downloads are pending, the order is left to a later call. */
+    Arrival<V> get(K key, Order<V> order) {
+        Entry entry = entries.get(key);
+        if (entry == null) {
+            add(key, order);
+            return Arrival.pending();
+        }
+        entries.putLast(key, entry);
+        entry.usedMs = nowMs();
+        entry.isPassed = false;
+        return entry.arrival;
+    }
+
+    /** Orders a value that no reader needs yet, if half of the cache stays free for those that do. */
+    void prepare(K key, Order<V> order) {
+        if (queued.isEmpty() && !entries.containsKey(key)) {
+            var inUse = entries.values().stream()
+                    .filter(entry -> !entry.isPassed)
+                    .mapToLong(entry -> entry.order.sizeBytes())
+                    .summaryStatistics();
+            if (fits(order, 2 * (inUse.getCount() + 1), 2 * (inUse.getSum() + order.sizeBytes()))) {
+                add(key, order);
+            }
+        }
+    }
+
+    /** Notes that a reader has left some values of a partition behind. Tells if there were any. */
+    boolean pass(Partition partition, Predicate<V> isBehind) {
+        boolean hasFound = false;
+        for (Entry entry : entries.values()) {
+            if (entry.order.partition() == partition
+                    && entry.arrival.isReady()
+                    && isBehind.test(entry.arrival.value())) {
+                entry.isPassed = true;
+                hasFound = true;
+            }
+        }
+        return hasFound;
+    }
+
+    /** Turns a value that has proved unusable into a failure. */
+    void fail(K key) {
+        Entry entry = entries.get(key);
+        onDrop.accept(entry.arrival.value());
+        entry.arrival = Arrival.failed();
+        entry.arrivedMs = nowMs();
+    }
+
+    /** Safe from any thread. */
+    long sizeBytes() {
+        return sizeBytes.get();
+    }
+
+    @Override
+    public boolean expire() {
+        entries.values().stream().filter(Entry::isExpired).toList().forEach(this::drop);
+        beginQueued();
+        return !entries.isEmpty();
+    }
+
+    private void add(K key, Order<V> order) {
+        if (pending < loop.reads.settings().pendingMax()) {
+            Entry entry = new Entry(key, order);
+            pending++;
+            entries.put(key, entry);
+            queued.add(entry);
+            beginQueued();
+        }
+    }
+
+    private void beginQueued() {
+        while (!loop.isStopped() && !queued.isEmpty() && makeRoom(queued.element().order)) {
+            Entry entry = queued.remove();
+            Order<V> order = entry.order;
+            sizeBytes.addAndGet(order.sizeBytes());
+            loop.download(order.partition(), order.segment(), order.job(), (arrival, failure) -> {
+                pending--;
+                entry.arrival = arrival;
+                entry.arrivedMs = nowMs();
+                entry.usedMs = nowMs();
+                failure.ifPresent(order.onFailure());
+                if (entry.isExpired()) {
+                    drop(entry);
+                }
+            });
+        }
+    }
+
+    private boolean makeRoom(Order<V> order) {
+        for (int held = entries.size() - queued.size();
+                held > 0 && !fits(order, held + 1L, sizeBytes() + order.sizeBytes());
+                held--) {
+            Optional<Entry> evicted = first(entry -> entry.isPassed).or(() -> first(Entry::isSettled));
+            if (evicted.isEmpty()) {
+                return false;
+            }
+            drop(evicted.get());
+        }
+        return true;
+    }
+
+    private boolean fits(Order<V> order, long count, long bytes) {
+        return count <= limits.entriesMax() && limits.fits().test(order.partition(), bytes);
+    }
+
+    private Optional<Entry> first(Predicate<Entry> isWanted) {
+        return entries.values().stream().filter(isWanted).findFirst();
+    }
+
+    private void drop(Entry entry) {
+        entries.remove(entry.key);
+        sizeBytes.addAndGet(-entry.order.sizeBytes());
+        if (entry.arrival.isReady()) {
+            onDrop.accept(entry.arrival.value());
+        }
+    }
+
+    private long nowMs() {
+        return loop.turn.steadyMs();
+    }
+}

@@ -1,0 +1,79 @@
+package io.ottla.broker.tier.read;
+
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.dispatch.quota.TokenBucket;
+import io.ottla.broker.shard.Shard;
+import io.ottla.broker.tier.Tiering;
+import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.storage.disk.Disk;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+
+/** The remote reads of a broker, with the parts that its shards share. Any thread may use it. */
+public final class TierReads {
+    final Tiering tiering;
+    final Downloader downloader;
+    final LongAdder failures = new LongAdder();
+    private final Partitions partitions;
+    private final AtomicReference<TokenBucket> quota = new AtomicReference<>(TokenBucket.FULL);
+    private final Queue<ShardReads> shards = new ConcurrentLinkedQueue<>();
+    private volatile ReadSettings settings;
+
+    /** @param disk holds the data folders */
+    public TierReads(Tiering tiering, Partitions partitions, Disk disk, BrokerConfigs configs) {
+        this.tiering = tiering;
+        this.partitions = partitions;
+        downloader = new Downloader(tiering.bucket(), disk);
+        configure(configs);
+    }
+
+    public void configure(BrokerConfigs configs) {
+        settings = ReadSettings.of(configs, shardCount());
+    }
+
+    public void start() {
+        for (Shard shard : partitions.shards()) {
+            shard.sendEvenIfFull(turn -> {
+                PartitionTable table = partitions.tableOf(shard);
+                ShardReads reads = new ShardReads(new ReadLoop(this, table, turn));
+                shards.add(reads);
+                table.sources().add(reads);
+            });
+        }
+    }
+
+    /** Lets all waiting and later reads fail, and empties the cache. */
+    public void stop() {
+        shards.forEach(ShardReads::stop);
+    }
+
+    public ReadCounts counts() {
+        return new ReadCounts(
+                downloader.downloadedBytes(),
+                failures.sum(),
+                shards.stream().mapToLong(ShardReads::cacheBytes).sum());
+    }
+
+    ReadSettings settings() {
+        return settings;
+    }
+
+    int shardCount() {
+        return partitions.shards().size();
+    }
+
+    boolean isOverQuota(long nowMs) {
+        return refilled(quota.get(), nowMs).isOverdrawn();
+    }
+
+    void charge(int bytes, long nowMs) {
+        quota.updateAndGet(last -> refilled(last, nowMs).minus(bytes));
+    }
+
+    private TokenBucket refilled(TokenBucket last, long nowMs) {
+        return last.refilled(settings.bytesPerSecond(), settings.savedMaxMs(), nowMs);
+    }
+}
