@@ -122,8 +122,10 @@ if ! mkdir -p "$logs" 2> /dev/null || [ ! -w "$logs" ]; then
 fi
 export OTTLA_LOG_DIR=$logs
 
-gc_log=
-[ "$log_gc" = no ] || gc_log=${logs:+"-Xlog:gc*:file=$logs/$name-gc.log:time,tags"}
+# The path may have blanks, at which OTTLA_OPTS would be split.
+if [ "$log_gc" = yes ] && [ -z "${KAFKA_GC_LOG_OPTS:-}" ]; then
+  export OTTLA_GC_LOG=${logs:+$logs/$name-gc.log}
+fi
 
 # --- the start --------------------------------------------------------------------------------------------------------
 
@@ -131,7 +133,7 @@ gc_log=
 # dropped since then, such as -XX:-UseBiasedLocking. Of two options that disagree, the later one counts.
 # shellcheck disable=SC2046,SC2086
 set -- "$mark:$node_id:$roles" -XX:+IgnoreUnrecognizedVMOptions ${KAFKA_HEAP_OPTS:-} ${KAFKA_JVM_PERFORMANCE_OPTS:-} \
-  ${KAFKA_GC_LOG_OPTS:-$gc_log} $(jmx_options) ${KAFKA_LOG4J_OPTS:-} ${KAFKA_OPTS:-} $extra_options ${OTTLA_OPTS:-}
+  ${KAFKA_GC_LOG_OPTS:-} $(jmx_options) ${KAFKA_LOG4J_OPTS:-} ${KAFKA_OPTS:-} $extra_options ${OTTLA_OPTS:-}
 export OTTLA_OPTS="$*"
 # The options have the port now.
 unset JMX_PORT OTTLA_REMOTE_JMX

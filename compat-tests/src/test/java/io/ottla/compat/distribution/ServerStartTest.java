@@ -3,6 +3,7 @@ package io.ottla.compat.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.Await;
+import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
 import io.ottla.testkit.FreePorts;
 import java.io.File;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.rmi.registry.LocateRegistry;
+import java.util.List;
 import java.util.Map;
 import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
@@ -31,7 +33,7 @@ class ServerStartTest {
     void aUnitForKafkaRunsTheBroker() throws Exception {
         int jmxPort = FreePorts.pick();
         String address = "127.0.0.1:" + FreePorts.pick();
-        Path logs = folder.resolve("log/kafka");
+        Path logs = folder.resolve("my logs/kafka");
         Map<String, String> unit = Map.of(
                 "LOG_DIR", logs.toString(),
                 "JMX_PORT", Integer.toString(jmxPort),
@@ -96,6 +98,24 @@ class ServerStartTest {
                 .containsSequence("-Xms2g", "-Xlog:gc*", "-Da=1", "-javaagent:a.jar")
                 .endsWith("--set", "a=b \"c\"", "--set", "empty=")
                 .noneMatch(option -> option.startsWith("-Xmx") || option.startsWith(JMX));
+    }
+
+    @Test
+    void aCommandTakesOnlyTheLoginFromTheOptionsOfABroker() throws IOException {
+        ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+        String login = "-Djava.security.auth.login.config=jaas.conf";
+        List<String> command = List.of(
+                "env",
+                "-i",
+                "PATH=" + System.getenv("PATH"),
+                "KAFKA_OPTS=-javaagent:a.jar " + login,
+                "sh",
+                folder + "/bin/ottla",
+                "balance");
+
+        assertThat(ToolProcess.run(command, null, ServerScripts.AT_MOST).text())
+                .contains(login)
+                .doesNotContain("-javaagent");
     }
 
     @Test
