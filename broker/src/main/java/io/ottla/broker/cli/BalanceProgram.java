@@ -46,7 +46,11 @@ public final class BalanceProgram {
         CommandSpec balance = command(
                         "Shows how leaders, replicas and bytes are spread, and the moves that even them out.")
                 .addOption(number(
-                        REPLICAS, "COUNT", 1, Short.MAX_VALUE, "Only adds replicas, to partitions that have fewer."))
+                        REPLICAS,
+                        "COUNT",
+                        1,
+                        Short.MAX_VALUE,
+                        "Adds replicas to partitions that have fewer, and moves none."))
                 .addOption(CommandLineModel.option(
                                 TOPIC, "NAME", "Limits --replicas to these topics, separated by commas.")
                         .type(List.class)
@@ -81,7 +85,7 @@ public final class BalanceProgram {
                         "BYTES_PER_SECOND",
                         1,
                         Long.MAX_VALUE,
-                        "Limits the copies that each broker sends, and those that it receives."))
+                        "Limits the copies that each broker sends, and those that it receives; no limit by default."))
                 .addOption(number(
                         KEEP_FREE,
                         "PERCENT",

@@ -15,7 +15,9 @@ final class ClientCommand {
     private ClientCommand() {}
 
     static void addOptions(CommandSpec command) {
-        command.addOption(CommandLineModel.option(SERVERS, "HOST:PORT", "Brokers of the cluster, separated by commas.")
+        command.usageMessage().abbreviateSynopsis(true);
+        command.addOption(CommandLineModel.option(
+                        SERVERS, "HOST:PORT", "Brokers of the cluster, separated by commas. Required.")
                 .required(true)
                 .type(List.class)
                 .auxiliaryTypes(Endpoint.class)

@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import io.ottla.broker.config.Endpoint;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -148,8 +149,15 @@ final class CommandLineModel {
         if (e instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
             String argument = unmatched.getUnmatched().getFirst();
             // Kafka's own script takes the file without an option.
+            List<String> withOption = e.getCommandLine().getCommandSpec().options().stream()
+                    .map(OptionSpec::longestName)
+                    .filter(name -> name.endsWith("-config"))
+                    .map(name -> name + " " + argument)
+                    .toList();
             return "unexpected argument '" + argument + "'"
-                    + (argument.endsWith(".properties") ? "; for a file, write --config " + argument : "");
+                    + (argument.endsWith(".properties") && !withOption.isEmpty()
+                            ? "; for a file, write " + String.join(" or ", withOption)
+                            : "");
         }
         String message = e.getMessage().lines().findFirst().orElse("wrong arguments");
         // Some of picocli's messages say "option" twice.

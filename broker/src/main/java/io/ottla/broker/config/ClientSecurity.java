@@ -58,12 +58,13 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> lo
             }
         }
         try {
-            return new SaslSettingsReader(LISTENER, ofNode, SecurityReader::issuerTls)
+            return SaslSettingsReader.ofCommand(LISTENER, ofNode, SecurityReader::issuerTls)
                     .ownLogin(SecurityReader.AT_BROKERS);
         } catch (WrongKeyException e) {
             UnaryOperator<String> ofClient =
                     text -> text.replace(jaasOfNode, JAAS).replace(SecurityReader.AT_BROKERS, MECHANISM);
-            throw SettingsException.about(ofClient.apply(e.key()), ofClient.apply(e.getMessage()));
+            String cause = keys.containsKey(MECHANISM) ? "" : MECHANISM + " is not set, so the login is by Kerberos: ";
+            throw SettingsException.about(ofClient.apply(e.key()), cause + ofClient.apply(e.getMessage()));
         }
     }
 }

@@ -100,13 +100,25 @@ class MoveCheckProgramTest {
                 .contains("none.p12");
     }
 
+    @Test
+    void aFileWithoutItsOptionGetsTheOptionsOfTheCommand() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, UTF_8);
+        new MoveCheckProgram(out, out)
+                .run("move-check", "--bootstrap-server=" + broker.bootstrapServers(), "a.properties");
+        assertThat(bytes.toString(UTF_8)).contains("write --command-config a.properties or --config a.properties");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "sasl.jaas.config=" + MODULE + "username=guest password=secret;, the right DescribeConfigs",
         "sasl.jaas.config=" + MODULE + "username=nobody password=secret;, refuses the login",
         "sasl.jaas.config=secret, line 6: wrong value for sasl.jaas.config",
         "sasl.mechanism=OTHER, line 6: wrong value for sasl.mechanism:",
-        "security.protocol=PLAINTEXT, --command-config"
+        "security.protocol=PLAINTEXT, --command-config",
+        "security.protocol=PLAINTEXT, used no TLS and no login",
+        "security.protocol=SSL, used TLS and no login",
+        "ssl.truststore.location=, from an authority that is not trusted"
     })
     void aClusterThatCannotBeAskedGetsNoVerdict(String clientLine, String message) throws IOException {
         assertThat(check(2, clientLine, "node.id=1")).contains(message).doesNotContain("secret", "bstacle");

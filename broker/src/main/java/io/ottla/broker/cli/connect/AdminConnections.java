@@ -36,7 +36,7 @@ public final class AdminConnections implements AdminCalls, AutoCloseable {
                 open.remove(address).close();
             }
         }
-        return Connector.firstOf(addresses, address -> {
+        return connector.firstOf(addresses, address -> {
             open.put(address, connector.connect(address));
             try {
                 return send(open.get(address), call);

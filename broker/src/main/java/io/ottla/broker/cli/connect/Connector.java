@@ -2,6 +2,7 @@ package io.ottla.broker.cli.connect;
 
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.net.tls.HandshakeFailure;
 import io.ottla.broker.net.tls.HttpsSockets;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.peer.client.BrokerConnection;
@@ -15,6 +16,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -52,19 +54,23 @@ public final class Connector {
     }
 
     /** Like {@link #askAny}, for a caller that makes its own connections. */
-    static <R> R firstOf(List<Endpoint> addresses, Attempt<R> attempt) throws IOException {
+    <R> R firstOf(List<Endpoint> addresses, Attempt<R> attempt) throws IOException {
         List<String> problems = new ArrayList<>();
         for (Endpoint address : addresses) {
             try {
                 return attempt.at(address);
             } catch (UnknownHostException e) {
                 problems.add(address + ": the host is unknown");
+            } catch (SSLHandshakeException e) {
+                problems.add(address + ": " + HandshakeFailure.describe(e));
             } catch (IOException | LoginException | MalformedMessage e) {
                 problems.add(address + ": " + e.getMessage());
             }
         }
         throw new IOException("cannot ask " + String.join("; ", problems)
-                + ". Check the address, and the TLS and the login in --command-config");
+                + ". The command used " + (security.tls().isPresent() ? "TLS" : "no TLS") + " and "
+                + security.login().map(login -> login.mechanism().saslName()).orElse("no login")
+                + "; check the address, and the settings in --command-config");
     }
 
     BrokerConnection connect(Endpoint address) throws IOException, LoginException {

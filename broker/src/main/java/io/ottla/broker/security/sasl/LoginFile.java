@@ -14,14 +14,15 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The login modules of one listener, from the JVM's login file. {@code -Djava.security.auth.login.config} names the
- * file. The listener uses the section {@code <listener>.KafkaServer}. If this section is missing or empty, the listener
- * uses {@code KafkaServer}. Without a file or section, there are no modules.
+ * The login modules of a listener or a command, from the file that {@code -Djava.security.auth.login.config} names. A
+ * listener has the section {@code <listener>.KafkaServer}, and a command has {@code KafkaClient}. If this section is
+ * missing or empty, {@code KafkaServer} counts. Without a file or section, there are no modules.
  *
  * <p>As in Java, {@code ${name}} in a value stands for the system property {@code name}, and {@code ${/}} for a slash.
  *
@@ -29,26 +30,30 @@ import java.util.regex.Pattern;
  * @param gap a clause for error messages that names the missing section; empty if the section was found
  */
 record LoginFile(String path, List<LoginModule> modules, String gap) {
+    static final String CLIENT_SECTION = "KafkaClient";
+
     private static final String PROPERTY = "java.security.auth.login.config";
     private static final String SECTION = "KafkaServer";
 
     /** Does not match {@code ${{name}}}, which Java leaves as it is. */
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^{}]+)}");
 
-    /** @param listener the name of the listener, in lower case */
-    static LoginFile ofThisProcess(String listener) {
-        String property = System.getProperty(PROPERTY, "");
-        return property.isBlank() ? new LoginFile("", List.of(), "") : read(property, listener);
+    static String sectionOf(String listener) {
+        return listener.toLowerCase(Locale.ROOT) + "." + SECTION;
     }
 
-    static LoginFile read(String property, String listener) {
+    static LoginFile ofThisProcess(String ownSection) {
+        String property = System.getProperty(PROPERTY, "");
+        return property.isBlank() ? new LoginFile("", List.of(), "") : read(property, ownSection);
+    }
+
+    static LoginFile read(String property, String ownSection) {
         // Java also accepts -Djava.security.auth.login.config==FILE. The second equals sign is then part of the value.
         String path = property.startsWith("=") ? property.substring(1) : property;
         try {
-            String own = listener + "." + SECTION;
             Map<String, List<LoginModule>> sections =
-                    JaasText.file(FileText.readVerbatim(locate(expanded(path, path))), own, SECTION);
-            List<LoginModule> found = sections.getOrDefault(own, List.of());
+                    JaasText.file(FileText.readVerbatim(locate(expanded(path, path))), ownSection, SECTION);
+            List<LoginModule> found = sections.getOrDefault(ownSection, List.of());
             if (found.isEmpty()) {
                 found = sections.getOrDefault(SECTION, List.of());
             }
@@ -56,7 +61,7 @@ record LoginFile(String path, List<LoginModule> modules, String gap) {
                     path,
                     found.stream().map(module -> withoutVariables(module, path)).toList(),
                     found.isEmpty()
-                            ? ", because the login file " + path + " has no section " + SECTION + " or " + own
+                            ? ", because the login file " + path + " has no section " + SECTION + " or " + ownSection
                                     + " with a login module"
                             : "");
         } catch (NoSuchFileException e) {

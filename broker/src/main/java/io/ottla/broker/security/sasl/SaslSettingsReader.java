@@ -37,7 +37,7 @@ public final class SaslSettingsReader {
 
     private final String prefix;
     private final Map<String, String> given;
-    private final String listener;
+    private final String loginSection;
     private final IssuerTls.Reader tls;
     private final LoginClasses classes;
 
@@ -46,12 +46,21 @@ public final class SaslSettingsReader {
      * @param given the keys that were set explicitly
      */
     public SaslSettingsReader(String listener, Map<String, String> given, IssuerTls.Reader tls) {
-        this.listener = listener.toLowerCase(Locale.ROOT);
-        this.prefix = "listener.name." + this.listener + ".";
+        this(listener, LoginFile.sectionOf(listener), given, tls);
+    }
+
+    private SaslSettingsReader(String listener, String loginSection, Map<String, String> given, IssuerTls.Reader tls) {
+        this.loginSection = loginSection;
+        this.prefix = "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
         this.given = given;
         this.tls = tls;
         this.classes = new LoginClasses(listener, given);
         LoginRefusals.check(prefix, classes);
+    }
+
+    /** Returns a reader that takes the login file's section for clients. */
+    public static SaslSettingsReader ofCommand(String listener, Map<String, String> given, IssuerTls.Reader tls) {
+        return new SaslSettingsReader(listener, LoginFile.CLIENT_SECTION, given, tls);
     }
 
     /** Reads the logins of clients. */
@@ -118,7 +127,8 @@ public final class SaslSettingsReader {
         Credentials own = modules.own()
                 .orElseThrow(() -> new WrongKeyException(
                         "",
-                        "this node has no name and password for its connections to others" + modules.gap() + ": set "
+                        "there is no name and password for the connections to the cluster's nodes" + modules.gap()
+                                + ": set "
                                 + jaasKey(mechanism) + " to " + mechanism.moduleClass()
                                 + " required username=\"...\" password=\"...\";"));
         return new PasswordLogin(mechanism, own);
@@ -164,7 +174,7 @@ public final class SaslSettingsReader {
     MechanismModules modules(SaslMechanism mechanism) {
         String key = jaasKey(mechanism);
         return given.getOrDefault(key, "").isBlank()
-                ? MechanismModules.ofFile(mechanism, LoginFile.ofThisProcess(listener))
+                ? MechanismModules.ofFile(mechanism, LoginFile.ofThisProcess(loginSection))
                 : MechanismModules.ofKey(mechanism, key, given.get(key));
     }
 

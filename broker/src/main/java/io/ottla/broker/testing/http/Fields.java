@@ -24,7 +24,7 @@ record Fields(Map<String, Object> values) {
         if (values.get(name) instanceof Long number && number >= 0 && number <= Integer.MAX_VALUE) {
             return number.intValue();
         }
-        throw wrong(name, "a whole number from 0 to " + Integer.MAX_VALUE);
+        throw wrong(name, "a whole number without quotes or a sign, up to " + Integer.MAX_VALUE);
     }
 
     /** Finds a constant by its name. Case and underscores do not count: {@code OffsetCommit} is {@code OFFSET_COMMIT}. */

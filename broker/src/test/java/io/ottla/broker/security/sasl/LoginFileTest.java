@@ -51,14 +51,14 @@ class LoginFileTest {
     void aFileWithoutTheSectionIsNamed() throws Exception {
         Path file = Files.writeString(folder.resolve("client.conf"), "KafkaClient { a.B required; };");
 
-        assertThat(LoginFile.read(file.toString(), "x").gap())
+        assertThat(LoginFile.read(file.toString(), LoginFile.sectionOf("x")).gap())
                 .isEqualTo(", because the login file " + file
                         + " has no section KafkaServer or x.KafkaServer with a login module");
     }
 
     @Test
     void aMissingFileIsNamedWithItsFolder() {
-        assertThatThrownBy(() -> LoginFile.read("no-logins.conf", "x"))
+        assertThatThrownBy(() -> LoginFile.read("no-logins.conf", LoginFile.sectionOf("x")))
                 .hasMessageEndingWith("is missing: " + Path.of("no-logins.conf").toAbsolutePath());
     }
 
@@ -71,6 +71,9 @@ class LoginFileTest {
         String mark = encoding.equals(StandardCharsets.ISO_8859_1) ? "" : "\uFEFF";
         String text = mark + "KafkaServer {\r\n " + PLAIN + " required\r\n  user_alice=\"" + password + "\";\r\n};\r\n";
         Files.write(file, text.getBytes(encoding));
-        return LoginFile.read(file.toString(), "x").modules().getFirst().users();
+        return LoginFile.read(file.toString(), LoginFile.sectionOf("x"))
+                .modules()
+                .getFirst()
+                .users();
     }
 }
