@@ -51,6 +51,9 @@ final class BrokerRole {
         PartitionService service = partitions.service();
         tier = new TierWiring(node, service);
         replication = new ReplicationWiring(node, network, service, membership::epoch);
+        if (tier.tiering().isPresent()) {
+            TierFollowWiring.start(node, tier.tiering().get(), service, replication);
+        }
         shareStates = new ShareStateWiring(node, service, replication);
         groups = new GroupWiring(node, service, shareStates);
         var transactions =

@@ -5,6 +5,7 @@ import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.follow.CopiedPartitions;
 import io.ottla.broker.data.follow.CopyThrottle;
 import io.ottla.broker.data.follow.FollowSettings;
+import io.ottla.broker.data.follow.RemoteRecords;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.observe.health.BrokerHealth;
 import io.ottla.broker.peer.CallsUntilFenced;
@@ -25,6 +26,7 @@ final class ReplicationWiring implements BrokerPart {
     private final List<CallsUntilFenced> calls = new ArrayList<>();
     private final Optional<OtherBrokers> others;
     private Optional<CopiedPartitions> copying = Optional.empty();
+    private Optional<RemoteRecords> remote = Optional.empty();
 
     ReplicationWiring(Node node, NetworkWiring network, PartitionService service, LongSupplier brokerEpoch) {
         this.node = node;
@@ -58,6 +60,11 @@ final class ReplicationWiring implements BrokerPart {
     /** Empty if no other node can join this one. */
     Optional<OtherBrokers> others() {
         return others;
+    }
+
+    /** Lets followers skip the records in tiered storage. Called before {@link #beforeJoin}. */
+    void skip(RemoteRecords records) {
+        remote = Optional.of(records);
     }
 
     /** Empty before {@link #beforeJoin}, and if no other node can join this one. */
@@ -96,7 +103,7 @@ final class ReplicationWiring implements BrokerPart {
                 FollowSettings.of(node.id(), values),
                 brokerEpoch,
                 new CopyThrottle(service.views()::current));
-        copied.start(service.partitions(), service::storeRecoveryPoint);
+        copied.start(service.partitions(), service::storeRecoveryPoint, remote);
         copied.register(node.metrics());
         copying = Optional.of(copied);
         node.parts().add("The copying from other brokers", copied::close);

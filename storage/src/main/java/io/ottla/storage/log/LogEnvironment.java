@@ -56,7 +56,7 @@ public final class LogEnvironment {
         return files.disk();
     }
 
-    RandomGenerator random() {
+    public RandomGenerator random() {
         return random;
     }
 

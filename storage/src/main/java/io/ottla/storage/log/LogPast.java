@@ -22,4 +22,15 @@ public record LogPast(long logStartOffset, long endOffset, List<EpochEntry> epoc
         within.truncateFromEnd(endOffset);
         epochs = within.entries();
     }
+
+    /** The same past, from a later start on. */
+    public LogPast startingAt(long offset) {
+        return new LogPast(offset, endOffset, epochs, producers);
+    }
+
+    /** The size of the files that a log writes for it. */
+    public int sizeBytes() {
+        return producers.encode().remaining()
+                + LeaderEpochCheckpoint.encode(epochs).remaining();
+    }
 }

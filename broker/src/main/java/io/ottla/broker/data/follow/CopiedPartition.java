@@ -23,6 +23,7 @@ final class CopiedPartition {
     private Optional<String> fault = Optional.empty();
 
     private int failures;
+    private boolean hasTriedToSkip;
 
     CopiedPartition(Partition partition) {
         this.partition = partition;
@@ -85,6 +86,13 @@ final class CopiedPartition {
     /** Tells if the leader has committed records that this log lacks. */
     boolean isBehind() {
         return partition.log().logEndOffset() < leaderHighWatermark;
+    }
+
+    /** True at the first call only. */
+    boolean isFirstTryToSkip() {
+        boolean isFirst = !hasTriedToSkip;
+        hasTriedToSkip = true;
+        return isFirst;
     }
 
     void succeeded() {

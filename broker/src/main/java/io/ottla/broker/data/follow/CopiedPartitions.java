@@ -49,14 +49,14 @@ public final class CopiedPartitions implements AutoCloseable {
     }
 
     /** Begins to copy. After a change of leader, a partition is copied from the new leader. */
-    public void start(Partitions partitions, RecoveryPoints points) {
+    public void start(Partitions partitions, RecoveryPoints points, Optional<RemoteRecords> remote) {
         for (Shard shard : partitions.shards()) {
             PeerCalls peers = newConnections.get();
             connections.add(peers);
             PartitionTable table = partitions.tableOf(shard);
             Leaders leaders = new LeaderConnections(
                     new AnswersToShard(shard, partitions::burst), peers, addresses, settings, brokerEpoch);
-            ShardFollower follower = new ShardFollower(table, leaders, settings, points, throttle);
+            ShardFollower follower = new ShardFollower(table, leaders, settings, points, throttle, remote);
             followers.add(follower);
             shard.send(turn -> table.watch(follower, turn));
         }

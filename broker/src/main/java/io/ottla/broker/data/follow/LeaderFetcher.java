@@ -40,7 +40,6 @@ final class LeaderFetcher {
     private final PartitionTable table;
     private final Leaders leaders;
     private final FollowSettings settings;
-    private final FollowerCuts cuts;
     private final LogRepair repair;
     private final LeaderSession session;
     private final CopyThrottle throttle;
@@ -73,14 +72,13 @@ final class LeaderFetcher {
             PartitionTable table,
             Leaders leaders,
             FollowSettings settings,
-            FollowerCuts cuts,
+            LogRepair repair,
             CopyThrottle throttle) {
         this.leader = leader;
         this.table = table;
         this.leaders = leaders;
         this.settings = settings;
-        this.cuts = cuts;
-        this.repair = new LogRepair(leader, table, leaders, cuts);
+        this.repair = repair;
         this.session = new LeaderSession(settings);
         this.throttle = throttle;
     }
@@ -102,7 +100,7 @@ final class LeaderFetcher {
      * It also waits until an earlier truncation has ended.
      */
     private void begin(CopiedPartition one, ShardTurn turn) {
-        boolean awaitsCut = cuts.isBusy(one.partition());
+        boolean awaitsCut = repair.isBusy(one.partition());
         if (awaitsCut || one.partition().awaitsFlush()) {
             boolean lacksRoom = !awaitsCut && table.isFlushPostponed(one.partition());
             if (lacksRoom) {
@@ -298,11 +296,18 @@ final class LeaderFetcher {
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
             session.exclude(one.partition().id());
             repair.offsetOutOfRange(one, turn, fault -> repaired(one, fault, turn));
+        } else if (error == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE) {
+            session.exclude(one.partition().id());
+            repair.skipUploaded(one, turn, fault -> repaired(one, fault, turn));
         } else if (error != ErrorCode.NONE) {
             retryLater(one, error.toString(), turn);
         } else if (data.divergingEpoch().epoch() >= 0) {
             session.exclude(one.partition().id());
             repair.diverged(one, data.divergingEpoch(), turn, fault -> repaired(one, fault, turn));
+        } else if (repair.triesToSkip(one)) {
+            session.exclude(one.partition().id());
+            // After a fault, the follower copies the records instead.
+            repair.skipUploaded(one, turn, fault -> repaired(one, Optional.empty(), turn));
         } else {
             append(one, data, turn);
         }

@@ -7,6 +7,7 @@ import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.log.CutFile;
+import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.wire.message.FetchResponse;
 import java.util.Optional;
@@ -22,12 +23,19 @@ final class LogRepair {
     private final PartitionTable table;
     private final Leaders leaders;
     private final FollowerCuts cuts;
+    private final Optional<RemoteRecords> remote;
 
-    LogRepair(int leader, PartitionTable table, Leaders leaders, FollowerCuts cuts) {
+    LogRepair(int leader, PartitionTable table, Leaders leaders, FollowerCuts cuts, Optional<RemoteRecords> remote) {
         this.leader = leader;
         this.table = table;
         this.leaders = leaders;
         this.cuts = cuts;
+        this.remote = remote;
+    }
+
+    /** True until an earlier truncation of the log has ended. */
+    boolean isBusy(Partition partition) {
+        return cuts.isBusy(partition);
     }
 
     /**
@@ -56,6 +64,45 @@ final class LogRepair {
                 ask(one, Leaders.End.LATEST, then, end -> cutAt(one, end, turn, then));
             }
         });
+    }
+
+    /** True once for a new replica that may skip records which the leader could send. */
+    boolean triesToSkip(CopiedPartition one) {
+        return remote.isPresent()
+                && !one.partition().leadership().inSync()
+                && remote.get().skipsAllUploads(one.partition())
+                && one.isFirstTryToSkip();
+    }
+
+    /** Drops the log's records, and continues after a segment in tiered storage. */
+    void skipUploaded(CopiedPartition one, ShardTurn turn, Ended then) {
+        if (remote.isEmpty() || !one.partition().settings().isTiered()) {
+            then.ended(Optional.of(
+                    "its records are in tiered storage, but this broker does not know the topic as tiered"));
+            return;
+        }
+        remote.get()
+                .findPast(
+                        one.partition(),
+                        past -> continueAfter(one, past, turn, then),
+                        why -> then.ended(Optional.of(why)));
+    }
+
+    private void continueAfter(CopiedPartition one, LogPast past, ShardTurn turn, Ended then) {
+        Partition partition = one.partition();
+        if (!one.isWhereItAsked()
+                || !partition.settings().isTiered()
+                || partition.log().isBusy()) {
+            then.ended(Optional.of("its log changed during the search in tiered storage"));
+        } else if (!partition.admits(past.sizeBytes(), false, turn.nowMs())) {
+            then.ended(Optional.of("this broker's data folder has too little room"));
+        } else {
+            LOG.info(
+                    "{} continues at offset {}. The earlier records are in tiered storage",
+                    partition,
+                    past.endOffset());
+            cuts.change(partition, turn, () -> partition.log().continueAfter(past, turn.nowMs()), then);
+        }
     }
 
     /** Notes batches as damaged if their epoch is newer than the leader's. The CRC does not cover the epoch. */

@@ -10,6 +10,7 @@ import io.ottla.storage.log.CutFile;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -21,6 +22,7 @@ public final class ShardFollower implements PartitionWatcher {
     private final KeptRecords kept;
     private final FollowerCuts cuts;
     private final CopyThrottle throttle;
+    private final Optional<RemoteRecords> remote;
 
     private final Map<Integer, LeaderFetcher> fetchers = new HashMap<>();
     private final Map<TopicPartition, Followed> followed = new HashMap<>();
@@ -39,13 +41,15 @@ public final class ShardFollower implements PartitionWatcher {
             Leaders leaders,
             FollowSettings settings,
             RecoveryPoints points,
-            CopyThrottle throttle) {
+            CopyThrottle throttle,
+            Optional<RemoteRecords> remote) {
         this.table = table;
         this.leaders = leaders;
         this.settings = settings;
         this.kept = new KeptRecords(table);
         this.cuts = new FollowerCuts(table, points, kept);
         this.throttle = throttle;
+        this.remote = remote;
     }
 
     @Override
@@ -63,10 +67,13 @@ public final class ShardFollower implements PartitionWatcher {
         stopCopying(partition.name());
         if (!partition.leadership().leads() && now.leader() >= 0 && !held.contains(partition.name())) {
             followed.put(partition.name(), now);
-            fetchers.computeIfAbsent(
-                            now.leader(), id -> new LeaderFetcher(id, table, leaders, settings, cuts, throttle))
-                    .add(partition, turn);
+            fetchers.computeIfAbsent(now.leader(), this::newFetcher).add(partition, turn);
         }
+    }
+
+    private LeaderFetcher newFetcher(int leader) {
+        return new LeaderFetcher(
+                leader, table, leaders, settings, new LogRepair(leader, table, leaders, cuts, remote), throttle);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.log.RecoveredLog;
 import io.ottla.wire.io.Uuid;
 
@@ -9,10 +8,4 @@ import io.ottla.wire.io.Uuid;
  * An {@link Installation} brings it to the shard that will own the partition.
  */
 public record OpenedLog(
-        RecoveredLog log, Uuid topicId, TopicSettings settings, Leadership leadership, long highWatermark) {
-    /** Builds the partition. Called on its shard. */
-    Partition on(PartitionTable table, long steadyMs) {
-        PartitionLog opened = new PartitionLog(log, settings.log(), table.environment());
-        return new Partition(topicId, opened, settings, leadership, highWatermark, steadyMs);
-    }
-}
+        RecoveredLog log, Uuid topicId, TopicSettings settings, Leadership leadership, long highWatermark) {}

@@ -168,10 +168,7 @@ public final class Partition {
 
     /** Does the same as {@link #checkLeader}, but allows that this broker is a follower. */
     public ErrorCode checkEpoch(int believedEpoch) {
-        if (believedEpoch >= 0 && believedEpoch < leadership.epoch()) {
-            return ErrorCode.FENCED_LEADER_EPOCH;
-        }
-        return believedEpoch > leadership.epoch() ? ErrorCode.UNKNOWN_LEADER_EPOCH : ErrorCode.NONE;
+        return leadership.checkEpoch(believedEpoch);
     }
 
     /**

@@ -8,10 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Opens, configures and closes the partitions of one shard. Only the package {@code logs} calls these methods. They
- * need the {@link ShardTurn}, which only the thread that works for the shard may use.
+ * Opens, configures and closes the partitions of one shard. Only the package {@code logs} and a {@link LeadGate} call
+ * these methods. They need the {@link ShardTurn}, which only the thread that works for the shard may use.
  */
 public interface PartitionLifecycle {
+    /** Lets each leadership pass {@code gate}. Called before any partition is opened. */
+    void leadThrough(LeadGate gate);
+
     /** Adds a partition whose log has been opened, and serves the requests that wait for it. */
     void opened(OpenedLog log, ShardTurn turn);
 

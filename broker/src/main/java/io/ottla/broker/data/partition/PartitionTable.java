@@ -93,7 +93,7 @@ public final class PartitionTable {
         return disk;
     }
 
-    /** Opens and closes partitions. For the package {@code logs} only. */
+    /** Opens and closes partitions. For the package {@code logs} and a {@link LeadGate} only. */
     public PartitionLifecycle lifecycle() {
         return lifecycle;
     }

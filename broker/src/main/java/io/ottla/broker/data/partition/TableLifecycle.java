@@ -2,6 +2,7 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.PartitionLog;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ final class TableLifecycle implements PartitionLifecycle {
     private final PartitionTable table;
     private final Map<TopicPartition, Hosted> hosted;
     private final PartitionKnowledge knowledge;
+    private Optional<LeadGate> gate = Optional.empty();
 
     /** @param hosted the table's own map, which this class changes */
     TableLifecycle(PartitionTable table, Map<TopicPartition, Hosted> hosted, PartitionKnowledge knowledge) {
@@ -27,9 +29,22 @@ final class TableLifecycle implements PartitionLifecycle {
     }
 
     @Override
+    public void leadThrough(LeadGate only) {
+        gate = Optional.of(only);
+    }
+
+    private Leadership admit(PartitionLog log, TopicSettings settings, Leadership decided) {
+        return gate.isPresent() ? gate.get().admit(log, settings, decided) : decided;
+    }
+
+    @Override
     public void opened(OpenedLog log, ShardTurn turn) {
         try {
-            opened(log.on(table, turn.steadyMs()), turn);
+            PartitionLog own = new PartitionLog(log.log(), log.settings().log(), table.environment());
+            Leadership leadership = admit(own, log.settings(), log.leadership());
+            opened(
+                    new Partition(log.topicId(), own, log.settings(), leadership, log.highWatermark(), turn.steadyMs()),
+                    turn);
         } catch (RuntimeException broken) {
             LOG.error("Could not bring {} online", log.log().partition(), broken);
             table.openingFailed(log.log().partition());
@@ -104,7 +119,7 @@ final class TableLifecycle implements PartitionLifecycle {
                 // No reader has seen the records that this broker copied as a follower.
                 partition.log().coldReads().distrust();
             }
-            partition.lead(leadership, turn.steadyMs());
+            partition.lead(admit(partition.log(), settings, leadership), turn.steadyMs());
             table.replicated().note(partition, turn);
             table.watchers().led(partition, turn);
             table.early().led(name, partition.leadership().epoch());

@@ -13,6 +13,7 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +42,8 @@ class ConsumersOfFollowersTest {
                         leader,
                         SETTINGS,
                         broker.service::storeRecoveryPoint,
-                        new CopyThrottle(broker.service.views()::current)),
+                        new CopyThrottle(broker.service.views()::current),
+                        Optional.empty()),
                 turn));
         topic = broker.createTopic("topic", 1);
         broker.elect(topic, 0, LEADER);

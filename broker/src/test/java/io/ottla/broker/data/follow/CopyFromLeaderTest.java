@@ -63,7 +63,13 @@ class CopyFromLeaderTest {
             store.accept(() -> broker.service.storeRecoveryPoint(cut, then));
         };
         shard.send(turn -> table.watch(
-                new ShardFollower(table, leader, SETTINGS, points, new CopyThrottle(broker.service.views()::current)),
+                new ShardFollower(
+                        table,
+                        leader,
+                        SETTINGS,
+                        points,
+                        new CopyThrottle(broker.service.views()::current),
+                        Optional.empty()),
                 turn));
         topic = broker.createTopic("topic", 1);
         broker.elect(topic, 0, LEADER);

@@ -8,6 +8,7 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,8 @@ class DroppedSessionTest {
                         leader,
                         SETTINGS,
                         broker.service::storeRecoveryPoint,
-                        new CopyThrottle(broker.service.views()::current)),
+                        new CopyThrottle(broker.service.views()::current),
+                        Optional.empty()),
                 turn));
         topic = broker.createTopic("topic", 1);
         broker.elect(topic, 0, LEADER);

@@ -37,7 +37,7 @@ class FetchesOfFollowersTest {
                         SETTINGS,
                         () -> brokerEpoch,
                         new CopyThrottle(broker.service.views()::current))
-                .start(broker.service.partitions(), broker.service::storeRecoveryPoint);
+                .start(broker.service.partitions(), broker.service::storeRecoveryPoint, Optional.empty());
         Uuid topic = broker.createTopic("topic", 1);
         broker.elect(topic, 0, LEADER);
     }

@@ -12,6 +12,7 @@ import io.ottla.wire.message.FetchResponse.EpochEndOffset;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,8 @@ class KeptRecordsTest {
                 leader,
                 settings,
                 broker.service::storeRecoveryPoint,
-                new CopyThrottle(broker.service.views()::current));
+                new CopyThrottle(broker.service.views()::current),
+                Optional.empty());
         shard.send(turn -> table.watch(follower, turn));
         topic.elect(2);
         for (int offset = 0; offset < 3; offset++) {

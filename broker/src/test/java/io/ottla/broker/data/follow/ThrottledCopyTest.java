@@ -7,6 +7,7 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.Shard;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.ConfigRecord;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,9 @@ class ThrottledCopyTest {
         PartitionTable table = broker.service.partitions().tableOf(shard);
         CopyThrottle throttle = new CopyThrottle(broker.service.views()::current);
         shard.send(turn -> table.watch(
-                new ShardFollower(table, leader, SETTINGS, broker.service::storeRecoveryPoint, throttle), turn));
+                new ShardFollower(
+                        table, leader, SETTINGS, broker.service::storeRecoveryPoint, throttle, Optional.empty()),
+                turn));
         Uuid topic = broker.createTopic("topic", 1);
         broker.elect(topic, 0, LEADER);
         permit(10);

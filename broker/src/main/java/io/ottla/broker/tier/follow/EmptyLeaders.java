@@ -1,0 +1,179 @@
+package io.ottla.broker.tier.follow;
+
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.LeadGate;
+import io.ottla.broker.data.partition.Leadership;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.data.partition.TopicSettings;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.log.LogPast;
+import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.producer.ProducerSnapshot;
+import io.ottla.storage.remote.Lineage;
+import io.ottla.storage.remote.RemoteListing;
+import io.ottla.storage.remote.RemoteSegment;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a broker with an empty log lead only after a look at the bucket. The log may be new because its disk was lost, or
+ * because its topic is being restored. It then continues after the uploaded records. Owned by a shard.
+ */
+final class EmptyLeaders implements LeadGate, PartitionWatcher {
+    private static final Logger LOG = LoggerFactory.getLogger(EmptyLeaders.class);
+
+    private final ShardBucket bucket;
+    private final ClusterViews views;
+    private final ShardTurn turn;
+    /** The logs that need no look: they have stayed in sync since they led, or since their partition's first epoch. */
+    private final Set<TopicPartition> complete = new HashSet<>();
+
+    private final Map<TopicPartition, Leadership> postponed = new HashMap<>();
+    private final Map<TopicPartition, Look> looks = new HashMap<>();
+
+    EmptyLeaders(ShardBucket bucket, ClusterViews views, ShardTurn turn) {
+        this.bucket = bucket;
+        this.views = views;
+        this.turn = turn;
+    }
+
+    @Override
+    public Leadership admit(PartitionLog log, TopicSettings settings, Leadership decided) {
+        TopicPartition name = log.partition();
+        boolean wasPostponed = postponed.remove(name) != null;
+        boolean isFirstEpoch = decided.epoch() == 0 && views.current().isRegistered() && !wasPostponed;
+        boolean mayLackPast = settings.isTiered() && log.logStartOffset() == log.logEndOffset();
+        if (!decided.inSync()) {
+            complete.remove(name);
+        } else if (isFirstEpoch || (decided.leads() && !mayLackPast)) {
+            complete.add(name);
+        } else if (decided.leads() && !complete.contains(name)) {
+            postponed.put(name, decided);
+            return decided.postponed();
+        }
+        return decided;
+    }
+
+    @Override
+    public boolean watches(String topic) {
+        return true;
+    }
+
+    @Override
+    public void led(Partition partition, ShardTurn now) {
+        Leadership decided = postponed.get(partition.name());
+        Look running = looks.get(partition.name());
+        if (decided == null) {
+            looks.remove(partition.name());
+        } else if (running == null || running.leaderEpoch != decided.epoch()) {
+            Look look = new Look(partition, decided.epoch());
+            looks.put(partition.name(), look);
+            look.begin();
+        }
+    }
+
+    @Override
+    public void gone(TopicPartition name) {
+        complete.remove(name);
+        postponed.remove(name);
+        looks.remove(name);
+    }
+
+    /** The look at the bucket for one election. */
+    private final class Look {
+        private final Partition partition;
+        private final int leaderEpoch;
+        private int failures;
+
+        Look(Partition partition, int leaderEpoch) {
+            this.partition = partition;
+            this.leaderEpoch = leaderEpoch;
+        }
+
+        private boolean isCurrent() {
+            return looks.get(partition.name()) == this;
+        }
+
+        void begin() {
+            if (isCurrent()) {
+                bucket.list(partition, this::listed, this::failed);
+            }
+        }
+
+        private void listed(RemoteListing listing) {
+            Optional<RemoteSegment> newest =
+                    listing.catalog().without(listing.dropped()).newest();
+            if (!listing.faults().isEmpty()) {
+                failed(listing.faults().getFirst());
+            } else if (listing.highestEpoch() > leaderEpoch) {
+                failed("the bucket knows the later leader epoch " + listing.highestEpoch()
+                        + ". Check that no copy of this cluster uses the bucket");
+            } else if (newest.isPresent()) {
+                bucket.readPast(newest.get(), leaderEpoch, past -> continueAfter(past, listing), this::failed);
+            } else {
+                continueAfter(nothingBefore(0), listing);
+            }
+        }
+
+        private void continueAfter(LogPast uploaded, RemoteListing listing) {
+            long start = Math.max(partition.log().logStartOffset(), startOf(uploaded, listing));
+            LogPast past = start < uploaded.endOffset() ? uploaded.startingAt(start) : nothingBefore(start);
+            if (isCurrent()) {
+                bucket.ifOpen(partition, turn, () -> leadAfter(past));
+            }
+        }
+
+        private void leadAfter(LogPast past) {
+            PartitionLog log = partition.log();
+            if (past.endOffset() > log.logEndOffset()) {
+                if (log.isBusy() || !partition.admits(past.sizeBytes(), false, turn.nowMs())) {
+                    failed("its data folder is busy or full");
+                    return;
+                }
+                log.continueAfter(past, turn.nowMs());
+                LOG.info(
+                        "{} has no records on this broker, and continues at offset {}, after those in tiered storage",
+                        partition,
+                        past.endOffset());
+            }
+            TopicPartition name = partition.name();
+            complete.add(name);
+            bucket.table().lifecycle().lead(name, partition.topicId(), partition.settings(), postponed.get(name), turn);
+        }
+
+        private void failed(String reason) {
+            if (isCurrent()) {
+                bucket.tiering()
+                        .warn(partition
+                                + " is empty on this broker, and serves no client until tiered storage tells where it ends: "
+                                + reason);
+                bucket.retry(++failures, turn, this::begin);
+            }
+        }
+    }
+
+    /** Kafka's leaders leave no summaries. Their log starts with its first segment. */
+    private static long startOf(LogPast uploaded, RemoteListing listing) {
+        // A summary's start may lie above all uploaded records.
+        Lineage endless = new Lineage(uploaded.epochs(), 0, Long.MAX_VALUE);
+        if (!listing.summaries().isEmpty()) {
+            return listing.logStartOffset(endless);
+        }
+        return listing.catalog().segments().stream()
+                .findFirst()
+                .map(RemoteSegment::baseOffset)
+                .orElse(0L);
+    }
+
+    private static LogPast nothingBefore(long offset) {
+        return new LogPast(offset, offset, List.of(), new ProducerSnapshot(List.of()));
+    }
+}

@@ -1,0 +1,44 @@
+package io.ottla.broker.tier.follow;
+
+import io.ottla.broker.data.follow.RemoteRecords;
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.shard.Shard;
+import io.ottla.broker.tier.Tiering;
+import io.ottla.storage.log.LogPast;
+import java.util.function.Consumer;
+
+/** The work of a broker's replicas on tiered storage, other than uploads and reads. */
+public record TierFollowing(Tiering tiering, Partitions partitions, ClusterViews views, LeaderQuestions leaders)
+        implements RemoteRecords {
+    public void start() {
+        for (Shard shard : partitions.shards()) {
+            shard.sendEvenIfFull(turn -> {
+                PartitionTable table = partitions.tableOf(shard);
+                var bucket = new ShardBucket(tiering, table);
+                var emptyLeaders = new EmptyLeaders(bucket, views, turn);
+                table.lifecycle().leadThrough(emptyLeaders);
+                table.watch(emptyLeaders, turn);
+                table.watch(new LostEpochs(bucket, turn), turn);
+                new LocalRetention(bucket, leaders, turn).start();
+            });
+        }
+    }
+
+    /** A replica holds back only the delayed records that it has on disk, so it copies all of those. */
+    @Override
+    public boolean skipsAllUploads(Partition partition) {
+        return partition.settings().isTiered()
+                && partition.log().logStartOffset() == partition.log().logEndOffset()
+                && partition.settings().deliveryDelayMs() == 0
+                && (Boolean) views.current().brokerConfigs().get("follower.fetch.last.tiered.offset.enable");
+    }
+
+    @Override
+    public void findPast(Partition partition, Consumer<LogPast> found, Consumer<String> failed) {
+        var bucket = new ShardBucket(tiering, partitions.tableOf(partition.name()));
+        new PastSearch(bucket, leaders, partition, found, failed).begin(skipsAllUploads(partition));
+    }
+}
