@@ -3,8 +3,8 @@ package io.ottla.broker.cli;
 import io.ottla.broker.cli.balance.Balancer;
 import io.ottla.broker.cli.balance.CommandClock;
 import io.ottla.broker.cli.balance.Goal;
-import io.ottla.broker.cli.connect.AdminConnections;
 import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.cli.connect.KeptConnections;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.control.balance.ClusterAdmin;
 import io.ottla.broker.peer.PeerAddress;
@@ -143,7 +143,7 @@ public final class BalanceProgram {
     }
 
     private void pursue(Goal goal, ParseResult parsed) throws IOException, InterruptedException {
-        try (var connections = new AdminConnections(new Connector(ClientCommand.security(parsed)))) {
+        try (var connections = new KeptConnections(new Connector(ClientCommand.security(parsed)))) {
             ClusterAdmin cluster = new ClusterAdmin(
                     connections,
                     ClientCommand.servers(parsed).stream()

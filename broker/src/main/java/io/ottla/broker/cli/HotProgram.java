@@ -78,8 +78,8 @@ public final class HotProgram {
         Connector connector = new Connector(ClientCommand.security(parsed));
         MetadataResponse cluster = connector.askAny(
                 ClientCommand.servers(parsed), broker -> broker.ask(ApiKey.METADATA, request, MetadataResponse::read));
-        try (KeptConnections brokers = new KeptConnections(connector, cluster)) {
-            HotFinder finder = new HotFinder(brokers);
+        try (KeptConnections connections = new KeptConnections(connector)) {
+            HotFinder finder = new HotFinder(connections.toBrokersOf(cluster));
             return topic.isPresent() ? finder.inTopic(onlyTopic(cluster)) : finder.inCluster(cluster);
         }
     }

@@ -1,8 +1,8 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.balance.CommandClock;
-import io.ottla.broker.cli.connect.AdminConnections;
 import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.cli.connect.KeptConnections;
 import io.ottla.broker.cli.restore.Restore;
 import io.ottla.broker.cli.restore.Target;
 import io.ottla.broker.config.SettingsException;
@@ -128,7 +128,7 @@ public final class RestoreProgram {
         List<PeerAddress> servers = ClientCommand.servers(parsed).stream()
                 .map(each -> new PeerAddress(each.host(), each.port()))
                 .toList();
-        try (var connections = new AdminConnections(new Connector(ClientCommand.security(parsed)));
+        try (var connections = new KeptConnections(new Connector(ClientCommand.security(parsed)));
                 ObjectStore store = ObjectStores.open(tier.store(), random)) {
             say("Restoring from " + tier.store() + (tier.keyPrefix().isEmpty() ? "" : ", prefix " + tier.keyPrefix()));
             var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));

@@ -1,56 +1,96 @@
 package io.ottla.broker.cli.connect;
 
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.control.balance.AdminCalls;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
-import java.util.HashMap;
+import java.net.SocketTimeoutException;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** Asks the brokers of a cluster by their ids, and keeps one connection to each. For use by one thread. */
-public final class KeptConnections implements BrokerCalls, AutoCloseable {
+/** Keeps one connection to each broker, and stays with the broker that answers. For use by one thread. */
+public final class KeptConnections implements AdminCalls, AutoCloseable {
     private final Connector connector;
-    private final Map<Integer, Endpoint> addresses = new HashMap<>();
-    private final Map<Integer, BrokerConnection> connections = new HashMap<>();
+    /** The oldest is first. */
+    private final Map<Endpoint, BrokerConnection> open = new LinkedHashMap<>();
 
-    public KeptConnections(Connector connector, MetadataResponse cluster) {
+    public KeptConnections(Connector connector) {
         this.connector = connector;
-        cluster.brokers().forEach(broker -> addresses.put(broker.nodeId(), new Endpoint(broker.host(), broker.port())));
     }
 
     @Override
-    public <R> R ask(int brokerId, ApiKey api, ApiMessage request, PeerCall.ResponseReader<R> body) throws IOException {
-        if (!connections.containsKey(brokerId)) {
-            connections.put(brokerId, connect(brokerId));
-        }
-        try {
-            return connections.get(brokerId).ask(api, request, body);
-        } catch (IOException e) {
-            connections.remove(brokerId).close();
-            throw e;
-        }
+    public <R> R ask(List<PeerAddress> anyOf, PeerCall<R> call) throws IOException {
+        List<Endpoint> given = anyOf.stream()
+                .map(each -> new Endpoint(each.host(), each.port()))
+                .toList();
+        List<Endpoint> addresses = Stream.concat(open.keySet().stream().filter(given::contains), given.stream())
+                .distinct()
+                .toList();
+        return connector.firstOf(
+                addresses,
+                address -> askAt(address, broker -> {
+                    int version = Math.min(
+                            call.versions().highest(),
+                            broker.offered(call.api()).highest());
+                    return broker.ask(call.api(), call.body().apply(version), call.reader());
+                }));
     }
 
-    private BrokerConnection connect(int brokerId) throws IOException {
-        Endpoint address = addresses.get(brokerId);
-        if (address == null) {
-            throw new IOException("broker " + brokerId + " is not running");
+    /** Asks the brokers of a cluster by their ids. */
+    public BrokerCalls toBrokersOf(MetadataResponse cluster) {
+        return new BrokerCalls() {
+            @Override
+            public <R> R ask(int brokerId, ApiKey api, ApiMessage request, PeerCall.ResponseReader<R> body)
+                    throws IOException {
+                Endpoint address = cluster.brokers().stream()
+                        .filter(broker -> broker.nodeId() == brokerId)
+                        .map(broker -> new Endpoint(broker.host(), broker.port()))
+                        .findAny()
+                        .orElseThrow(() -> new IOException("broker " + brokerId + " is not running"));
+                try {
+                    return askAt(address, broker -> broker.ask(api, request, body));
+                } catch (IOException | LoginException e) {
+                    throw new IOException(
+                            "no answer at its advertised address " + address + " (" + e.getMessage() + ")", e);
+                }
+            }
+        };
+    }
+
+    private <R> R askAt(Endpoint address, Connector.Question<R> question) throws IOException, LoginException {
+        boolean isKept = open.containsKey(address);
+        if (!isKept) {
+            open.put(address, connector.connect(address));
         }
         try {
-            return connector.connect(address);
-        } catch (IOException | LoginException e) {
-            throw new IOException(
-                    "cannot connect to its advertised address " + address + " (" + e.getMessage() + ")", e);
+            return question.ask(open.get(address));
+        } catch (IOException | MalformedMessage broken) {
+            open.remove(address).close();
+            // A broker may close an idle connection. One that hangs would only cost the timeout again.
+            if (isKept && !(broken instanceof SocketTimeoutException)) {
+                return askAt(address, question);
+            }
+            throw broken;
         }
     }
 
     @Override
     public void close() {
-        connections.values().forEach(BrokerConnection::close);
+        open.values().forEach(BrokerConnection::close);
+    }
+
+    @Override
+    public String adviceOnRights() {
+        return "name an administrator in --command-config";
     }
 }
