@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  */
 final class RecentWrites {
     private static final long WATCH_MS = 2_000;
+    private static final double SPAN_RATIO_MAX = 1.25;
     private static final long ENOUGH_RECORDS = 200;
 
     /** The longest comes first, so that idle topics drop out after one question. */
@@ -27,6 +29,22 @@ final class RecentWrites {
 
     private final Inquiry inquiry;
     private final Time time;
+
+    /** @param answeredMs the time of each leader's answer */
+    private record Round(Map<TopicPartition, Long> offsets, Map<Integer, Long> answeredMs) {}
+
+    private record Watch(Round starts, Round ends) {
+        /** The times between the two answers of each leader. */
+        LongSummaryStatistics spansMs() {
+            return ends.answeredMs().entrySet().stream()
+                    .mapToLong(end -> end.getValue() - starts.answeredMs().get(end.getKey()))
+                    .summaryStatistics();
+        }
+
+        boolean isEven() {
+            return spansMs().getMax() <= SPAN_RATIO_MAX * spansMs().getMin();
+        }
+    }
 
     RecentWrites(Inquiry inquiry, Time time) {
         this.inquiry = inquiry;
@@ -49,12 +67,11 @@ final class RecentWrites {
         List<LedPartition> all =
                 topics.stream().flatMap(topic -> led(topic).stream()).toList();
         // The first question opens the connections. Their logins would give each leader another span of time.
-        offsets(all, PartitionReads.LATEST);
-        long startMs = time.steadyMs();
-        Map<TopicPartition, Long> starts = offsets(all, PartitionReads.LATEST);
-        time.waitUntil(startMs + WATCH_MS);
-        long spanMs = time.steadyMs() - startMs;
-        Map<TopicPartition, Long> ends = offsets(all, PartitionReads.LATEST);
+        ask(all, PartitionReads.LATEST);
+        Watch watch = watchEvenly(all);
+        Map<TopicPartition, Long> starts = watch.starts().offsets();
+        Map<TopicPartition, Long> ends = watch.ends().offsets();
+        long spanMs = Math.max(1, (long) watch.spansMs().getAverage());
 
         List<TopicWrites> writes = new ArrayList<>();
         int missing = 0;
@@ -75,13 +92,31 @@ final class RecentWrites {
         return writes;
     }
 
+    /** A stall gives some leaders more time to gain records, so that their partitions would look hot. */
+    private Watch watchEvenly(List<LedPartition> all) throws InterruptedException {
+        Watch first = watchOnce(all);
+        Watch last = first.isEven() ? first : watchOnce(all);
+        if (!last.isEven()) {
+            inquiry.note("Some brokers answered late, so the shares of partitions may be wrong. Ask again.");
+        }
+        return last;
+    }
+
+    private Watch watchOnce(List<LedPartition> all) throws InterruptedException {
+        long startMs = time.steadyMs();
+        Round starts = ask(all, PartitionReads.LATEST);
+        time.waitUntil(startMs + WATCH_MS);
+        return new Watch(starts, ask(all, PartitionReads.LATEST));
+    }
+
     /** Finds, for each topic, the shortest span that has enough records, or else all recent ones. */
     private Map<String, TopicWrites> lookBack(List<TopicWrites> quiet) {
         long nowMs = time.nowMs();
         Map<String, TopicWrites> found = new HashMap<>();
         List<TopicWrites> open = quiet;
         for (long spanMs : LOOKS_BACK_MS) {
-            Map<TopicPartition, Long> starts = offsets(partitionsOf(open), nowMs - spanMs);
+            Map<TopicPartition, Long> starts =
+                    ask(partitionsOf(open), nowMs - spanMs).offsets();
             List<TopicWrites> stillOpen = new ArrayList<>();
             for (TopicWrites topic : open) {
                 TopicWrites inSpan = topic.since(spanMs, starts);
@@ -95,25 +130,30 @@ final class RecentWrites {
             open = stillOpen;
         }
         // One record from the future makes all records after it look recent.
-        offsets(partitionsOf(found.values()), nowMs + CLOCK_ERROR_MS)
+        ask(partitionsOf(found.values()), nowMs + CLOCK_ERROR_MS)
+                .offsets()
                 .keySet()
                 .forEach(name -> found.remove(name.topic()));
         return found;
     }
 
     /** Leaves out the partitions that have no such offset, or give no answer. */
-    private Map<TopicPartition, Long> offsets(List<LedPartition> partitions, long timestamp) {
+    private Round ask(List<LedPartition> partitions, long timestamp) {
         Map<Integer, List<TopicPartition>> leaders = new TreeMap<>();
         for (LedPartition source : partitions) {
             leaders.computeIfAbsent(source.leader(), unused -> new ArrayList<>())
                     .add(source.partition());
         }
         Map<TopicPartition, Long> offsets = new HashMap<>();
+        Map<Integer, Long> answeredMs = new HashMap<>();
         leaders.forEach((leader, led) -> inquiry.ask(
                         leader, brokers -> PartitionReads.offsetsAt(brokers, leader, led, timestamp))
-                .ifPresent(answer -> offsets.putAll(answer.found())));
+                .ifPresent(answer -> {
+                    offsets.putAll(answer.found());
+                    answeredMs.put(leader, time.steadyMs());
+                }));
         offsets.values().removeIf(offset -> offset < 0);
-        return offsets;
+        return new Round(offsets, answeredMs);
     }
 
     private static List<LedPartition> partitionsOf(Collection<TopicWrites> topics) {

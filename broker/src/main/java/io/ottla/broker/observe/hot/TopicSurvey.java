@@ -122,13 +122,22 @@ final class TopicSurvey {
     }
 
     private Volume total() {
-        return usualVolume(writes.offsets());
+        long known = estimates.keySet().stream().mapToLong(this::offsetsOf).sum();
+        return estimates.values().stream().reduce(usualVolume(writes.offsets() - known), Volume::plus);
     }
 
-    /** The traffic in so many offsets, if their records are like those of the partitions that were read. */
+    /**
+     * The traffic in so many offsets, if their records are like those of the partitions that were read. Only the quieter
+     * half counts, since a hot partition may have other sizes, and fewer markers of transactions.
+     */
     private Volume usualVolume(long offsets) {
-        long known = estimates.keySet().stream().mapToLong(this::offsetsOf).sum();
-        return estimates.values().stream()
+        List<LedPartition> quiet = estimates.keySet().stream()
+                .sorted(Comparator.comparingLong(this::offsetsOf).thenComparing(LedPartition::partition))
+                .limit(Math.ceilDiv(estimates.size(), 2))
+                .toList();
+        long known = quiet.stream().mapToLong(this::offsetsOf).sum();
+        return quiet.stream()
+                .map(estimates::get)
                 .reduce(Volume::plus)
                 .map(sum -> sum.times((double) offsets / known))
                 .orElse(new Volume(offsets, 0));

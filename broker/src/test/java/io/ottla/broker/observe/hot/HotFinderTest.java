@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.ottla.wire.batch.Compression;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -185,6 +186,43 @@ class HotFinderTest {
 
         assertThat(largestKey(report.topics().getFirst()).text()).isEqualTo(WHALE);
         assertThat(report.notes().toString()).contains("broker 7", "Connection refused", "left out", "Kafka");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aLeaderThatStallsMakesNoPartitionHot(int stalledQuestion) throws InterruptedException {
+        cluster.topics.getFirst().partitions().getFirst().leaderId(SearchedBroker.SECOND_ID);
+        AtomicInteger questions = new AtomicInteger();
+        cluster.beforeAnswer = brokerId -> {
+            if (brokerId == SearchedBroker.SECOND_ID && questions.incrementAndGet() == stalledQuestion) {
+                writeEvenly();
+                writeEvenly();
+                cluster.broker.advanceShardsOnly(4_000);
+            }
+        };
+
+        HotReport.Topic topic = search(this::writeEvenly);
+
+        assertThat(topic.busiest().getFirst().ofTopic().records()).isEqualTo(0.25);
+    }
+
+    @Test
+    void aTopicThatIsDeletedDuringTheSearchBecomesANote() throws InterruptedException {
+        HotReport report = cluster.search(
+                () -> cluster.broker.deleteTopic(cluster.topics.getFirst().topicId()));
+
+        assertThat(report.notes().toString()).contains("has just changed: 4");
+    }
+
+    @Test
+    void unreadPartitionsAreNotJudgedByTheHotOne() throws InterruptedException {
+        cluster.create("wide", 101);
+        cluster.write("wide", 0, 100, 99, i -> "w");
+        for (int partition = 1; partition <= 100; partition++) {
+            cluster.write("wide", partition, 2, 9, i -> "k");
+        }
+
+        assertThat(search(() -> {}).bytes()).isEqualTo(12_000);
     }
 
     @Test

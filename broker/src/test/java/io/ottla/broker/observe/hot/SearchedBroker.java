@@ -35,11 +35,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** For tests: lets a finder ask the handlers of a simulated broker, in virtual time. */
 final class SearchedBroker implements BrokerCalls, Time {
+    /** The broker also answers under this id, as if it were another leader. */
+    static final int SECOND_ID = SimulatedBroker.NODE_ID + 1;
+
     final SimulatedBroker broker = SimulatedBroker.start(2);
     final Requests requests = new Requests(broker);
     final List<MetadataResponseTopic> topics = new ArrayList<>();
@@ -49,6 +53,9 @@ final class SearchedBroker implements BrokerCalls, Time {
     long clockErrorMs;
     long fetchMs;
     boolean knowsOwnFields = true;
+
+    /** Runs before each question, with the id of the broker that is asked. */
+    IntConsumer beforeAnswer = brokerId -> {};
 
     private Runnable traffic;
 
@@ -95,7 +102,8 @@ final class SearchedBroker implements BrokerCalls, Time {
 
     @Override
     public <R> R ask(int brokerId, ApiKey api, ApiMessage request, PeerCall.ResponseReader<R> body) throws IOException {
-        if (brokerId != SimulatedBroker.NODE_ID) {
+        beforeAnswer.accept(brokerId);
+        if (brokerId != SimulatedBroker.NODE_ID && brokerId != SECOND_ID) {
             throw new IOException("Connection refused");
         }
         int version = api.versions().highest();
