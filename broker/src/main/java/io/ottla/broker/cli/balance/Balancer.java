@@ -46,6 +46,9 @@ public final class Balancer {
         Snapshot now = Snapshot.of(cluster);
         Mover mover = new Mover(cluster, new Throttle(cluster, bytesPerSecond), clock, out);
         mover.takeOverThrottle(now.topics());
+        if (goal instanceof Goal.Drain drain) {
+            mover.preventFilling(drain.brokerId());
+        }
         while (!now.moving().isEmpty()) {
             List<Move> contrary = now.moving().stream()
                     .filter(move ->

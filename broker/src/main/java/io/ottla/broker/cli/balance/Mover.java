@@ -82,6 +82,16 @@ final class Mover {
         retry(moves, states -> cluster.cancel(moves));
     }
 
+    /** A drain goes on without the right to do this. */
+    void preventFilling(int brokerId) throws IOException, InterruptedException {
+        try {
+            retry(List.of(), states -> cluster.preventFilling(brokerId));
+        } catch (BalanceException refused) {
+            out.accept(
+                    "If broker " + brokerId + " is new, the cluster may still fill it: " + refused.getMessage() + ".");
+        }
+    }
+
     Snapshot snapshot() throws IOException, InterruptedException {
         return ask(() -> Snapshot.of(cluster));
     }

@@ -263,7 +263,7 @@ public final class ClusterAdmin {
     /**
      * Returns the values of the keys that are set for the resources themselves. A hidden value is "?".
      *
-     * @param resources topics, or a single broker
+     * @param resources topics, a single broker, or the cluster
      */
     Map<ConfigResource, Map<String, String>> ownValues(List<ConfigResource> resources, List<String> keys)
             throws IOException {
@@ -287,14 +287,30 @@ public final class ClusterAdmin {
                 var resource = new ConfigResource(ConfigResource.Type.of(result.resourceType()), result.resourceName());
                 check("read the settings of " + label(resource), result.errorCode(), result.errorMessage());
                 result.configs().stream()
-                        .filter(each -> each.configSource() == ConfigSource.TOPIC.id()
-                                || each.configSource() == ConfigSource.DYNAMIC_BROKER.id())
+                        .filter(each ->
+                                each.configSource() == ownSource(resource).id())
                         .filter(each -> !"".equals(each.value()))
                         .forEach(each -> values.computeIfAbsent(resource, unused -> new TreeMap<>())
                                 .put(each.name(), each.value() == null ? "?" : each.value()));
             }
         }
         return values;
+    }
+
+    private static ConfigSource ownSource(ConfigResource resource) {
+        if (resource.equals(ConfigResource.CLUSTER_DEFAULT)) {
+            return ConfigSource.DYNAMIC_DEFAULT_BROKER;
+        }
+        return resource.type() == ConfigResource.Type.TOPIC ? ConfigSource.TOPIC : ConfigSource.DYNAMIC_BROKER;
+    }
+
+    /** Tells a cluster that fills new brokers by itself to leave this one out. Changes nothing in other clusters. */
+    public void preventFilling(int brokerId) throws IOException {
+        if (!ownValues(List.of(ConfigResource.CLUSTER_DEFAULT), List.of(Newcomers.SETTLED_KEY))
+                .isEmpty()) {
+            configure(
+                    ConfigResource.CLUSTER_DEFAULT, List.of(Edit.SET.of(Newcomers.DRAINED_PREFIX + brokerId, "true")));
+        }
     }
 
     /** Makes all changes at once. */

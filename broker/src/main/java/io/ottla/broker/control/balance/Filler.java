@@ -7,6 +7,7 @@ import io.ottla.controller.balance.Steps;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ImageDelta.ChangedPartition;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -57,12 +58,9 @@ public final class Filler {
             return;
         }
         try {
-            Optional<String> list = newcomers.changedList();
-            if (list.isPresent()) {
-                admins.get()
-                        .configure(
-                                ConfigResource.CLUSTER_DEFAULT,
-                                List.of(ClusterAdmin.Edit.SET.of(Newcomers.SETTLED_KEY, list.get())));
+            List<AlterableConfig> edits = newcomers.edits();
+            if (!edits.isEmpty()) {
+                admins.get().configure(ConfigResource.CLUSTER_DEFAULT, edits);
             } else if (calm.hasIdleThrottle()) {
                 removeThrottle(admins.get());
             } else if (calm.allowsStep()) {

@@ -3,6 +3,8 @@ package io.ottla.broker.control.balance;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.ImageDelta.ChangedPartition;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +17,9 @@ import java.util.stream.Collectors;
  */
 final class Newcomers {
     static final String SETTLED_KEY = "ottla.balance.settled.brokers";
+
+    /** With an id appended, the note of a drain. The command cannot change the list, whose value brokers hide. */
+    static final String DRAINED_PREFIX = "ottla.balance.drained.";
 
     /** The brokers that have settled, until the list shows it. */
     private final Set<Integer> settled = new TreeSet<>();
@@ -43,6 +48,9 @@ final class Newcomers {
                     .filter(id -> !change.after().replicas().contains(id))
                     .toList());
         }
+        unlisted().stream()
+                .filter(id -> image.configs().ofCluster().containsKey(DRAINED_PREFIX + id))
+                .forEach(settled::add);
         settled.retainAll(unlisted());
         return found;
     }
@@ -59,12 +67,19 @@ final class Newcomers {
         return ids;
     }
 
-    /** The list that the cluster should have, if it has another. An unregistered broker drops out of it. */
-    Optional<String> changedList() {
+    /** The changes that bring the list up to date, and remove the notes of drains. An unregistered broker drops out. */
+    List<AlterableConfig> edits() {
         Set<Integer> ids = new TreeSet<>(image.nodes().brokers().keySet());
         ids.removeAll(pending());
-        Optional<String> wanted = Optional.of(ids.stream().map(String::valueOf).collect(Collectors.joining(",")));
-        return wanted.equals(list()) ? Optional.empty() : wanted;
+        String wanted = ids.stream().map(String::valueOf).collect(Collectors.joining(","));
+        List<AlterableConfig> edits = new ArrayList<>();
+        if (!list().equals(Optional.of(wanted))) {
+            edits.add(ClusterAdmin.Edit.SET.of(SETTLED_KEY, wanted));
+        }
+        image.configs().ofCluster().keySet().stream()
+                .filter(key -> key.startsWith(DRAINED_PREFIX))
+                .forEach(key -> edits.add(ClusterAdmin.Edit.DELETE.of(key, null)));
+        return edits;
     }
 
     private Set<Integer> pending() {

@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cli.balance.Goal;
+import io.ottla.wire.api.ApiKey;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +55,21 @@ class SelfBalanceTest {
         grown.awaitMoves();
         assertThat(grown.run(new Goal.Drain(4)).result()).startsWith("Broker 4 has no replicas");
         assertStaysEmpty();
+    }
+
+    @Test
+    void aBrokerThatIsDrainedBeforeItsFillingStaysEmpty() {
+        assertThat(grown.run(new Goal.Drain(4)).result()).startsWith("Broker 4 has no replicas");
+
+        assertStaysEmpty();
+        assertThat(cluster.metadata().image().configs().ofCluster()).doesNotContainKey("ottla.balance.drained.4");
+    }
+
+    @Test
+    void aDrainNeedsNoRightToChangeSettings() {
+        SimulatedCommand drain = grown.run(new Goal.Drain(4)).withoutRightTo(ApiKey.INCREMENTAL_ALTER_CONFIGS);
+
+        assertThat(drain.result()).startsWith("Broker 4 has no replicas");
     }
 
     @Test
