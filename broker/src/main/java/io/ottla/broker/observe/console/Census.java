@@ -2,6 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.spread.AddedReplicas;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.storage.TopicPartition;
@@ -47,6 +48,7 @@ final class Census implements AutoCloseable {
 
     private final ClusterClient client;
     private final GroupCensus groups;
+    private final AddedReplicas added;
     private final RateWindow<TopicPartition> endOffsets = new RateWindow<>();
 
     private long sizesAtMs = -SIZES_INTERVAL_MS;
@@ -61,6 +63,7 @@ final class Census implements AutoCloseable {
 
     Census(ClusterClient.Home home) {
         this.client = new ClusterClient(home);
+        this.added = new AddedReplicas(home);
         this.sight = Snapshot.Sight.atFirst(home);
         this.groups = new GroupCensus(client, AGES_OF_ROUND);
     }
@@ -76,9 +79,11 @@ final class Census implements AutoCloseable {
             sizesAtMs = nowMs;
             readSizes(metadata, nowMs);
         }
+        Map<TopicPartition, List<Integer>> adding =
+                sight.hasCluster() && unreachable.isEmpty() ? added.in(metadata) : Map.of();
         Map<String, Snapshot.Topic> topics = new TreeMap<>();
         for (MetadataResponse.MetadataResponseTopic topic : metadata.topics()) {
-            topics.put(topic.name(), topic(topic, ends));
+            topics.put(topic.name(), topic(topic, ends, adding));
         }
         GroupCensus.Found found = groups.take(nowMs, reachable(metadata), topics);
         List<DescribeClusterResponse.DescribeClusterBroker> brokers = brokers();
@@ -262,7 +267,10 @@ final class Census implements AutoCloseable {
         }
     }
 
-    private Snapshot.Topic topic(MetadataResponse.MetadataResponseTopic topic, Map<TopicPartition, Long> ends) {
+    private Snapshot.Topic topic(
+            MetadataResponse.MetadataResponseTopic topic,
+            Map<TopicPartition, Long> ends,
+            Map<TopicPartition, List<Integer>> adding) {
         List<Snapshot.Partition> partitions = new ArrayList<>();
         for (MetadataResponse.MetadataResponsePartition partition : topic.partitions()) {
             TopicPartition key = new TopicPartition(topic.name(), partition.partitionIndex());
@@ -271,6 +279,7 @@ final class Census implements AutoCloseable {
                     partition.leaderId(),
                     List.copyOf(partition.replicaNodes()),
                     List.copyOf(partition.isrNodes()),
+                    adding.getOrDefault(key, List.of()),
                     ends.getOrDefault(key, -1L),
                     // A topic that was created again begins at offset 0, which would give a negative rate.
                     Math.max(0, endOffsets.perSecond(key)),
@@ -283,6 +292,7 @@ final class Census implements AutoCloseable {
     @Override
     public void close() {
         groups.close();
+        added.close();
         client.close();
     }
 }

@@ -65,9 +65,7 @@ record Condition(Level level, String sentence, String cause) {
     }
 
     private static Stream<Optional<Condition>> warnings(Snapshot snapshot, Findings findings) {
-        long behind = count(
-                snapshot,
-                partition -> partition.inSync().size() < partition.replicas().size());
+        long behind = count(snapshot, Snapshot.Partition::isBehind);
         return Stream.of(
                 ifAny(findings.count(State.FULL), "replica", "of this broker set aside: the disk is full")
                         .map(warning(null)),
@@ -141,12 +139,14 @@ record Condition(Level level, String sentence, String cause) {
         long topics = snapshot.topics().values().stream()
                 .filter(topic -> !topic.isInternal())
                 .count();
+        long moves = count(snapshot, partition -> !partition.adding().isEmpty());
         return new Condition(
                 Level.GOOD,
                 (snapshot.sight().hasTopics() ? "All is well: " : "All is well in what you may see: ")
                         + some(snapshot.brokers().size(), "broker") + ", "
                         + some(topics, "topic") + ", "
                         + some(snapshot.groups().size(), "group")
+                        + (moves == 0 ? "" : "; " + some(moves, "move") + " under way")
                         + (repairs == 0 ? "" : "; " + some(repairs, "repair") + " on this broker"),
                 null);
     }

@@ -165,6 +165,7 @@ record Snapshot(
 
     /**
      * @param leader -1 if there is none
+     * @param adding the replicas that a move adds, as far as they are known
      * @param endOffset the offset after the last record that consumers may read; -1 if it is unknown
      * @param sizeBytes the size of the leader's log; -1 if the viewer may not know it
      */
@@ -173,11 +174,17 @@ record Snapshot(
             int leader,
             List<Integer> replicas,
             List<Integer> inSync,
+            List<Integer> adding,
             long endOffset,
             double recordsPerS,
             long sizeBytes) {
+        /** True if a replica is out of sync, and no move explains it. */
+        boolean isBehind() {
+            return replicas.stream().anyMatch(id -> !inSync.contains(id) && !adding.contains(id));
+        }
+
         Partition withEndOffset(long newEndOffset) {
-            return new Partition(index, leader, replicas, inSync, newEndOffset, recordsPerS, sizeBytes);
+            return new Partition(index, leader, replicas, inSync, adding, newEndOffset, recordsPerS, sizeBytes);
         }
     }
 

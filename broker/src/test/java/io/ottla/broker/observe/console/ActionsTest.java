@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.net.LogLines;
+import io.ottla.broker.observe.console.action.Actions;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Fields;
 import java.net.http.HttpResponse;
@@ -122,5 +124,16 @@ class ActionsTest {
     @Test
     void aLargeBodyIsNotParsed() throws Exception {
         assertAnswer(user.preview("topics", " ".repeat(Fields.BYTES_MAX) + "{}"), 413, "at most");
+    }
+
+    @Test
+    void aFailedChangeIsLoggedWithoutItsValue() throws Exception {
+        try (LogLines log = new LogLines(Actions.class.getName())) {
+            user.apply("brokers/1/settings", "{'name':'ssl.key.password','value':'sesame'}");
+
+            assertThat(log.everything())
+                    .contains("brokers/1/settings", "is a secret")
+                    .doesNotContain("sesame");
+        }
     }
 }

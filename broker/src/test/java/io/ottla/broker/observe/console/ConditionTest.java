@@ -13,7 +13,7 @@ class ConditionTest {
     private static final Snapshot.Folder FULL = new Snapshot.Folder(1, "/data", 1_000, 40, null, false);
 
     private static Condition condition(int leader, List<Integer> inSync, Snapshot.Folder folder) {
-        Snapshot.Partition partition = new Snapshot.Partition(0, leader, List.of(1, 2), inSync, 0, 0, 0);
+        Snapshot.Partition partition = new Snapshot.Partition(0, leader, List.of(1, 2), inSync, List.of(), 0, 0, 0);
         Snapshot.Topic topic = new Snapshot.Topic("t", Uuid.ZERO, false, List.of(partition));
         Snapshot.Broker broker = new Snapshot.Broker(1, "localhost", 9092, null);
         return Condition.of(

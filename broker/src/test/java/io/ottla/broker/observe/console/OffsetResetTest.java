@@ -10,12 +10,18 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
 import io.ottla.wire.message.ConsumerGroupHeartbeatResponse;
+import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
+import io.ottla.wire.message.StreamsGroupHeartbeatResponse;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,7 +50,10 @@ class OffsetResetTest {
 
     @BeforeAll
     void start() {
-        broker = Ottla.start(ActionsTest.withConsole().set(Writes.KEY, "all").build());
+        broker = Ottla.start(ActionsTest.withConsole()
+                .set(Writes.KEY, "all")
+                .set("transaction.state.log.num.partitions", "1")
+                .build());
         admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
         user = ConsoleUser.of(broker);
     }
@@ -169,5 +178,51 @@ class OffsetResetTest {
 
         assertAnswer(user.get("/api/groups/" + name), 200, "{'topic':'" + name + "','partitions':[0]}");
         assertAnswer(user.apply(reset, plan), 409, "stop its consumers");
+    }
+
+    @Test
+    void offsetsInAnOpenTransactionPreventAReset() throws Exception {
+        String plan = plan("earliest");
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", broker.bootstrapServers(), "transactional.id", name, "group.id", name);
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+                var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(3)), consumer.groupMetadata());
+
+            assertAnswer(user.apply(reset, plan), 409, "an open transaction");
+        }
+    }
+
+    @Test
+    void aStreamsGroupIsResetOnceItsMemberHasLeft() throws Exception {
+        var source = new StreamsGroupHeartbeatRequest.Subtopology()
+                .subtopologyId("0")
+                .sourceTopics(List.of(name));
+        heartbeat(new StreamsGroupHeartbeatRequest()
+                .processId("process")
+                .rebalanceTimeoutMs(60_000)
+                .topology(new StreamsGroupHeartbeatRequest.Topology().subtopologies(List.of(source)))
+                .activeTasks(List.of())
+                .standbyTasks(List.of())
+                .warmupTasks(List.of()));
+        assertThat(plan("earliest")).contains("stop its consumers");
+
+        heartbeat(new StreamsGroupHeartbeatRequest().memberEpoch(-1));
+
+        assertAnswer(user.apply(reset, plan("earliest")), 200, "'applied':true");
+        assertThat(committed()).isZero();
+    }
+
+    private void heartbeat(StreamsGroupHeartbeatRequest request) throws Exception {
+        try (ClusterClient client = new ClusterClient(CensusTest.home(broker))) {
+            var answer = client.askOnce(
+                    1,
+                    ApiKey.STREAMS_GROUP_HEARTBEAT,
+                    request.groupId(name).memberId("member"),
+                    StreamsGroupHeartbeatResponse::read);
+            assertThat(answer.errorCode()).as(answer.errorMessage()).isZero();
+        }
     }
 }

@@ -26,7 +26,8 @@ class StrainTest {
     /** A topic on broker 1, with a partition for each rate. */
     private static Snapshot.Topic topic(double... rates) {
         var partitions = IntStream.range(0, rates.length)
-                .mapToObj(index -> new Snapshot.Partition(index, 1, List.of(1), List.of(1), 0, rates[index], 0));
+                .mapToObj(index ->
+                        new Snapshot.Partition(index, 1, List.of(1), List.of(1), List.of(), 0, rates[index], 0));
         return new Snapshot.Topic("t", Uuid.ZERO, false, partitions.toList());
     }
 

@@ -26,13 +26,19 @@ public record Actions(ClusterClient client, Writes writes) {
     }
 
     public JsonObject apply(Route route, Body plan) throws IOException, Refusal {
+        Action action = at(route);
+        Fields fields = Fields.of(plan);
         try {
-            JsonObject done = at(route).apply(Fields.of(plan));
-            log(route, done);
+            JsonObject done = action.apply(fields);
+            LOG.info("Changed in the console: {}", line(route, done));
             return done.put(APPLIED, true);
         } catch (RefusedLoginException e) {
             throw e;
+        } catch (Refusal e) {
+            logFailure(route, e);
+            throw e;
         } catch (IOException e) {
+            logFailure(route, e);
             throw new IOException(e.getMessage() + ". The change may have been made: look before you try again", e);
         }
     }
@@ -50,15 +56,20 @@ public record Actions(ClusterClient client, Writes writes) {
         return action;
     }
 
-    /** Logs JSON, in which no name can begin a new line. */
-    private void log(Route route, JsonObject done) {
+    /** A change that fails may have been made in part, or after a timeout. Its plan is left out: it may hold a secret. */
+    private void logFailure(Route route, Exception failure) {
+        LOG.info(
+                "A change in the console ended with an error: {}",
+                line(route, new JsonObject().put("error", failure.getMessage())));
+    }
+
+    /** Returns JSON, in which no name can begin a new line. */
+    private String line(Route route, JsonObject done) {
         String line = new JsonObject()
                 .put("user", client.home().login().orElse(null) instanceof PasswordLogin login ? login.user() : null)
                 .put("at", route.kind().replace("NAME", route.name()))
                 .put("change", done)
                 .toString();
-        LOG.info(
-                "Changed in the console: {}",
-                line.length() > LOGGED_CHARS_MAX ? line.substring(0, LOGGED_CHARS_MAX) + "..." : line);
+        return line.length() > LOGGED_CHARS_MAX ? line.substring(0, LOGGED_CHARS_MAX) + "..." : line;
     }
 }

@@ -4,6 +4,7 @@ import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.OffsetCommitRequest;
 import io.ottla.wire.message.OffsetCommitResponse;
@@ -37,6 +38,11 @@ record IdleConsumers(ClusterClient client, int coordinator, String id) implement
             // Newer versions name topics by id alone.
             String name = topic.name().isEmpty() ? names.get(topic.topicId()) : topic.name();
             for (var partition : topic.partitions()) {
+                if (partition.errorCode() == ErrorCode.UNSTABLE_OFFSET_COMMIT.code()) {
+                    throw new Refusal(
+                            Refusal.CONFLICT,
+                            "group " + id + " has offsets in an open transaction: wait until it ends or times out");
+                }
                 Refusal.check("group " + id, partition.errorCode(), null);
                 if (name != null && partition.committedOffset() >= 0) {
                     offsets.put(new TopicPartition(name, partition.partitionIndex()), partition.committedOffset());
