@@ -4,6 +4,7 @@ import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.controller.driver.MetadataCheck;
 import io.ottla.plugin.PluginThreads;
+import io.ottla.controller.raft.RaftTimeouts;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,7 @@ final class OttlaKeys {
             METRICS_SERIES_MAX,
             CONSOLE_LISTENER,
             Writes.KEY,
+            RaftTimeouts.FOUNDING_KEY,
             PORT_WATCH_ENABLE,
             BALANCE_BYTES_PER_SECOND,
             TestListener.KEY,
@@ -88,6 +90,11 @@ final class OttlaKeys {
     static long scrubIntervalMs(Map<String, String> given) {
         return number(given, SCRUB_INTERVAL_MS, "a whole number of milliseconds, or 0 for never")
                 .orElse(WEEK_MS);
+    }
+
+    static long foundingMs(Map<String, String> given) {
+        return number(given, RaftTimeouts.FOUNDING_KEY, "a whole number of milliseconds")
+                .orElse(RaftTimeouts.DEFAULTS.foundingMs());
     }
 
     static int metricsSeriesMax(Map<String, String> given) {

@@ -28,7 +28,7 @@ final class QuorumReader {
         this.listeners = listeners;
     }
 
-    QuorumSettings read() {
+    QuorumSettings read(long foundingMs) {
         List<QuorumSettings.Voter> voters =
                 values.list(VOTERS).stream().map(QuorumReader::voter).toList();
         List<HostAndPort> servers = values.list(BOOTSTRAP_SERVERS).stream()
@@ -47,10 +47,10 @@ final class QuorumReader {
                 hasOthers,
                 hasOthers || !node.isBroker() || (!listeners.isEmpty() && !namesNoNode),
                 // A single node looks for no other nodes.
-                joining(hasOthers ? servers : List.of()));
+                joining(hasOthers ? servers : List.of(), foundingMs));
     }
 
-    private ControllerSettings.Quorum joining(List<HostAndPort> servers) {
+    private ControllerSettings.Quorum joining(List<HostAndPort> servers, long foundingMs) {
         return new ControllerSettings.Quorum(
                 servers,
                 node.isController() && values.booleanValue("controller.quorum.auto.join.enable"),
@@ -58,7 +58,8 @@ final class QuorumReader {
                         values.intValue("controller.quorum.election.timeout.ms"),
                         values.intValue("controller.quorum.fetch.timeout.ms"),
                         values.intValue("controller.quorum.request.timeout.ms"),
-                        values.intValue("controller.quorum.retry.backoff.ms")));
+                        values.intValue("controller.quorum.retry.backoff.ms"),
+                        foundingMs));
     }
 
     private void checkVoters(List<QuorumSettings.Voter> voters) {

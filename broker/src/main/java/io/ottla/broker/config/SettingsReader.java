@@ -157,7 +157,8 @@ final class SettingsReader {
         NetworkSettings network = NetworkSettings.of(node, listeners, configs, values, keys.sources());
         Optional<Endpoint> metricsListener = OttlaKeys.metricsListener(given);
         Optional<Endpoint> consoleListener = OttlaKeys.consoleListener(given, node, network);
-        QuorumSettings quorum = new QuorumReader(values, node, network.controllerListeners()).read();
+        QuorumSettings quorum =
+                new QuorumReader(values, node, network.controllerListeners()).read(OttlaKeys.foundingMs(given));
         KRaftSettings controller = KRaftSettings.of(values, given, quorum);
         if (quorum.isOpen()) {
             network = network.withOwnLogins(

@@ -3,6 +3,7 @@ package io.ottla.controller.driver;
 import io.ottla.controller.raft.Abstention;
 import io.ottla.controller.raft.OtherHistoryException;
 import io.ottla.controller.raft.RaftCore;
+import io.ottla.controller.raft.RaftTimeouts;
 import io.ottla.controller.raft.Role;
 import io.ottla.controller.raft.Voter;
 import java.io.IOException;
@@ -54,7 +55,8 @@ final class QuorumAdvice {
         }
         if (why.seemsNew()) {
             return "This controller's folder is new, and it waits for the voters " + why.absent()
-                    + ", which may have the cluster's metadata. After " + Abstention.FOUNDING_PATIENCE_MS / 1_000
+                    + ", which may have the cluster's metadata. After " + RaftTimeouts.FOUNDING_KEY + ", by default "
+                    + Abstention.FOUNDING_PATIENCE_MS / 1_000
                     + " s, a majority of empty voters founds a new cluster without them. If the cluster is not new,"
                     + " start them now, or stop this node";
         }

@@ -9,6 +9,6 @@ import java.util.List;
  * @param seemsNew true if nothing shows that the cluster has had a leader
  */
 public record Abstention(List<Integer> absent, boolean seemsNew) {
-    /** How long a majority of empty voters waits for the rest, before it founds a cluster without them. */
+    /** The default of {@link RaftTimeouts#foundingMs}. */
     public static final long FOUNDING_PATIENCE_MS = 60_000;
 }

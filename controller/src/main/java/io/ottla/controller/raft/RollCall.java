@@ -198,9 +198,7 @@ final class RollCall {
         if (absent.isEmpty()) {
             return forgotten.reachedOffset() == 0 || bestLogEnd().offset() > 0;
         }
-        return seemsNew()
-                && absent.stream().noneMatch(answered::contains)
-                && waitedMs >= Abstention.FOUNDING_PATIENCE_MS;
+        return seemsNew() && absent.stream().noneMatch(answered::contains) && waitedMs >= member.timeouts.foundingMs();
     }
 
     /** Tells if nothing shows that the cluster has had a leader. */

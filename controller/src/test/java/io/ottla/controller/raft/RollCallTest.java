@@ -22,12 +22,16 @@ final class RollCallTest {
     private final Map<Integer, Envelope> lastSent = new HashMap<>();
 
     private static RaftCore among(Integer... voters) {
+        return among(RaftTimeouts.DEFAULTS, voters);
+    }
+
+    private static RaftCore among(RaftTimeouts timeouts, Integer... voters) {
         return new RaftCore(
                 key(1),
                 VoterHistory.of(SimulatedMember.Entry.voterSet(List.of(voters))),
                 ElectionState.INITIAL,
                 LogView.EMPTY,
-                RaftTimeouts.DEFAULTS,
+                timeouts,
                 new Random(1));
     }
 
@@ -98,5 +102,18 @@ final class RollCallTest {
         votesFor(3, 1, EMPTY);
 
         assertThat(core.abstention()).contains(new Abstention(List.of(), false));
+    }
+
+    @Test
+    void emptyVotersWaitForTheThirdAsLongAsTheyAreTold() {
+        core = among(new RaftTimeouts(1_000, 2_000, 2_000, 20, 500_000), 1, 2, 3);
+        start(Forgotten.MAYBE_NEW);
+        votesFor(2, 1, EMPTY);
+
+        core.step(new RaftInput.Tick(), 499_000);
+        assertThat(core.abstention()).contains(new Abstention(List.of(3), true));
+
+        core.step(new RaftInput.Tick(), 500_000);
+        assertThat(core.abstention()).isEmpty();
     }
 }
