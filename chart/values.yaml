@@ -8,6 +8,8 @@ controllers: 3
 clusterId: ""
 # true stops all nodes, and keeps their volumes.
 stopped: false
+# true lets an upgrade stop a ready pod while another one is unready.
+restartWhileUnready: false
 
 # 'bin/ottla image --tag NAME' builds the image.
 image:

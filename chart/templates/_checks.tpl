@@ -95,6 +95,32 @@
     {{- include "ottla.checkFounding" (list $ (first .spec.volumeClaimTemplates)) }}
     {{- if and .status.replicas (not $.Values.stopped) }}
       {{- include "ottla.checkNodesStillMeet" (list $ .metadata.annotations) }}
+      {{- $restarts := ne (get .metadata.annotations "ottla.io/pod") (include "ottla.pod" $ | sha256sum) }}
+      {{- if and $restarts (not $.Values.restartWhileUnready) }}
+        {{- include "ottla.checkReady" (list $ (min .spec.replicas $.Values.replicas)) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/*
+Kubernetes restarts pods from the last to the first, and does not look at those that are still to come. So only the last
+ones may be unready, as they are after an upgrade with a wrong value. Takes the context, and the number of pods.
+*/}}
+{{- define "ottla.checkReady" -}}
+  {{- $root := first . }}
+  {{- $unready := "" }}
+  {{- range until (int (last .)) }}
+    {{- $name := printf "%s-%d" (include "ottla.name" $root) . }}
+    {{- $pod := lookup "v1" "Pod" $root.Release.Namespace $name }}
+    {{- $isReady := false }}
+    {{- range dig "status" "conditions" list $pod }}
+      {{- $isReady = or $isReady (and (eq .type "Ready") (eq .status "True")) }}
+    {{- end }}
+    {{- if or (not $isReady) (dig "metadata" "deletionTimestamp" "" $pod) }}
+      {{- $unready = $name }}
+    {{- else if $unready }}
+      {{- fail (printf "%s is not ready, and this upgrade would also stop %s. Wait until it is ready. If it needs this upgrade, set restartWhileUnready=true once; writes may then pause" $unready $name) }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -1,4 +1,58 @@
-{{/* The parts of a node's pod. */}}
+{{/* A node's pod, and its parts. */}}
+
+{{- define "ottla.pod" -}}
+metadata:
+  labels: {{- merge (include "ottla.selector" . | fromYaml) (.Values.podLabels | default dict) | toYaml | nindent 4 }}
+  annotations:
+    # Changed settings or users restart the pods.
+    ottla.io/checksum: {{ list (include "ottla.files" .) (include "ottla.clusterId" .) .Values.auth.users | toJson | sha256sum | quote }}
+    {{- with .Values.podAnnotations }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  automountServiceAccountToken: false
+  # The variables of a Service named "kafka" would look like settings.
+  enableServiceLinks: false
+  securityContext: {{- toYaml .Values.podSecurityContext | nindent 4 }}
+  affinity: {{- merge dict (.Values.affinity | default dict | deepCopy) (include "ottla.antiAffinity" . | fromYaml) | toYaml | nindent 4 }}
+  {{- range $key := list "terminationGracePeriodSeconds" "imagePullSecrets" "serviceAccountName" "priorityClassName"
+    "nodeSelector" "tolerations" "topologySpreadConstraints" }}
+  {{- with get $.Values $key }}
+  {{- dict $key . | toYaml | nindent 2 }}
+  {{- end }}
+  {{- end }}
+  {{- with include "ottla.pluginCopies" . }}
+  initContainers: {{- trim . | nindent 4 }}
+  {{- end }}
+  containers:
+    - name: ottla
+      image: {{ print .Values.image.repository ":" (.Values.image.tag | default .Chart.AppVersion) | quote }}
+      imagePullPolicy: {{ .Values.image.pullPolicy }}
+      command: [bash, /mnt/ottla/config/start]
+      env: {{- include "ottla.env" . | nindent 8 }}
+      ports:
+        - {name: client, containerPort: 9092}
+        - {name: controller, containerPort: 9093}
+        - {name: internal, containerPort: 9094}
+        {{- if .Values.external.enabled }}
+        - {name: external, containerPort: 9095}
+        {{- end }}
+        - {name: metrics, containerPort: 9404}
+      # This page answers before the logs are opened, so a long recovery needs no startup probe.
+      livenessProbe:
+        httpGet: {path: /livez, port: metrics}
+        timeoutSeconds: 5
+        failureThreshold: 9
+      readinessProbe:
+        httpGet: {path: "/readyz?replicas", port: metrics}
+        periodSeconds: 2
+        timeoutSeconds: 5
+      terminationMessagePolicy: FallbackToLogsOnError
+      securityContext: {{- toYaml .Values.securityContext | nindent 8 }}
+      resources: {{- toYaml .Values.resources | nindent 8 }}
+      volumeMounts: {{- include "ottla.mounts" . | nindent 8 }}
+  volumes: {{- include "ottla.volumes" . | nindent 4 }}
+{{- end }}
 
 {{/* Quotes a text for a variable or a command, where Kubernetes would replace $(NAME). */}}
 {{- define "ottla.literal" -}}

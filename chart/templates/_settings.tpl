@@ -12,6 +12,8 @@ transaction.state.log.replication.factor: {{ $copies }}
 transaction.state.log.min.isr: {{ $inSync }}
 share.coordinator.state.topic.replication.factor: {{ $copies }}
 share.coordinator.state.topic.min.isr: {{ $inSync }}
+{{- /* Pods with empty volumes found no cluster without an absent pod, whose volume may have the old one. */}}
+ottla.founding.timeout.ms: "9223372036854775807"
 {{- if include "ottla.usersSecret" . }}
 sasl.enabled.mechanisms: PLAIN,SCRAM-SHA-256,SCRAM-SHA-512
 {{- else if .Values.tls.enabled }}

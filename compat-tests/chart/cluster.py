@@ -6,7 +6,7 @@ import unittest
 from confluent_kafka import Producer
 from confluent_kafka.admin import AdminClient, ConfigResource, NewTopic
 
-from control_plane import DEADLINE_S, Release, wait_for
+from control_plane import DEADLINE_S, Refused, Release, wait_for
 from load import PARTITIONS, TOPIC, Load
 from machine import Machine
 
@@ -30,8 +30,18 @@ class ClusterTest(unittest.TestCase):
             raise
 
     def roll_out(self, **changes):
-        self.release.apply(**changes)
+        self.wait_for("Helm finds the pods ready", lambda: self.apply_if_ready(changes))
         self.wait_for("all pods are up to date and ready", self.release.is_rolled_out)
+
+    def apply_if_ready(self, changes):
+        """On a busy machine, a probe may fail at any time."""
+        try:
+            self.release.apply(**changes)
+        except Refused as refusal:
+            if "restartWhileUnready" not in str(refusal):
+                raise
+            return False
+        return True
 
     def pod(self, node):
         return self.wait_for(f"pod {node} runs", lambda: [pod for pod in self.machine.running() if pod.name == f"ottla-{node}"])[0]

@@ -5,10 +5,8 @@ import functools
 import json
 import os
 import secrets
-import shutil
 import ssl
 import subprocess
-import tempfile
 import time
 import urllib.error
 import urllib.request
@@ -16,12 +14,11 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 CHART = ROOT / "chart"
-WORK = Path(tempfile.mkdtemp(prefix="ottla-chart-"))
-atexit.register(shutil.rmtree, WORK, ignore_errors=True)
+WORK = Path(os.environ["WORK"])
 KUBECONFIG = WORK / "kubeconfig"
 SERVER = "https://127.0.0.1:6443"
 MACHINE = "10.77.0.1"
-DEADLINE_S = 180
+DEADLINE_S = 300
 
 
 class Refused(AssertionError):

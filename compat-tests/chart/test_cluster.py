@@ -2,6 +2,7 @@
 
 import base64
 import os
+import time
 from pathlib import Path
 
 from confluent_kafka import KafkaException, Producer
@@ -46,6 +47,26 @@ class Plain(ClusterTest):
         self.machine.held_back = {"ottla-2"}
         self.release.apply(stopped=False)
         self.wait_for("two pods are ready", lambda: self.pod(0).is_ready and self.pod(1).is_ready)
+
+    def test_two_emptied_pods_wait_for_the_third(self):
+        self.roll_out()
+        load = self.start_load()
+        load.check()
+        self.roll_out(stopped=True)
+        self.delete_claim(0)
+        self.delete_claim(1)
+        self.machine.held_back = {"ottla-2"}
+
+        self.release.apply(stopped=False)
+        self.wait_for("pod 0 misses pod 2", lambda: "waits for the voters [2]" in self.pod(0).log())
+        # Nodes with the default settings give up after a minute.
+        end = time.monotonic() + 60
+        self.wait_for("a minute passes", lambda: time.monotonic() > end)
+        self.assertFalse(self.pod(0).is_ready)
+
+        self.machine.held_back = set()
+        self.wait_for("all pods are ready", self.release.is_rolled_out)
+        load.check()
 
     def test_a_single_node_takes_settings_as_text_and_grows_with_node_ports(self):
         text = 'a "b" \\n $(POD_NAME) {{ .x }} # ä'

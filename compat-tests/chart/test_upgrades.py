@@ -54,6 +54,23 @@ class Upgrades(unittest.TestCase):
         with self.assertRaisesRegex(Refused, "immutable"):
             self.release.call("PATCH", "secrets/ottla-ca", objects["Secret/ottla-ca"])
 
+    def make_ready(self, node):
+        self.release.call("PATCH", f"pods/ottla-{node}/status", {"status": {"conditions": [{"type": "Ready", "status": "True"}]}})
+
+    def test_a_ready_pod_is_not_stopped_while_another_is_unready(self):
+        self.install()
+        self.make_ready(1)
+        self.make_ready(2)
+        self.assert_refused("ottla-0 is not ready", heap="700m")
+        self.release.apply(replicas=4)
+        self.release.apply(heap="700m", restartWhileUnready=True)
+
+    def test_an_upgrade_may_mend_the_last_pod(self):
+        self.install()
+        self.make_ready(0)
+        self.make_ready(1)
+        self.release.apply(heap="700m")
+
     def test_tls_is_turned_on_only_by_a_stop(self):
         self.install()
         self.assert_refused("from PLAINTEXT to SSL", tls={"enabled": True})
