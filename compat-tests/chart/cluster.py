@@ -2,38 +2,44 @@
 
 import sys
 import unittest
+from collections.abc import Callable
+from typing import Any
 
 from confluent_kafka import Producer
-from confluent_kafka.admin import AdminClient, ConfigResource, NewTopic
+from confluent_kafka.admin import AdminClient, ClusterMetadata, ConfigResource, NewTopic
 
-from control_plane import DEADLINE_S, Refused, Release, wait_for
+from control_plane import DEADLINE_S, Json, Refused, Release, T, wait_for
 from load import PARTITIONS, TOPIC, Load
-from machine import Machine
+from machine import Machine, Pod
 
 
 class ClusterTest(unittest.TestCase):
-    def setUp(self):
+    def setUp(self) -> None:
         self.release = Release()
         # Readiness alone paces the restarts. These short-lived JVMs gain nothing from the optimising compiler.
         self.release.values = {"minReadySeconds": 0, "jvmOptions": "-XX:TieredStopAtLevel=1"}
         self.machine = Machine(self.release)
         self.addCleanup(self.machine.close)
         self.bootstrap = f"ottla.{self.release.namespace}.svc.cluster.local:9092"
-        self.client = {"bootstrap.servers": self.bootstrap, "log_level": 0, "reconnect.backoff.max.ms": 500}
+        self.client: Json = {"bootstrap.servers": self.bootstrap, "log_level": 0, "reconnect.backoff.max.ms": 500}
 
-    def wait_for(self, what, read):
+    def wait_for(self, what: str, read: Callable[[], T]) -> T:
+        def read_checked() -> T:
+            self.machine.check()
+            return read()
+
         try:
-            return wait_for(what, lambda: self.machine.check() or read())
+            return wait_for(what, read_checked)
         except AssertionError:
             for pod in self.machine.running():
                 print(f"--- {pod.name}\n{pod.log()[-3000:]}", file=sys.stderr)
             raise
 
-    def roll_out(self, **changes):
+    def roll_out(self, **changes: object) -> None:
         self.wait_for("Helm finds the pods ready", lambda: self.apply_if_ready(changes))
         self.wait_for("all pods are up to date and ready", self.release.is_rolled_out)
 
-    def apply_if_ready(self, changes):
+    def apply_if_ready(self, changes: Json) -> bool:
         """On a busy machine, a probe may fail at any time."""
         try:
             self.release.apply(**changes)
@@ -43,38 +49,38 @@ class ClusterTest(unittest.TestCase):
             return False
         return True
 
-    def pod(self, node):
+    def pod(self, node: int) -> Pod:
         return self.wait_for(f"pod {node} runs", lambda: [pod for pod in self.machine.running() if pod.name == f"ottla-{node}"])[0]
 
-    def delete_pod(self, node):
+    def delete_pod(self, node: int) -> None:
         old = self.pod(node)
         self.release.call("DELETE", f"pods/{old.name}")
         self.wait_for(f"pod {node} ends", lambda: old.has_ended)
 
-    def delete_claim(self, node):
+    def delete_claim(self, node: int) -> None:
         """The volume goes when its pod has ended."""
         self.assertTrue(self.release.call("DELETE", f"persistentvolumeclaims/data-ottla-{node}"))
 
-    def tool(self, *arguments):
+    def tool(self, *arguments: str) -> str:
         return self.pod(0).execute("ottla", *arguments, "--bootstrap-server", self.bootstrap,
                                    "--command-config", "/run/ottla/client.properties")
 
-    def admin(self, method, subject, client=None):
+    def admin(self, method: str, subject: object, client: Json | None = None) -> Any:
         admin = AdminClient(client or self.client)
         [answer] = getattr(admin, method)([subject]).values()
         return answer.result(DEADLINE_S)
 
-    def metadata(self, client=None):
+    def metadata(self, client: Json | None = None) -> ClusterMetadata:
         return AdminClient(client or self.client).list_topics(timeout=DEADLINE_S)
 
-    def start_load(self):
+    def start_load(self) -> Load:
         self.admin("create_topics", NewTopic(TOPIC, PARTITIONS))
         load = Load(self.client)
         self.addCleanup(load.stop)
         self.wait_for("the first records are stored", lambda: load.acknowledged > PARTITIONS)
         return load
 
-    def replace_volume_slowly(self, node):
+    def replace_volume_slowly(self, node: int) -> None:
         """Checks that an emptied pod is not ready while a throttle keeps it from copying a topic."""
         self.admin("create_topics", NewTopic("ballast", 1, config={"follower.replication.throttled.replicas": "*"}))
         producer = Producer(self.client)
@@ -93,7 +99,7 @@ class ClusterTest(unittest.TestCase):
         self.admin("alter_configs", ConfigResource("topic", "ballast", {"follower.replication.throttled.replicas": ""}))
         self.wait_for("the emptied pod is ready", lambda: pod.is_ready)
 
-    def check_rolling_restart(self):
+    def check_rolling_restart(self) -> None:
         """Pod 0 loses its volume just before the restart, which then needs its vote. Pod 1 loses its own on the way."""
         cluster_id = self.metadata().cluster_id
         load = self.start_load()

@@ -10,7 +10,12 @@ import subprocess
 import time
 import urllib.error
 import urllib.request
+from collections.abc import Callable
 from pathlib import Path
+from typing import Any, TypeVar
+
+Json = dict[str, Any]
+T = TypeVar("T")
 
 ROOT = Path(__file__).resolve().parents[2]
 CHART = ROOT / "chart"
@@ -25,19 +30,19 @@ class Refused(AssertionError):
     """A command or a request has failed."""
 
 
-def run(*command, text=""):
-    done = subprocess.run(command, input=text, capture_output=True, text=True, timeout=2 * DEADLINE_S)
+def run(*command: str | Path, text: str = "") -> str:
+    done = subprocess.run(command, input=text, capture_output=True, text=True, timeout=2 * DEADLINE_S, check=False)
     if done.returncode:
         raise Refused(done.stdout + done.stderr)
     return done.stdout
 
 
-def helm(*arguments, values):
+def helm(*arguments: str | Path, values: Json) -> str:
     return run("env", f"HOME={WORK}", "helm", "--kubeconfig", KUBECONFIG, "--values", "-", *arguments,
                text=json.dumps(values, ensure_ascii=False))
 
 
-def wait_for(what, read):
+def wait_for(what: str, read: Callable[[], T]) -> T:
     """Calls read until it returns a true value, and returns that value."""
     end = time.monotonic() + DEADLINE_S
     while not (value := read()):
@@ -47,7 +52,7 @@ def wait_for(what, read):
 
 
 class ControlPlane:
-    def __init__(self):
+    def __init__(self) -> None:
         assert os.getpid() == 1, "the tests change the network and /etc/hosts; start them by compat-tests/chart/run"
         run("ip", "-batch", "-", text=f"""link set lo up
             link add name pods up address 02:00:00:00:00:01 type bridge
@@ -64,7 +69,7 @@ class ControlPlane:
             "users": [{"name": "test", "user": {"token": self.token}}],
             "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}]}))
 
-        self.processes = []
+        self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.start("etcd", f"--data-dir={WORK}/etcd", "--unsafe-no-fsync")
         self.start("kube-apiserver", "--etcd-servers=http://127.0.0.1:2379", "--bind-address=127.0.0.1",
                    f"--advertise-address={MACHINE}", "--service-cluster-ip-range=10.78.0.0/24",
@@ -75,23 +80,23 @@ class ControlPlane:
         self.start("kube-controller-manager", f"--kubeconfig={KUBECONFIG}", "--leader-elect=false", "--secure-port=0",
                    f"--flex-volume-plugin-dir={WORK}/flex", "--controllers=statefulset,job,serviceaccount,pvc-protection")
 
-    def start(self, *command):
+    def start(self, *command: str) -> None:
         with open(WORK / f"{command[0]}.log", "w") as log:
-            self.processes.append(subprocess.Popen(command, stdout=log, stderr=log))
-        atexit.register(self.processes[-1].kill)
+            self.processes[command[0]] = subprocess.Popen(command, stdout=log, stderr=log)
+        atexit.register(self.processes[command[0]].kill)
 
-    def is_up(self):
-        for process in self.processes:
-            assert process.poll() is None, (WORK / f"{process.args[0]}.log").read_text()
+    def is_up(self) -> bool:
+        for name, process in self.processes.items():
+            assert process.poll() is None, (WORK / f"{name}.log").read_text()
         try:
-            return self.call("GET", "/api/v1/namespaces/default/services/kubernetes")
+            return self.call("GET", "/api/v1/namespaces/default/services/kubernetes") is not None
         except (OSError, Refused):
             return False
 
-    def call(self, method, path, body=None):
+    def call(self, method: str, path: str, body: Json | None = None) -> Any:
         """Returns the answer, or None if the object does not exist."""
         kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
-        request = urllib.request.Request(SERVER + path, body and json.dumps(body).encode(), method=method,
+        request = urllib.request.Request(SERVER + path, json.dumps(body).encode() if body else None, method=method,
                                          headers={"Authorization": f"Bearer {self.token}", "Content-Type": kind})
         try:
             with urllib.request.urlopen(request, context=self.tls, timeout=DEADLINE_S) as answer:
@@ -104,32 +109,32 @@ class ControlPlane:
 
 
 @functools.cache
-def control_plane():
+def control_plane() -> ControlPlane:
     return ControlPlane()
 
 
 class Release:
     """The release "ottla" in a new namespace, which admits only pods of the level "restricted"."""
 
-    def __init__(self):
+    def __init__(self) -> None:
         self.namespace = "test-" + secrets.token_hex(3)
-        self.values = {}
+        self.values: Json = {}
         labels = {"pod-security.kubernetes.io/enforce": "restricted"}
         control_plane().call("POST", "/api/v1/namespaces", {"metadata": {"name": self.namespace, "labels": labels}})
 
-    def apply(self, **changes):
+    def apply(self, **changes: object) -> None:
         """Installs or upgrades, with the values of earlier calls and these."""
         helm("upgrade", "--install", "ottla", CHART, "--namespace", self.namespace, values=self.values | changes)
         self.values |= changes
 
-    def call(self, method, path, body=None):
+    def call(self, method: str, path: str, body: Json | None = None) -> Any:
         group = "apis/apps" if path.startswith("statefulsets") else "api"
         return control_plane().call(method, f"/{group}/v1/namespaces/{self.namespace}/{path}", body)
 
-    def get(self, path):
+    def get(self, path: str) -> Any:
         return self.call("GET", path)
 
-    def is_rolled_out(self):
+    def is_rolled_out(self) -> bool:
         nodes = self.get("statefulsets/ottla")
         status = nodes["status"]
         return status.get("observedGeneration") == nodes["metadata"]["generation"] and all(

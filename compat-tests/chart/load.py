@@ -6,18 +6,18 @@ import threading
 
 from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, Producer, TopicPartition
 
-from control_plane import DEADLINE_S
+from control_plane import DEADLINE_S, Json
 
 TOPIC = "orders"
 PARTITIONS = 6
 
 
 class Load(logging.Handler):
-    def __init__(self, client):
+    def __init__(self, client: Json) -> None:
         super().__init__()
         self.client = client
         self.sent = self.acknowledged = 0
-        self.refusals = []
+        self.refusals: list[object] = []
         logger = logging.Logger("producer")
         logger.addHandler(self)
         self.producer = Producer(client | {"enable.idempotence": True, "debug": "msg", "log_level": 7, "logger": logger})
@@ -25,28 +25,28 @@ class Load(logging.Handler):
         self.thread = threading.Thread(target=self.write)
         self.thread.start()
 
-    def emit(self, record):
+    def emit(self, record: logging.LogRecord) -> None:
         """The producer retries a write that finds too few replicas. Only its log shows that refusal."""
         if re.search("in-sync replicas", record.getMessage()):
             self.refusals.append(record.getMessage())
 
-    def write(self):
+    def write(self) -> None:
         while not self.closing.wait(0.02):
             self.producer.produce(TOPIC, str(self.sent), partition=self.sent % PARTITIONS, on_delivery=self.delivered)
             self.sent += 1
             self.producer.poll(0)
 
-    def delivered(self, error, _):
+    def delivered(self, error: KafkaError | None, _: object) -> None:
         if error:
             self.refusals.append(error)
         else:
             self.acknowledged += 1
 
-    def stop(self):
+    def stop(self) -> None:
         self.closing.set()
         self.thread.join()
 
-    def check(self):
+    def check(self) -> None:
         """Ends the load. No write was refused, and each record is stored once and in order."""
         self.stop()
         self.producer.flush(DEADLINE_S)
@@ -55,10 +55,11 @@ class Load(logging.Handler):
         for partition, numbers in enumerate(self.read()):
             assert numbers == list(range(partition, self.sent, PARTITIONS)), f"of {self.sent} records, {partition} has {numbers}"
 
-    def read(self):
+    def read(self) -> list[list[int]]:
         consumer = Consumer(self.client | {"group.id": "check", "enable.auto.commit": False, "enable.partition.eof": True})
         consumer.assign([TopicPartition(TOPIC, partition, OFFSET_BEGINNING) for partition in range(PARTITIONS)])
-        numbers, ended = [[] for _ in range(PARTITIONS)], set()
+        numbers: list[list[int]] = [[] for _ in range(PARTITIONS)]
+        ended: set[int] = set()
         while len(ended) < PARTITIONS:
             record = consumer.poll(DEADLINE_S)
             assert record is not None, f"only the partitions {ended} could be read"

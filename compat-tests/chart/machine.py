@@ -10,10 +10,11 @@ import threading
 import time
 import urllib.error
 import urllib.request
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from control_plane import MACHINE, WORK, run
+from control_plane import MACHINE, WORK, Json, Release, run
 
 HOSTS = WORK / "hosts"
 NUMBERS = itertools.count(2)
@@ -22,7 +23,7 @@ NUMBERS = itertools.count(2)
 class Pod:
     """Runs a pod's commands, in a network namespace with a new address."""
 
-    def __init__(self, release, pod):
+    def __init__(self, release: Release, pod: Json) -> None:
         self.release, self.metadata, self.spec = release, pod["metadata"], pod["spec"]
         self.name = self.metadata["name"]
         self.container = self.spec["containers"][0]
@@ -44,7 +45,7 @@ class Pod:
         with open(self.folder / "log", "w") as log:
             self.process = subprocess.Popen(self.inside(self.container, self.container["command"]), stdout=log, stderr=log)
 
-    def make_volume(self, volume):
+    def make_volume(self, volume: Json) -> Path:
         folder, files = self.folder / volume["name"], {}
         if "persistentVolumeClaim" in volume:
             claim = self.release.get("persistentvolumeclaims/" + volume["persistentVolumeClaim"]["claimName"])
@@ -66,10 +67,10 @@ class Pod:
             (folder / name).symlink_to(f"..data/{name}")
         return folder
 
-    def inside(self, container, command):
+    def inside(self, container: Json, command: Sequence[str]) -> list[str | Path]:
         """Returns the command line that runs a command in a container."""
         fields = {"metadata.name": self.name, "status.hostIP": MACHINE}
-        variables = {}
+        variables: dict[str, str] = {}
         for each in container.get("env", []):
             variables[each["name"]] = (fields[each["valueFrom"]["fieldRef"]["fieldPath"]] if "valueFrom" in each
                                        else expanded(each["value"], variables))
@@ -79,10 +80,10 @@ class Pod:
                 self.folder / "root", "{runAsUser}:{runAsGroup}".format(**self.spec["securityContext"]), HOSTS, *mounts, "--",
                 *(f"{name}={value}" for name, value in variables.items()), *(expanded(word, variables) for word in command)]
 
-    def execute(self, *command):
+    def execute(self, *command: str) -> str:
         return run(*self.inside(self.container, command))
 
-    def ask(self, path, port="metrics"):
+    def ask(self, path: str, port: str = "metrics") -> tuple[int | None, str]:
         """Returns the status and the text of a page."""
         number = next(each["containerPort"] for each in self.container["ports"] if each["name"] == port)
         try:
@@ -94,14 +95,14 @@ class Pod:
         except OSError as error:
             return None, str(error)
 
-    def passes(self, probe):
+    def passes(self, probe: str) -> bool:
         request = self.container[probe]["httpGet"]
         return self.ask(request["path"], request["port"])[0] == 200
 
-    def log(self):
+    def log(self) -> str:
         return (self.folder / "log").read_text()
 
-    def follow(self, pod):
+    def follow(self, pod: Json) -> None:
         """Stops the process of a deleted pod, and reports the pod's state."""
         if "deletionTimestamp" in pod["metadata"] and not self.is_stopping:
             self.is_stopping = True
@@ -120,12 +121,12 @@ class Pod:
             self.end()
             self.report("Failed" if code else "Succeeded")
 
-    def report(self, phase):
+    def report(self, phase: str) -> None:
         now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
         ready = {"type": "Ready", "status": str(self.is_ready), "lastTransitionTime": now}
         self.release.call("PATCH", f"pods/{self.name}/status", {"status": {"phase": phase, "conditions": [ready]}})
 
-    def end(self):
+    def end(self) -> None:
         self.has_ended, self.is_ready = True, False
         self.process.kill()
         self.process.wait()
@@ -133,30 +134,30 @@ class Pod:
         run("umount", self.network)
 
 
-def decoded(data):
+def decoded(data: dict[str, str]) -> dict[str, bytes]:
     return {name: base64.b64decode(text) for name, text in data.items()}
 
 
-def expanded(text, variables):
+def expanded(text: str, variables: dict[str, str]) -> str:
     return re.sub(r"\$\$|\$\((\w+)\)", lambda found: variables.get(found[1], found[0]) if found[1] else "$", text)
 
 
 class Machine:
     """Runs the pods of one release, on a thread of its own."""
 
-    def __init__(self, release):
+    def __init__(self, release: Release) -> None:
         self.release = release
         # All pods that have run, by their uid.
-        self.pods = {}
+        self.pods: dict[str, Pod] = {}
         # The names of pods that stay pending, as if no machine had room for them.
-        self.held_back = set()
+        self.held_back: set[str] = set()
         HOSTS.touch()
         run("mount", "--bind", HOSTS, "/etc/hosts")
         self.closing = threading.Event()
         self.thread = ThreadPoolExecutor(1)
         self.work = self.thread.submit(self.serve)
 
-    def serve(self):
+    def serve(self) -> None:
         while not self.closing.wait(0.2):
             for pod in self.release.get("pods")["items"]:
                 name, uid = pod["metadata"]["name"], pod["metadata"]["uid"]
@@ -170,12 +171,12 @@ class Machine:
             with open(HOSTS, "r+") as hosts:
                 hosts.write("\n".join(["127.0.0.1 localhost", *self.names()]).ljust(4000, "\n"))
 
-    def has_claims(self, pod):
+    def has_claims(self, pod: Json) -> bool:
         claims = [self.release.get("persistentvolumeclaims/" + volume["persistentVolumeClaim"]["claimName"])
                   for volume in pod["spec"]["volumes"] if "persistentVolumeClaim" in volume]
         return all(claim and "deletionTimestamp" not in claim["metadata"] for claim in claims)
 
-    def names(self):
+    def names(self) -> Iterator[str]:
         """Yields the lines of /etc/hosts. A Service's name, and that in its annotation "host", lead straight to its pods."""
         for service, pod in itertools.product(self.release.get("services")["items"], self.running()):
             spec, metadata = service["spec"], service["metadata"]
@@ -184,15 +185,15 @@ class Machine:
                 outside = metadata["annotations"].get("host", "")
                 yield f"{pod.address} {prefix}{metadata['name']}.{self.release.namespace}.svc.cluster.local {outside}"
 
-    def running(self):
+    def running(self) -> list[Pod]:
         return [pod for pod in self.pods.values() if not pod.has_ended]
 
-    def check(self):
+    def check(self) -> None:
         """Raises the failure that has ended the thread, if any."""
         if self.work.done():
             self.work.result()
 
-    def close(self):
+    def close(self) -> None:
         self.closing.set()
         self.thread.shutdown()
         for pod in self.running():

@@ -5,11 +5,11 @@ import os
 import time
 from pathlib import Path
 
-from confluent_kafka import KafkaException, Producer
+from confluent_kafka import KafkaError, KafkaException, Producer
 from confluent_kafka.admin import ConfigResource, NewTopic
 
 from cluster import ClusterTest
-from control_plane import MACHINE, WORK, Refused, run
+from control_plane import MACHINE, WORK, Json, Refused, run
 
 # librdkafka drops blanks at the start of a setting.
 PASSWORD = "\"a\" 'b' \\n \\ $HOME $(POD_NAME) ${env:PATH} `id` {{ .x }} %s #;,=\t1\r\nä€\u200b😀\n"
@@ -17,11 +17,11 @@ USERS = {"admin": PASSWORD, "alice": PASSWORD + "\\"}
 
 
 class Plain(ClusterTest):
-    def test_rolling_restart(self):
+    def test_rolling_restart(self) -> None:
         self.roll_out()
         self.check_rolling_restart()
 
-    def test_an_emptied_pod_votes_again(self):
+    def test_an_emptied_pod_votes_again(self) -> None:
         self.roll_out()
         self.delete_claim(0)
         self.delete_pod(0)
@@ -32,7 +32,7 @@ class Plain(ClusterTest):
 
         self.admin("create_topics", NewTopic("decided-by-0-and-2", 1, 2))
 
-    def test_a_stopped_cluster_starts_with_an_empty_volume_or_without_a_pod(self):
+    def test_a_stopped_cluster_starts_with_an_empty_volume_or_without_a_pod(self) -> None:
         self.roll_out()
         self.admin("create_topics", NewTopic("only-on-2", 1, replica_assignment=[[2]]))
         load = self.start_load()
@@ -48,7 +48,7 @@ class Plain(ClusterTest):
         self.release.apply(stopped=False)
         self.wait_for("two pods are ready", lambda: self.pod(0).is_ready and self.pod(1).is_ready)
 
-    def test_two_emptied_pods_wait_for_the_third(self):
+    def test_two_emptied_pods_wait_for_the_third(self) -> None:
         self.roll_out()
         load = self.start_load()
         load.check()
@@ -68,7 +68,7 @@ class Plain(ClusterTest):
         self.wait_for("all pods are ready", self.release.is_rolled_out)
         load.check()
 
-    def test_a_single_node_takes_settings_as_text_and_grows_with_node_ports(self):
+    def test_a_single_node_takes_settings_as_text_and_grows_with_node_ports(self) -> None:
         text = 'a "b" \\n $(POD_NAME) {{ .x }} # ä'
         self.roll_out(replicas=1, controllers=1, external={"enabled": True}, jvmOptions="-Dtext=$(POD_NAME)$$",
                       config={"sasl.kerberos.kinit.cmd": text, "log.retention.bytes": 10_000_000_000})
@@ -84,7 +84,7 @@ class Plain(ClusterTest):
             [port] = self.release.get(f"services/ottla-{node}-external")["spec"]["ports"]
             self.assertEqual((brokers[node].host, brokers[node].port), (MACHINE, port["nodePort"]))
 
-    def test_plugins_come_from_volumes_and_images(self):
+    def test_plugins_come_from_volumes_and_images(self) -> None:
         jdk = Path(os.environ["JDK"]) / "bin"
         run(jdk / "javac", "-proc:none", "-cp", os.environ["DISTRIBUTION"] + "/tools/*", "-d", WORK, "NoTopics.java")
         run(jdk / "jar", "--create", "--file", WORK / "policy.jar", "-C", WORK, "NoTopics.class")
@@ -101,22 +101,22 @@ class Plain(ClusterTest):
 
 
 class Secure(ClusterTest):
-    def install(self, **values):
+    def install(self, **values: object) -> None:
         self.roll_out(**{"tls": {"enabled": True}, "auth": {"users": USERS, "acls": True}} | values)
         authority = base64.b64decode(self.release.get("secrets/ottla-ca")["data"]["ca.crt"]).decode()
         self.client |= {"security.protocol": "SASL_SSL", "ssl.ca.pem": authority, "sasl.mechanism": "PLAIN",
                         "sasl.username": "admin", "sasl.password": PASSWORD}
 
-    def assert_kept_out(self, changes, reason):
-        errors = []
+    def assert_kept_out(self, changes: Json, reason: str) -> None:
+        errors: list[KafkaError] = []
         producer = Producer(self.client | changes | {"error_cb": errors.append})
         self.wait_for(reason, lambda: producer.poll(0) and any(reason in error.str() for error in errors))
 
-    def test_rolling_restart(self):
+    def test_rolling_restart(self) -> None:
         self.install()
         self.check_rolling_restart()
 
-    def test_growing_and_shrinking_restart_no_node(self):
+    def test_growing_and_shrinking_restart_no_node(self) -> None:
         self.install()
         founders = self.machine.running()
         load = self.start_load()
@@ -133,7 +133,7 @@ class Secure(ClusterTest):
         load.check()
         self.assertEqual(self.machine.running(), founders)
 
-    def test_users_of_an_existing_secret_log_in_from_outside(self):
+    def test_users_of_an_existing_secret_log_in_from_outside(self) -> None:
         self.release.call("POST", "secrets", {"metadata": {"name": "mine"}, "stringData": USERS})
         host = "kafka-{id}.outside.test"
         self.install(auth={"existingSecret": "mine", "acls": True},
@@ -150,14 +150,14 @@ class Secure(ClusterTest):
         self.assert_kept_out({"sasl.password": PASSWORD.strip()}, "Authentication failed")
         self.assert_kept_out(alice | {"bootstrap.servers": "kafka-0.outside.test:9093"}, "Authentication failed")
 
-    def test_without_users_nodes_know_each_other_by_certificates(self):
+    def test_without_users_nodes_know_each_other_by_certificates(self) -> None:
         self.install(auth={})
         self.client["security.protocol"] = "SSL"
 
         self.start_load().check()
         self.assert_kept_out({"bootstrap.servers": self.bootstrap.replace(":9092", ":9093")}, "alert")
 
-    def test_nodes_change_their_user_while_they_serve(self):
+    def test_nodes_change_their_user_while_they_serve(self) -> None:
         self.install(auth={"users": USERS, "admins": ["alice", "admin"], "acls": True})
         load = self.start_load()
 

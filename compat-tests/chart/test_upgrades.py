@@ -7,28 +7,28 @@ from test_values import render
 
 
 class Upgrades(unittest.TestCase):
-    def install(self, **values):
+    def install(self, **values: object) -> None:
         self.release = Release()
         self.release.apply(**values)
         wait_for("three pods are admitted", lambda: self.release.get("statefulsets/ottla")["status"]["replicas"] == 3)
 
-    def assert_refused(self, message, **changes):
+    def assert_refused(self, message: str, **changes: object) -> None:
         with self.assertRaisesRegex(Refused, message):
             self.release.apply(**changes)
 
-    def test_the_namespace_refuses_a_pod_beyond_the_restricted_level(self):
+    def test_the_namespace_refuses_a_pod_beyond_the_restricted_level(self) -> None:
         release = Release()
         release.apply(securityContext={"allowPrivilegeEscalation": True})
         wait_for("the refusal", lambda: "violates PodSecurity" in str(release.get("events")))
 
-    def test_the_same_values_restart_no_pod(self):
+    def test_the_same_values_restart_no_pod(self) -> None:
         self.install(tls={"enabled": True}, auth={"users": {"admin": "a"}}, antiAffinity="required", podLabels={"a": "1"},
                      podAnnotations={"b": "c\nd"}, tolerations=[{"operator": "Exists"}], storage={"className": "fast"})
         before = self.release.get("statefulsets/ottla")["spec"]
         self.release.apply()
         self.assertEqual(self.release.get("statefulsets/ottla")["spec"], before)
 
-    def test_a_further_host_keeps_the_authority(self):
+    def test_a_further_host_keeps_the_authority(self) -> None:
         self.install(tls={"enabled": True})
         [old] = self.release.get("secrets?fieldSelector=type=kubernetes.io/tls")["items"]
         self.release.apply(tls={"enabled": True, "extraHosts": ["127.0.0.7"]})
@@ -36,17 +36,17 @@ class Upgrades(unittest.TestCase):
         self.assertEqual(new["data"]["ca.crt"], old["data"]["ca.crt"])
         self.assertNotEqual(new["data"]["tls.crt"], old["data"]["tls.crt"])
 
-    def test_the_id_and_the_controllers_never_change(self):
+    def test_the_id_and_the_controllers_never_change(self) -> None:
         self.install()
         self.assert_refused("controllers cannot change.*set it to 3", controllers=1)
         self.assert_refused("clusterId cannot change", clusterId="5L6g3nShT-eMCtK--X86sw")
 
-    def test_the_controllers_hold_for_volumes_that_were_left_behind(self):
+    def test_the_controllers_hold_for_volumes_that_were_left_behind(self) -> None:
         self.install()
         self.release.call("DELETE", "statefulsets/ottla")
         self.assert_refused("controllers cannot change", controllers=1)
 
-    def test_rendered_objects_change_neither_controllers_nor_authority(self):
+    def test_rendered_objects_change_neither_controllers_nor_authority(self) -> None:
         self.install(tls={"enabled": True})
         objects = render("--namespace", self.release.namespace, controllers=1, tls={"enabled": True})
         with self.assertRaisesRegex(Refused, "Forbidden"):
@@ -54,10 +54,10 @@ class Upgrades(unittest.TestCase):
         with self.assertRaisesRegex(Refused, "immutable"):
             self.release.call("PATCH", "secrets/ottla-ca", objects["Secret/ottla-ca"])
 
-    def make_ready(self, node):
+    def make_ready(self, node: int) -> None:
         self.release.call("PATCH", f"pods/ottla-{node}/status", {"status": {"conditions": [{"type": "Ready", "status": "True"}]}})
 
-    def test_a_ready_pod_is_not_stopped_while_another_is_unready(self):
+    def test_a_ready_pod_is_not_stopped_while_another_is_unready(self) -> None:
         self.install()
         self.make_ready(1)
         self.make_ready(2)
@@ -65,19 +65,19 @@ class Upgrades(unittest.TestCase):
         self.release.apply(replicas=4)
         self.release.apply(heap="700m", restartWhileUnready=True)
 
-    def test_an_upgrade_may_mend_the_last_pod(self):
+    def test_an_upgrade_may_mend_the_last_pod(self) -> None:
         self.install()
         self.make_ready(0)
         self.make_ready(1)
         self.release.apply(heap="700m")
 
-    def test_tls_is_turned_on_only_by_a_stop(self):
+    def test_tls_is_turned_on_only_by_a_stop(self) -> None:
         self.install()
         self.assert_refused("from PLAINTEXT to SSL", tls={"enabled": True})
         self.release.apply(tls={"enabled": True}, stopped=True)
         self.release.apply(stopped=False)
 
-    def test_the_login_of_nodes_changes_only_in_steps(self):
+    def test_the_login_of_nodes_changes_only_in_steps(self) -> None:
         self.install(auth={"users": {"admin": "a"}})
         both = {"admin": "a", "next": "b"}
         self.assert_refused("nodes log in as admin", auth={"users": {"admin": "b"}})
