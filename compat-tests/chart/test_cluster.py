@@ -2,7 +2,6 @@
 
 import base64
 import os
-import time
 from pathlib import Path
 
 from confluent_kafka import KafkaError, KafkaException, Producer
@@ -59,9 +58,7 @@ class Plain(ClusterTest):
 
         self.release.apply(stopped=False)
         self.wait_for("pod 0 misses pod 2", lambda: "waits for the voters [2]" in self.pod(0).log())
-        # Nodes with the default settings give up after a minute.
-        end = time.monotonic() + 60
-        self.wait_for("a minute passes", lambda: time.monotonic() > end)
+        self.assertIn(f"ottla.founding.timeout.ms={2**63 - 1}\n", self.pod(0).execute("cat", "/run/ottla/server.properties"))
         self.assertFalse(self.pod(0).is_ready)
 
         self.machine.held_back = set()
