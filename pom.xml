@@ -22,6 +22,7 @@
     <module>build-tools/config-codegen</module>
     <module>wire</module>
     <module>storage</module>
+    <module>s3</module>
     <module>controller</module>
     <module>plugin-bridge</module>
     <module>demo</module>
@@ -51,6 +52,7 @@
     <kafka.former.version>4.3.1</kafka.former.version>
 
     <!-- Run-time dependencies; docs/dependencies.md gives the reason for each. -->
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <jctools.version>4.0.7</jctools.version>
     <jose4j.version>0.9.7</jose4j.version>
     <logback.version>1.6.6</logback.version>

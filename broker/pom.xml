@@ -106,6 +106,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The same for the module for S3. -->
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-s3</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Kafka's own code for the records in __consumer_offsets. Tests compare Ottla's records with it. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -175,13 +189,16 @@
                 <fileset>
                   <directory>${project.build.directory}/ottla/tools</directory>
                 </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/ottla/s3</directory>
+                </fileset>
               </filesets>
             </configuration>
           </execution>
         </executions>
       </plugin>
-      <!-- Builds the distribution. target/ottla/lib contains the broker and its libraries only. The demo and Kafka's tools
-           have class paths of their own, in target/ottla/demo and target/ottla/tools. -->
+      <!-- Builds the distribution. target/ottla/lib contains the broker and its libraries only. The demo, Kafka's tools
+           and the module for S3 have class paths of their own, in the folders demo, tools and s3. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -308,6 +325,10 @@
                 <resource>
                   <directory>${maven.multiModuleProjectDirectory}/demo/target/lib</directory>
                   <targetPath>demo</targetPath>
+                </resource>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}/s3/target/lib</directory>
+                  <targetPath>s3</targetPath>
                 </resource>
                 <resource>
                   <directory>${maven.multiModuleProjectDirectory}/image/tools/target/lib</directory>

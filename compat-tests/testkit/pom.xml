@@ -7,7 +7,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <!-- Helpers for the tests of several modules: seeds, free ports, and disks that can be filled up or fail. -->
+  <!-- Helpers for the tests of several modules: seeds, free ports, disks that can be filled up or fail, and a store for S3. -->
   <artifactId>ottla-testkit</artifactId>
   <name>Ottla :: testkit</name>
 
@@ -15,6 +15,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>provided</scope>
     </dependency>
   </dependencies>

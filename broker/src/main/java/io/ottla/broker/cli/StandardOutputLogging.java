@@ -29,7 +29,8 @@ public final class StandardOutputLogging implements SLF4JServiceProvider {
     /** Names a folder for {@link LogFiles}. Set by {@code bin/ottla}. */
     private static final String FOLDER_PROPERTY = "ottla.logging.dir";
 
-    private static final List<String> LIBRARIES = List.of("io.netty", "org.jose4j", "org.apache.kafka");
+    private static final List<String> LIBRARIES =
+            List.of("io.netty", "org.jose4j", "org.apache.kafka", "org.apache.hc", "software.amazon");
     private static final String API_VERSION = "2.0";
 
     private final LoggerContext context = new LoggerContext();

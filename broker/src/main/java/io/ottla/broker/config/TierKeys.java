@@ -15,6 +15,11 @@ final class TierKeys {
     static final String PATH_STYLE = STORAGE + "s3.path.style.access.enabled";
     static final String ACCESS_KEY = STORAGE + "aws.access.key.id";
     static final String SECRET_KEY = STORAGE + "aws.secret.access.key";
+    static final String PART_SIZE = STORAGE + "s3.multipart.upload.part.size";
+    static final String CALL_TIMEOUT = STORAGE + "s3.api.call.timeout";
+    static final String ATTEMPT_TIMEOUT = STORAGE + "s3.api.call.attempt.timeout";
+    static final String STORAGE_CLASS = STORAGE + "s3.storage.class";
+    static final String CERTIFICATE_CHECK = STORAGE + "aws.certificate.check.enabled";
     static final String COMPRESSION = "rsm.config.compression.enabled";
     static final String ENCRYPTION = "rsm.config.encryption.enabled";
     static final String FORMAT = "rsm.config.segment.format";
@@ -31,6 +36,12 @@ final class TierKeys {
             COMPRESSION,
             ENCRYPTION,
             FORMAT,
+            PART_SIZE,
+            CALL_TIMEOUT,
+            ATTEMPT_TIMEOUT,
+            STORAGE_CLASS,
+            CERTIFICATE_CHECK,
+            STORAGE + "aws.credentials.provider.class",
             STORAGE + "s3.region");
 
     private TierKeys() {}

@@ -16,6 +16,7 @@ final class TierReader {
     private static final String AIVEN = "io.aiven.kafka.tieredstorage.";
     private static final String S3 = AIVEN + "storage.s3.S3Storage";
     private static final String FOLDER = AIVEN + "storage.filesystem.FileSystemStorage";
+    private static final long PART_BYTES_MIN = 5 << 20;
 
     private final Map<String, String> given;
     private final ConfigValues values;
@@ -31,6 +32,12 @@ final class TierReader {
         allow(TierKeys.BACKEND, "Ottla has no stores for GCS, Azure or others", S3, FOLDER);
         allow(TierKeys.COMPRESSION, "Ottla lacks the plug-in's compression", "false");
         allow(TierKeys.ENCRYPTION, "Ottla lacks the plug-in's encryption", "false");
+        allow(TierKeys.CERTIFICATE_CHECK, "Ottla always checks; add the authority to Java's trust store", "true");
+        refuse(
+                TierKeys.STORAGE + "aws.credentials.file",
+                ".+",
+                "none; name a file of profiles by AWS_SHARED_CREDENTIALS_FILE");
+        refuse(TierKeys.STORAGE_CLASS, "GLACIER|DEEP_ARCHIVE", "a class whose objects can be read at once");
         allow(TierKeys.FORMAT, "Ottla lacks the format of Iceberg", "kafka");
         allow("remote.log.storage.manager.impl.prefix", "Ottla reads only those keys", "rsm.config.");
     }
@@ -38,6 +45,18 @@ final class TierReader {
     private void allow(String key, String why, String... allowed) {
         if (has(key) && Stream.of(allowed).noneMatch(text(key)::equalsIgnoreCase)) {
             throw SettingsException.wrong(key, text(key), String.join(" or ", allowed) + ", since " + why);
+        }
+    }
+
+    private void refuse(String key, String pattern, String allowed) {
+        if (text(key).matches(pattern)) {
+            throw SettingsException.wrong(key, text(key), allowed);
+        }
+    }
+
+    private void checkNumber(String key, long min) {
+        if (has(key) && !(text(key).matches("[0-9]{1,10}") && Long.parseLong(text(key)) >= min)) {
+            throw SettingsException.wrong(key, text(key), "a number from " + min + " on, of up to ten digits");
         }
     }
 
@@ -78,6 +97,9 @@ final class TierReader {
         need(TierKeys.ACCESS_KEY, TierKeys.SECRET_KEY);
         need(TierKeys.SECRET_KEY, TierKeys.ACCESS_KEY);
         allow(TierKeys.PATH_STYLE, "it is a switch", "true", "false");
+        checkNumber(TierKeys.PART_SIZE, PART_BYTES_MIN);
+        checkNumber(TierKeys.CALL_TIMEOUT, 1);
+        checkNumber(TierKeys.ATTEMPT_TIMEOUT, 1);
         String bucket = text(TierKeys.BUCKET);
         if (!bucket.matches("[\\w.:-]+|arn:\\S+")) {
             throw SettingsException.about(

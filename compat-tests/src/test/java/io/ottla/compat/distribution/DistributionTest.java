@@ -56,9 +56,19 @@ class DistributionTest {
             "slf4j-(api|simple)",
             "ottla-tools");
 
+    /** The jars in the folder {@code s3}: the AWS SDK and its client for HTTP. */
+    private static final List<String> NAMED_FOR_S3 = List.of(
+            "ottla-s3",
+            "annotations|apache5-client|arns|auth|aws-.*|checksums",
+            ".*-spi|(crt|protocol|sdk)-core|eventstream|http-auth.*",
+            "json-utils|profiles|regions|retries|s3|sts|utils.*",
+            "third-party-jackson-core",
+            "httpclient5|httpcore5(-h2)?|reactive-streams");
+
     @Test
     void everyJarIsDocumented() throws IOException {
         assertNamesMatch(jars("lib"), NAMED);
+        assertNamesMatch(jars("s3"), NAMED_FOR_S3);
         assertNamesMatch(jars("demo"), NAMED_FOR_THE_DEMO);
         assertNamesMatch(jars("tools"), NAMED_FOR_THE_TOOLS);
     }

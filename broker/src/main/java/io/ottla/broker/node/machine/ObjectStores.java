@@ -1,11 +1,9 @@
 package io.ottla.broker.node.machine;
 
-import io.ottla.broker.config.SettingsException;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.object.FolderStore;
 import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.object.StoreSettings;
-import java.util.ServiceLoader;
 import java.util.random.RandomGenerator;
 
 /** Opens the real object stores. */
@@ -16,12 +14,7 @@ public final class ObjectStores {
     public static ObjectStore open(StoreSettings settings, RandomGenerator random) {
         return switch (settings) {
             case StoreSettings.Folder folder -> new FolderStore(new FileDisk(), folder.root(), random);
-            case StoreSettings.S3 s3 ->
-                ServiceLoader.load(StoreSettings.S3Provider.class)
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new SettingsException(s3 + " needs the module ottla-s3; add it to the class path"))
-                        .open(s3);
+            case StoreSettings.S3 s3 -> S3Module.open(s3);
         };
     }
 }

@@ -1,0 +1,106 @@
+package io.ottla.s3;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.retry.RetryMode;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.AwsRegionProvider;
+import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
+import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
+import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+
+/** Builds the SDK's client at its first use, since that takes seconds. Safe from any thread. */
+final class LazyClient implements AutoCloseable {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(20);
+
+    /** The callers' threads are the real limit. With a lower one, readers would wait for uploads. */
+    private static final int CONNECTIONS_MAX = 1_000;
+
+    private final S3Settings settings;
+    private final CompletableFuture<S3Client> built = new CompletableFuture<>();
+
+    LazyClient(S3Settings settings) {
+        this.settings = settings;
+    }
+
+    synchronized S3Client get() throws IOException {
+        if (!built.isDone()) {
+            built.complete(build());
+        }
+        return built.join();
+    }
+
+    private S3Client build() throws IOException {
+        boolean isAmazon = settings.endpoint().isEmpty();
+        Optional<Region> region = settings.text(S3Settings.REGION).map(Region::of);
+        S3ClientBuilder builder = S3Client.builder()
+                .credentialsProvider(credentials())
+                .region(region.orElseGet(() -> regionOfMachine(isAmazon)))
+                .crossRegionAccessEnabled(isAmazon && region.isEmpty())
+                .forcePathStyle(settings.isPathStyle())
+                // Many other stores refuse the SDK's own checksums, and bodies in signed chunks.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+                .httpClientBuilder(Apache5HttpClient.builder()
+                        .connectionTimeout(CONNECT_TIMEOUT)
+                        .socketTimeout(SILENCE_TIMEOUT)
+                        .maxConnections(CONNECTIONS_MAX))
+                .overrideConfiguration(calls -> calls.retryStrategy(RetryMode.STANDARD)
+                        .apiCallAttemptTimeout(settings.attemptTimeout())
+                        .apiCallTimeout(settings.callTimeout().orElse(null)));
+        settings.endpoint().ifPresent(builder::endpointOverride);
+        return builder.build();
+    }
+
+    /** Without any region, Amazon redirects to that of the bucket, and most other stores accept Amazon's first. */
+    private static Region regionOfMachine(boolean isAmazon) {
+        AwsRegionProvider local = isAmazon ? new DefaultAwsRegionProviderChain() : new SystemSettingsRegionProvider();
+        return new AwsRegionProviderChain(local, () -> Region.US_EAST_1).getRegion();
+    }
+
+    private AwsCredentialsProvider credentials() throws IOException {
+        Optional<String> accessKey = settings.text(S3Settings.ACCESS_KEY);
+        if (accessKey.isPresent()) {
+            return StaticCredentialsProvider.create(AwsBasicCredentials.create(
+                    accessKey.get(), settings.text(S3Settings.SECRET_KEY).orElseThrow()));
+        }
+        Optional<String> named = settings.text(S3Settings.PROVIDER);
+        return new FoundCredentials(
+                named.isPresent()
+                        ? provider(named.get())
+                        : DefaultCredentialsProvider.builder().build());
+    }
+
+    private static AwsCredentialsProvider provider(String className) throws IOException {
+        try {
+            return (AwsCredentialsProvider) Class.forName(className)
+                    .asSubclass(AwsCredentialsProvider.class)
+                    .getMethod("create")
+                    .invoke(null);
+        } catch (ReflectiveOperationException | ClassCastException unusable) {
+            throw new IOException(
+                    className + " is no provider of credentials with a method create(); correct or remove "
+                            + S3Settings.PREFIX + S3Settings.PROVIDER,
+                    unusable);
+        }
+    }
+
+    /** Does not wait for a client that is being built, but closes that one afterwards. */
+    @Override
+    public void close() {
+        CompletableFuture<Void> unused = built.thenAccept(S3Client::close);
+    }
+}
