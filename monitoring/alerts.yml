@@ -317,6 +317,39 @@ groups:
           description: >-
             Settings forbid its dead letters, and the broker's log names them. See "Dead letters" in docs/groups.md.
 
+      - alert: OttlaUploadsWait
+        expr: ottla_tier_oldest_waiting_seconds > 900
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A segment on {{ $labels.instance }} has waited {{ $value | humanizeDuration }} for its upload"
+          description: >-
+            Waiting segments fill the disks, and a restore would lack them. The broker's console names the topic.
+            See "When something is wrong" in docs/tiered-storage.md.
+
+      - alert: OttlaBucketUnusable
+        expr: ottla_tier_store_usable == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the store of its tiered topics"
+          description: >-
+            Nothing is uploaded, and old records may be out of reach. The broker's log names the cause.
+            See "When something is wrong" in docs/tiered-storage.md.
+
+      - alert: OttlaRemoteRecordsMissing
+        expr: ottla_tier_partitions_with_gap > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} partitions on {{ $labels.instance }} have records in neither tier"
+          description: >-
+            Consumers stop there. Check the key prefix, and that no rule of the bucket expires objects.
+            See "When something is wrong" in docs/tiered-storage.md.
+
       - alert: OttlaRequestsWait
         expr: max by (job, instance) (ottla_shard_queued_messages) > 1000
         for: 5m

@@ -44,9 +44,10 @@ class Cluster:
     """Runs 'ottla cluster' in a folder."""
 
     def __init__(self, folder):
-        first = free_ports(3 * NODES + 1)
+        first = free_ports(3 * NODES + 3)
         self.metrics = first + 2 * NODES
         self.prometheus_port = first + 3 * NODES
+        self.first_spare_port = self.prometheus_port + 1
         self.bootstrap = f"localhost:{first}"
         self.folder = folder
         self.process = subprocess.Popen(
@@ -98,15 +99,61 @@ class Cluster:
         self.process.wait(DEADLINE_S)
 
 
+class TieredBroker:
+    """A single broker, which uploads each record of the topic 'tiered' to a folder."""
+
+    def __init__(self, folder, first_port):
+        self.instance = f"localhost:{first_port}"
+        self.console = f"localhost:{first_port + 1}"
+        settings = {
+            "listeners": "PLAINTEXT://localhost:0",
+            "log.dirs": folder / "tiered",
+            "rsm.config.storage.root": folder / "store",
+            "log.retention.check.interval.ms": 100,
+            "ottla.metrics.listener": self.instance,
+            "ottla.console.listener": self.console,
+            "ottla.console.writes": "all",
+        }
+        self.process = subprocess.Popen(
+            [OTTLA, "start", *(word for key, value in settings.items() for word in ("--set", f"{key}={value}"))],
+            stdout=subprocess.DEVNULL,
+        )
+
+    def _post(self, path, body):
+        def attempt():
+            request = urllib.request.Request(f"http://{self.console}/api/{path}", body, {"X-Ottla-Console": "1"})
+            try:
+                with urllib.request.urlopen(request, timeout=DEADLINE_S) as answer:
+                    return answer.read()
+            except OSError:
+                return None
+
+        return await_value(f"the console takes {path}", attempt)
+
+    def create_topic(self):
+        wish = {"name": "tiered", "settings": {"remote.storage.enable": "true", "local.retention.ms": "1"}}
+        self._post("topics?apply", self._post("topics", json.dumps(wish).encode()))
+
+    def send(self, size):
+        self._post("topics/tiered/messages", bytes(size))
+
+    def close(self):
+        self.process.terminate()
+        self.process.wait(DEADLINE_S)
+
+
 class Prometheus:
     """Scrapes the cluster each second, with the alert rules of the project."""
 
-    def __init__(self, cluster, folder):
+    def __init__(self, cluster, tiered, folder):
         targets = [cluster.instance(node) for node in range(1, NODES + 1)]
         settings = {
             "global": {"scrape_interval": "1s", "scrape_timeout": "1s", "evaluation_interval": "1s"},
             "rule_files": [str(ROOT / "monitoring" / "alerts.yml")],
-            "scrape_configs": [{"job_name": "ottla", "static_configs": [{"targets": targets}]}],
+            "scrape_configs": [
+                {"job_name": "ottla", "static_configs": [{"targets": targets}]},
+                {"job_name": "tiered", "static_configs": [{"targets": [tiered.instance]}]},
+            ],
         }
         # JSON is YAML, too.
         (folder / "prometheus.yml").write_text(json.dumps(settings))

@@ -7,7 +7,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from cluster import NODES, ROOT, Cluster, Prometheus, await_value
+from cluster import NODES, ROOT, Cluster, Prometheus, TieredBroker, await_value
 
 RATE_INTERVAL_S = 10
 ORDERS = 500
@@ -15,6 +15,7 @@ CONSUMED = 100
 STEADY_PER_S = 200
 STEADY_BYTES = 1000
 KILLED = 3
+TIERED_BYTES = 10_000
 
 # Alerts that depend on the machine and its load. This test ignores them; alerts-*.yml have cases for them.
 OF_THE_MACHINE = {"OttlaDiskFillsUp", "OttlaDiskNearlyFull", "OttlaRequestsWait", "OttlaWritesSlow"}
@@ -84,17 +85,22 @@ def panels(began):
         "Garbage collection": of_each_node(lambda share: 0 <= share < 0.5),
         "Open files": of_each_node(lambda share: 0 < share < 1),
         "Versions": one(NODES),
+        "Remote size": lambda found: near(found[("topic", "tiered"),], TIERED_BYTES),
+        "Uploaded bytes": lambda found: sum(found.values()) > 0,
+        "Oldest waiting segment": one(0),
+        "Failures of the store": one(0),
     }
 
 
-def check_dashboard(cluster, prometheus, began):
+def check_dashboard(cluster, tiered, prometheus, began):
     dashboard = json.loads((ROOT / "monitoring" / "dashboard.json").read_text())
     shown = {panel["title"]: panel for panel in dashboard["panels"] if panel["type"] != "row"}
     expected = panels(began)
     assert shown.keys() == expected.keys(), f"panels without a check, or the reverse: {shown.keys() ^ expected.keys()}"
     for title, panel in shown.items():
         expression = panel["targets"][0]["expr"]
-        query = expression.replace("$job", "ottla").replace("$__rate_interval", f"{RATE_INTERVAL_S}s")
+        job = "tiered" if "ottla_tier_" in expression else "ottla"
+        query = expression.replace("$job", job).replace("$__rate_interval", f"{RATE_INTERVAL_S}s")
         last = {}
 
         def holds():
@@ -107,6 +113,8 @@ def check_dashboard(cluster, prometheus, began):
         try:
             if title == "Errors":
                 create(cluster, "orders")
+            if title == "Uploaded bytes":
+                tiered.send(TIERED_BYTES)
             await_value(title, holds)
         except AssertionError as late:
             raise AssertionError(f"the panel '{title}' shows {last['found']}") from late
@@ -168,10 +176,14 @@ def main():
     try:
         cluster = Cluster(folder)
         running.append(cluster)
-        prometheus = Prometheus(cluster, folder)
+        tiered = TieredBroker(folder, cluster.first_spare_port)
+        running.append(tiered)
+        tiered.create_topic()
+        tiered.send(TIERED_BYTES)
+        prometheus = Prometheus(cluster, tiered, folder)
         running.append(prometheus)
         load(cluster)
-        check_dashboard(cluster, prometheus, began)
+        check_dashboard(cluster, tiered, prometheus, began)
         check_alerts(cluster, prometheus)
     except AssertionError as failure:
         print(f"FAILED  {failure}", file=sys.stderr)

@@ -9,6 +9,7 @@ import io.ottla.broker.data.repair.Repairs;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.observe.console.Findings;
+import io.ottla.broker.observe.console.Tiers;
 import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
@@ -142,7 +143,14 @@ final class BrokerRole {
         return new Findings.Source(
                 () -> stalls.trouble().isPresent(),
                 () -> repairs().map(Repairs::snapshot).orElse(List.of()),
-                () -> replication.copied().map(CopiedPartitions::kept).orElse(List.of()));
+                () -> replication.copied().map(CopiedPartitions::kept).orElse(List.of()),
+                tier.tiering().isPresent() ? Optional.of(tiers()) : Optional.empty());
+    }
+
+    private Tiers tiers() {
+        return new Tiers(
+                tier.tiering().orElseThrow()::snapshot,
+                topic -> partitions().views().current().settingsOf(topic).isTiered());
     }
 
     TierReadWiring tierReads() {

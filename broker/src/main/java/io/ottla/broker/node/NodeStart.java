@@ -216,6 +216,9 @@ public final class NodeStart {
             values.add(broker.get().partitions());
             values.add(broker.get().groupLags());
             values.add(new OwnQueues(broker.get().shares()::partitions));
+            if (broker.get().tier().tiering().isPresent()) {
+                values.add(broker.get().tier().tiering().get());
+            }
             metricsPage.orElseThrow().serveFirst(broker.get().telemetry()::page);
         }
     }

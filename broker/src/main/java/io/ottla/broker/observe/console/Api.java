@@ -44,6 +44,8 @@ final class Api {
     /** If most controllers have ended, no answer comes. The user wants to see the rest of the page soon. */
     private static final int CONTROLLER_TIMEOUT_MS = 5_000;
 
+    private static final int LEADER_TIMEOUT_MS = 2_000;
+
     private final ClusterClient.Home home;
     private final LongSupplier clockMs;
     private final Findings.Source findings;
@@ -107,11 +109,11 @@ final class Api {
         String name = route.name();
         return switch (route.kind()) {
             case "now" -> now(address);
-            case "topics" -> seen(watch.view(), address, view -> Pages.topics(view, query));
+            case "topics" -> seen(watch.view(), address, view -> Pages.topics(view, query, findings::isTiered));
             case "topics/NAME" -> {
                 View view = watch.viewWith(name);
                 checkSight(view.snapshot().topics().containsKey(name), client -> Fetches.topic(client, name));
-                yield seen(view, address, seen -> Pages.topic(seen, name));
+                yield seen(view, address, seen -> topic(seen, name));
             }
             case "topics/NAME/settings" -> settings(address, Configured.topic(name), query);
             case "topics/NAME/messages" -> {
@@ -159,6 +161,16 @@ final class Api {
         return asked(address, query.flag("changeable") ? owner::changeable : owner::changed);
     }
 
+    private JsonObject topic(View view, String name) throws Refusal {
+        JsonObject page = Pages.topic(view, name);
+        if (!findings.isTiered(name)) {
+            return page;
+        }
+        try (ClusterClient client = new ClusterClient(home, LEADER_TIMEOUT_MS)) {
+            return findings.tiers().orElseThrow().addTo(page, view.snapshot(), name, client);
+        }
+    }
+
     private JsonObject group(View view, String name) throws IOException, Refusal {
         JsonObject page = Pages.group(view, name);
         Snapshot.Group group = view.snapshot().groups().get(name);
@@ -175,7 +187,11 @@ final class Api {
                 .get(
                         key,
                         () -> Pages.now(
-                                view, findings.in(view.snapshot().topics().keySet()), home.brokerId()));
+                                view,
+                                findings.in(
+                                        view.snapshot().topics().keySet(),
+                                        view.snapshot().sight().hasCluster()),
+                                home.brokerId()));
     }
 
     @FunctionalInterface

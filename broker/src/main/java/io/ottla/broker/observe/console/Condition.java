@@ -42,7 +42,11 @@ record Condition(Level level, String sentence, String cause) {
         if (!problem.isEmpty()) {
             return List.of(new Condition(Level.BAD, problem, null));
         }
-        List<Condition> all = Stream.concat(outages(snapshot, findings), warnings(snapshot, findings))
+        List<Condition> all = Stream.of(
+                        outages(snapshot, findings),
+                        findings.ofTiers().stream().map(Optional::of),
+                        warnings(snapshot, findings))
+                .flatMap(Function.identity())
                 .flatMap(Optional::stream)
                 .toList();
         return all.isEmpty() ? List.of(well(snapshot, findings.count(State.REPAIRED))) : all;

@@ -6,21 +6,26 @@ import io.ottla.storage.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** The faults that this broker has found on its disks, and its repairs. Kafka's protocol has no request for them. Immutable. */
-public record Findings(boolean isDiskHanging, List<ReplicaStatus> replicas, List<KeptOffsets> kept) {
-    static final Findings NONE = new Findings(false, List.of(), List.of());
+/** The faults that this broker has found on its disks and in its bucket, and its repairs. Kafka's protocol has no request for them. Immutable. */
+public record Findings(
+        boolean isDiskHanging, List<ReplicaStatus> replicas, List<KeptOffsets> kept, List<Condition> ofTiers) {
+    static final Findings NONE = new Findings(false, List.of(), List.of(), List.of());
 
     private static final int ROWS_MAX = 20;
 
     /** Reads the findings inside the process. Any thread may do so, and none waits for a disk. */
     public record Source(
-            BooleanSupplier isDiskHanging, Supplier<List<ReplicaStatus>> replicas, Supplier<List<KeptOffsets>> kept) {
+            BooleanSupplier isDiskHanging,
+            Supplier<List<ReplicaStatus>> replicas,
+            Supplier<List<KeptOffsets>> kept,
+            Optional<Tiers> tiers) {
         /** Returns the findings in the topics that the brokers have named to a viewer. */
-        Findings in(Set<String> topics) {
+        Findings in(Set<String> topics, boolean seesCluster) {
             return new Findings(
                     isDiskHanging.getAsBoolean(),
                     replicas.get().stream()
@@ -28,7 +33,12 @@ public record Findings(boolean isDiskHanging, List<ReplicaStatus> replicas, List
                             .toList(),
                     kept.get().stream()
                             .filter(one -> topics.contains(one.partition().topic()))
-                            .toList());
+                            .toList(),
+                    tiers.map(both -> both.conditions(topics, seesCluster)).orElse(List.of()));
+        }
+
+        boolean isTiered(String topic) {
+            return tiers.isPresent() && tiers.get().isTiered().test(topic);
         }
     }
 

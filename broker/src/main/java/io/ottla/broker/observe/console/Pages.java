@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -93,7 +94,7 @@ final class Pages {
     }
 
     /** The topics, sorted by traffic, size or name. Internal topics are left out unless the query asks for them. */
-    static JsonObject topics(View view, Query query) throws Refusal {
+    static JsonObject topics(View view, Query query, Predicate<String> isTiered) throws Refusal {
         Snapshot snapshot = view.snapshot();
         String find = query.text("find").toLowerCase(Locale.ROOT);
         boolean withInternal = query.flag("internal");
@@ -111,7 +112,8 @@ final class Pages {
                 .put(
                         "topics",
                         found.subList(0, rows),
-                        topic -> putReaders(topic(topic), readers.getOrDefault(topic.name(), List.of()), areAllKnown));
+                        topic -> putReaders(topic(topic), readers.getOrDefault(topic.name(), List.of()), areAllKnown)
+                                .put("tiered", isTiered.test(topic.name())));
     }
 
     private static Comparator<Snapshot.Topic> order(String sort) throws Refusal {

@@ -166,6 +166,18 @@ final class HelpTexts {
                     "share_coordinator_batch_flush_time_ms",
                     "Time from the append of a coordinator's batch until it is committed"),
             entry("share_coordinator_states", "Stored states, one for each share group and partition"),
+            entry("tier_store_usable", "0 while the broker cannot use the bucket, or may not change it; otherwise 1"),
+            entry("tier_remote_bytes", "Size of the remote segments of the topic's partitions that this broker leads"),
+            entry("tier_uploaded_segments_total", "Segments that were uploaded and checked"),
+            entry("tier_uploaded_bytes_total", "Bytes of the uploaded segments"),
+            entry("tier_deleted_segments_total", "Remote segments that this broker has deleted as a leader"),
+            entry("tier_failures_total", "Listings, uploads and deletions that have failed"),
+            entry("tier_waiting_segments", "Closed segments whose copy lag is over, and that are not uploaded"),
+            entry("tier_waiting_bytes", "Bytes of the segments that wait for their upload"),
+            entry("tier_oldest_waiting_ms", "How long the oldest waiting segment has waited at this leader"),
+            entry(
+                    "tier_partitions_with_gap",
+                    "Partitions that this broker leads and of which some offsets are in neither tier"),
             entry(
                     "transaction_coordinator_partitions",
                     "Partitions of __transaction_state that this broker coordinates, by state"),

@@ -4,6 +4,7 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.broker.observe.lag.OwnQueues;
+import io.ottla.broker.tier.Tiering;
 import io.ottla.storage.dirs.LogDir;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,11 @@ public final class ScrapedValues implements AutoCloseable {
     public void add(OwnQueues queues) {
         QueueValues values = new QueueValues(seriesMax);
         add(nowMs -> values.samples(queues.read()));
+    }
+
+    public void add(Tiering tiering) {
+        TierValues values = new TierValues(seriesMax);
+        add(nowMs -> values.samples(tiering.snapshot()));
     }
 
     private void add(BackgroundReading.Work work) {

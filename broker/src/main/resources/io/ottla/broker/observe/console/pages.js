@@ -120,7 +120,7 @@ const topics = (search = new HotSearch('hot')) => list('Topics', 'topics', {
 }, it => [search.show(), table([
   ['Topic', topic => topicLink(topic.name)],
   ['Records', topic => (topic.recordsPerS > 0 ? perS(topic.recordsPerS) : quiet(perS(topic.recordsPerS))), 'number'],
-  ['Size', topic => known(topic.sizeBytes, size => (size > 0 ? bytes(size) : quiet('0 B'))), 'number'],
+  ['Size', topic => [known(topic.sizeBytes, size => (size > 0 ? bytes(size) : quiet('0 B'))), topic.tiered ? quiet(' + remote') : null], 'number'],
   ['Partitions', topic => whole.format(topic.partitionCount), 'number'],
   ['Read by', topic => readers(topic, it)]
 ], it.topics, topic => topic.name)])

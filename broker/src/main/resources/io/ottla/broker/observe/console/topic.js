@@ -17,6 +17,21 @@ function preview ({ value, deadLetterOf }) {
   return value?.text ? plain(value.text.slice(0, 300)) : payload(value)
 }
 
+/** The offsets of each partition in the bucket and on the disk. Empty if the topic is not tiered. */
+function tiers (it) {
+  const range = (first, last) => (first === null || last === null || last < first ? quiet('–') : `${whole.format(first)} to ${whole.format(last)}`)
+  const ofLeader = show => row => (row.remote ? show(row.remote) : row.sizeBytes === null ? hidden()
+    : quiet(row.leader < 0 ? 'no leader' : `see broker ${row.leader}`))
+  const uploads = ({ problem, waitingBytes, waitingMs }) => (problem ? h('span', { class: 'warning' }, plain(problem))
+    : waitingBytes > 0 ? `${bytes(waitingBytes)} waiting for ${span(waitingMs)}` : quiet('none waiting'))
+  return h('div', null, it.tiers ? section('Tiers', table([
+    ['Partition', row => row.partition, 'number'],
+    ['Remote offsets', row => range(row.startOffset, row.lastRemoteOffset)], ['Remote size', ofLeader(remote => bytes(remote.sizeBytes)), 'number'],
+    ['Local offsets', row => range(row.localStartOffset, row.endOffset - 1)], ['Local size', row => known(row.sizeBytes, bytes), 'number'],
+    ['Uploads', ofLeader(uploads)]
+  ], it.tiers.map((row, index) => ({ ...it.partitions[index], ...row })), row => row.partition)) : null)
+}
+
 class Topic {
   wanted = { partition: '', from: 'newest', at: '', find: '', follow: true }
 
@@ -202,7 +217,7 @@ class Topic {
     const { found, before } = this
     return [
       head(this.title, this.search.button(), offer('Change a setting', () => settingChange(this.address, this.title))),
-      figures(['Records in', perS(it.recordsPerS)], ['Size', known(it.sizeBytes, bytes)], ['Read by', readers(it, it)]),
+      figures(['Records in', perS(it.recordsPerS)], [it.tiers ? 'Local size' : 'Size', known(it.sizeBytes, bytes)], ['Read by', readers(it, it)]),
       groupsMissing(it),
       this.search.show(),
       this.showPartitions(it),
@@ -214,6 +229,7 @@ class Topic {
           : found.searched === 0 ? 'No messages here ' : `None of the ${whole.format(found.searched)} messages that were searched matches `,
           found.older.length > 0 ? h('button', { type: 'button', onclick: () => this.look(found.older) }, 'Older') : null, ' ',
           before.length > 0 ? h('button', { type: 'button', onclick: () => this.look([]) }, 'Newest') : null)),
+      tiers(it),
       settingsSection(this.settings, this.settingsError)
     ]
   }

@@ -71,7 +71,8 @@ class CensusTest {
             View view = new View(census.take(seen.takenAtMs() + 1), List.of(), List.of(), "");
             assertThatThrownBy(() -> Pages.group(view, "g")).hasMessageContaining("cannot be looked up now");
             assertThat(Pages.groups(view, Query.parse(null)).toString()).contains("\"groupsMissing\":");
-            assertThat(Pages.topics(view, Query.parse("internal")).toString())
+            assertThat(Pages.topics(view, Query.parse("internal"), name -> false)
+                            .toString())
                     .contains("\"groupsMissing\":", "\"readerCount\":null");
         }
     }

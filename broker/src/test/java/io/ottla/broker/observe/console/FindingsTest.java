@@ -47,7 +47,8 @@ class FindingsTest {
             REPAIRED  | 0 | GOOD    | All is well: 0 brokers, 0 topics, 0 groups; 1 repair on this broker
             """)
     void theSentenceNamesTheMostUrgentFinding(State state, long committed, Condition.Level level, String sentence) {
-        Findings findings = new Findings(false, List.of(replica("t", 0, state)), List.of(kept("t", committed)));
+        Findings findings =
+                new Findings(false, List.of(replica("t", 0, state)), List.of(kept("t", committed)), List.of());
 
         assertThat(Condition.of(HEALTHY, findings, "")).startsWith(new Condition(level, sentence, null));
     }
@@ -57,9 +58,10 @@ class FindingsTest {
         Findings.Source source = new Findings.Source(
                 () -> false,
                 () -> List.of(replica("secret", 0, State.DAMAGED), replica("t", 1, State.REPAIRING)),
-                () -> List.of(kept("secret", 9), kept("t", 3)));
+                () -> List.of(kept("secret", 9), kept("t", 3)),
+                Optional.empty());
 
-        assertThat(source.in(Set.of("t")).toJson().toString()).isEqualToIgnoringWhitespace("""
+        assertThat(source.in(Set.of("t"), true).toJson().toString()).isEqualToIgnoringWhitespace("""
                 {"diskHanging": false, "replicaCount": 1, "replicas": [
                   {"topic": "t", "partition": 1, "state": "repairing", "since": 7, "damage": [{"first": 10, "last": 19}]}],
                  "keptCount": 1, "kept": [{"topic": "t", "partition": 0, "committed": 3, "unconfirmed": 5}]}
@@ -72,7 +74,7 @@ class FindingsTest {
                 .mapToObj(partition -> replica("t", partition, partition == 99 ? State.DAMAGED : State.FULL))
                 .toList();
 
-        assertThat(new Findings(false, replicas, List.of()).toJson().toString())
+        assertThat(new Findings(false, replicas, List.of(), List.of()).toJson().toString())
                 .contains("\"replicaCount\":100", "\"partition\":99")
                 .doesNotContain("\"partition\":98");
     }
@@ -82,7 +84,7 @@ class FindingsTest {
     void aHangingDiskIsShownAlthoughItHoldsUpTheWatch() throws Exception {
         var home =
                 new ClusterClient.Home(1, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), new LongAdder());
-        var hanging = new Findings.Source(() -> true, List::of, List::of);
+        var hanging = new Findings.Source(() -> true, List::of, List::of, Optional.empty());
         Api api = new Api(
                 home,
                 new Api.OwnFacts(new MetricsRegistry(), hanging, new OwnQueues(Optional::empty)),

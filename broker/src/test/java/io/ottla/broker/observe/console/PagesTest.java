@@ -57,7 +57,8 @@ class PagesTest {
     }
 
     private static List<String> names(String query) throws Refusal {
-        Matcher matcher = NAME.matcher(Pages.topics(view(), Query.parse(query)).toString());
+        Matcher matcher = NAME.matcher(
+                Pages.topics(view(), Query.parse(query), name -> false).toString());
         List<String> names = new ArrayList<>();
         while (matcher.find()) {
             names.add(matcher.group(1));

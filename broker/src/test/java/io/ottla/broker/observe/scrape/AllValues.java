@@ -20,6 +20,7 @@ public final class AllValues {
         samples.addAll(new TopicValues(1).samples(1, Map.of(), Map.of("t", 1L)));
         samples.addAll(new GroupValues(1).samples(List.of(new GroupLags.Lag("g", "t", 1, OptionalLong.of(1)))));
         samples.addAll(new QueueValues(1).samples(List.of(QueueValuesTest.figures("g", 0, 1, 1))));
+        samples.addAll(new TierValues(1).samples(TierValuesTest.SNAPSHOT));
         return samples;
     }
 }
