@@ -101,10 +101,13 @@ final class S3Store implements ObjectStore {
 
     @Override
     public List<String> folders(String prefix) throws IOException {
+        // SeaweedFS loses all pages but the first if the prefix ends within a name.
+        String parent = prefix.substring(0, prefix.lastIndexOf('/') + 1);
         List<CommonPrefix> found = listed(
-                ListObjectsV2Request.builder().prefix(prefix).delimiter("/"), page -> page.commonPrefixes().stream());
+                ListObjectsV2Request.builder().prefix(parent).delimiter("/"), page -> page.commonPrefixes().stream());
         return found.stream()
                 .map(CommonPrefix::prefix)
+                .filter(folder -> folder.startsWith(prefix))
                 .map(folder -> folder.substring(prefix.length(), folder.length() - 1))
                 .distinct()
                 .toList();

@@ -82,6 +82,7 @@ class RealStoreCases {
 
         assertThat(store.list("many/")).hasSameSizeAs(names).doesNotHaveDuplicates();
         assertThat(store.folders("many/t-")).containsExactlyInAnyOrderElementsOf(names);
+        assertThat(store.folders("many/u-")).isEmpty();
         assertThat(store.list("none/")).isEmpty();
         store.dropUnfinished("", Long.MAX_VALUE);
     }

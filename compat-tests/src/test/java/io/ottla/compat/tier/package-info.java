@@ -1,0 +1,2 @@
+/** Tiered storage of the packaged broker. */
+package io.ottla.compat.tier;
