@@ -14,6 +14,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
@@ -79,6 +80,7 @@ record Failures(S3Settings settings) {
             case SocketTimeoutException silent -> late();
             case ApiCallAttemptTimeoutException slow -> late();
             case ApiCallTimeoutException slow -> late();
+            case CancellationException beforeConnecting -> late();
             default -> null;
         };
     }

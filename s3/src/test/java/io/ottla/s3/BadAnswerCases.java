@@ -13,6 +13,7 @@ import io.ottla.storage.object.ObjectStore;
 import io.ottla.testkit.SeaweedFs;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -169,7 +170,12 @@ class BadAnswerCases {
         handler = exchange -> {};
 
         try (ObjectStore impatient = Stores.open(Map.of("s3.api.call.attempt.timeout", "50"))) {
-            assertThatThrownBy(() -> impatient.find("k")).hasMessageContaining("does not answer in time");
+            // Without the limit, the socket's own timeout would end the call.
+            assertThatIOException()
+                    .isThrownBy(() -> impatient.find("k"))
+                    .withMessageContaining("localhost")
+                    .havingRootCause()
+                    .isNotInstanceOf(SocketTimeoutException.class);
         }
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RealStoreCases {
     private static final ObjectBody SMALL = ObjectBody.of(new byte[] {0, 1, 2, 3});
 
-    @AutoClose
     private static SeaweedFs server;
 
     @AutoClose
@@ -38,6 +38,11 @@ class RealStoreCases {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         server = SeaweedFs.start(folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
     }
 
     @ParameterizedTest
