@@ -217,7 +217,9 @@ public final class NodeStart {
             values.add(broker.get().groupLags());
             values.add(new OwnQueues(broker.get().shares()::partitions));
             if (broker.get().tier().tiering().isPresent()) {
-                values.add(broker.get().tier().tiering().get());
+                values.add(
+                        broker.get().tier().tiering().get(),
+                        broker.get().tierReads().reads().orElseThrow());
             }
             metricsPage.orElseThrow().serveFirst(broker.get().telemetry()::page);
         }

@@ -5,6 +5,7 @@ import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.tier.Tiering;
+import io.ottla.broker.tier.read.TierReads;
 import io.ottla.storage.dirs.LogDir;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,9 +61,9 @@ public final class ScrapedValues implements AutoCloseable {
         add(nowMs -> values.samples(queues.read()));
     }
 
-    public void add(Tiering tiering) {
+    public void add(Tiering tiering, TierReads reads) {
         TierValues values = new TierValues(seriesMax);
-        add(nowMs -> values.samples(tiering.snapshot()));
+        add(nowMs -> values.samples(tiering.snapshot(), reads.counts()));
     }
 
     private void add(BackgroundReading.Work work) {

@@ -5,6 +5,7 @@ import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.broker.tier.TierSnapshot.Backlog;
 import io.ottla.broker.tier.TierSnapshot.Led;
+import io.ottla.broker.tier.read.ReadCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class TierValues {
         ranking = new Ranking<>(topicsMax);
     }
 
-    List<Sample> samples(TierSnapshot tier) {
+    List<Sample> samples(TierSnapshot tier, ReadCounts reads) {
         List<Led> led = tier.partitions();
         List<Backlog> backlogs = led.stream().map(Led::backlog).toList();
         List<Sample> samples = new ArrayList<>(List.of(
@@ -29,6 +30,9 @@ final class TierValues {
                 count("tier_uploaded_bytes_total", tier.uploadedBytes()),
                 count("tier_deleted_segments_total", tier.deletedSegments()),
                 count("tier_failures_total", tier.failures()),
+                count("tier_downloaded_bytes_total", reads.downloadedBytes()),
+                count("tier_read_failures_total", reads.failures()),
+                level("tier_cache_bytes", reads.cacheBytes()),
                 level(
                         "tier_waiting_segments",
                         backlogs.stream().mapToLong(Backlog::segments).sum()),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.tier.TierSnapshot;
+import io.ottla.broker.tier.read.ReadCounts;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
@@ -23,7 +24,7 @@ class TierValuesTest {
 
     @Test
     void sizesAreSummedAndTheOldestSegmentCounts() {
-        assertThat(new TierValues(1).samples(SNAPSHOT))
+        assertThat(new TierValues(1).samples(SNAPSHOT, new ReadCounts(0, 0, 0)))
                 .contains(
                         new Sample.Level(MetricName.of("tier_store_usable"), 0),
                         new Sample.Level(MetricName.of("tier_waiting_bytes"), 17),
