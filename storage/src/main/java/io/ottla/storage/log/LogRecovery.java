@@ -424,6 +424,11 @@ public final class LogRecovery {
         if (!snapshots.isEmpty() && snapshots.getLast() > logEndOffset) {
             losses.trustAtMost(LogTrust.UNSURE);
         }
+        if (logStartOffset(markedStartOffset) < firstOffset()
+                && !producers.snapshotOffsets().contains(firstOffset())) {
+            // No batch on disk tells where the transactions began that reach into the first segment.
+            losses.noteDamage(firstOffset(), firstOffset() + 1);
+        }
         LogHealth health = losses.finish(segments, files, firstOffset(), logEndOffset);
         long recoveryPoint = request.cleanShutdown() ? logEndOffset : Math.min(request.recoveryPoint(), logEndOffset);
         RecoveredFiles recovered = new RecoveredFiles(
