@@ -7,7 +7,6 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.LogTier;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.remote.Lineage;
-import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteListing;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -126,12 +125,9 @@ final class LocalRetention implements PartitionWatcher {
                                     + " has uploaded segments, but this broker finds none, and keeps its own. Check that all brokers share one store and one rsm.config.key.prefix");
         }
         LogTier tier = partition.log().tier();
-        Lineage lineage = Lineage.of(partition.log());
-        // If this replica leads later, its followers need a segment whose snapshot fits its log.
-        var fitting = new RemoteCatalog(listing.catalog().without(listing.dropped()).segments().stream()
-                .filter(segment -> lineage.sharedUntil(segment.lineage()) == segment.nextOffset())
-                .toList());
-        long coveredOffset = fitting.coveredUntil(tier.localStartOffset(), lineage);
+        long coveredOffset = listing.catalog()
+                .without(listing.dropped())
+                .tieredUntil(tier.localStartOffset(), Lineage.of(partition.log()));
         tier.setTieredOffset(Math.min(dueOffset(partition), Math.min(uploadedOffset, coveredOffset)));
         bucket.table().applyRetention(partition, turn);
     }
