@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /** A partition on the nodes 1, 2 and 3 of its own cluster. The test writes each batch, and checks the logs itself. */
 final class ScriptedPartition implements AutoCloseable {
@@ -35,7 +36,12 @@ final class ScriptedPartition implements AutoCloseable {
     final SimulatedCluster cluster;
 
     ScriptedPartition(long seed) {
-        ClusterPlan plan = new ClusterPlan(Pace.USUAL, 3, 2, Set.of(ClusterPlan.Trait.SEVERAL_FOLDERS));
+        this(seed, node -> "");
+    }
+
+    /** @param more returns further lines for the settings of a node */
+    ScriptedPartition(long seed, IntFunction<String> more) {
+        ClusterPlan plan = new ClusterPlan(Pace.USUAL, 3, 2, Set.of(ClusterPlan.Trait.SEVERAL_FOLDERS), more);
         cluster = new SimulatedCluster(plan, new SplittableRandom(seed));
         cluster.found();
         cluster.clients().stopWriting();

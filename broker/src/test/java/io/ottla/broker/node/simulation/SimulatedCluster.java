@@ -1,6 +1,7 @@
 package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.peer.PeerAddress;
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,9 @@ final class SimulatedCluster implements AutoCloseable {
     private final ClusterChecks checks = new ClusterChecks(this);
     private final ClusterClients clients = new ClusterClients(this);
     private final Operator operator = new Operator(this);
+
+    /** Holds the store of tiered storage, for all nodes. */
+    final SimulatedDisk bucketDisk = new SimulatedDisk(0);
 
     SimulatedCluster(ClusterPlan plan, RandomGenerator random) {
         this.plan = plan;

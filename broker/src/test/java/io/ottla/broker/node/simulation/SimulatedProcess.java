@@ -259,7 +259,7 @@ final class SimulatedProcess implements Machine {
 
     @Override
     public ObjectStore openStore(StoreSettings settings) {
-        return new FolderStore(disk(), ((StoreSettings.Folder) settings).root(), random());
+        return new FolderStore(cluster.bucketDisk, ((StoreSettings.Folder) settings).root(), random());
     }
 
     @Override
