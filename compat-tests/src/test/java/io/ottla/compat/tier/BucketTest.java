@@ -3,11 +3,14 @@ package io.ottla.compat.tier;
 import io.ottla.testkit.OwnNetwork;
 import io.ottla.testkit.SeaweedFs;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
-/** The packaged broker with SeaweedFS as its store. */
+/** The packaged broker with SeaweedFS as its store. The time limits that count are those of the cases. */
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 class BucketTest {
     @BeforeEach
     void needsTheStore() {

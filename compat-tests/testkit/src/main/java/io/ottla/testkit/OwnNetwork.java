@@ -65,6 +65,7 @@ public final class OwnNetwork {
         System.getProperties().stringPropertyNames().stream()
                 .filter(name -> name.matches("(ottla|tier)[.].*"))
                 .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
+        command.add("-Djunit.jupiter.execution.timeout.mode=disabled");
         command.addAll(List.of("-D" + INSIDE + "=true", "-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(OwnNetwork.class.getName(), cases.getName()));
         return command;

@@ -39,7 +39,7 @@ public final class SeaweedFs implements AutoCloseable {
         exec 3< "$0"
         mount --bind . /tmp
         exec /proc/self/fd/3 server -dir=/tmp -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.telemetry=false \
-          -master.volumeSizeLimitMB=1024 -volume.max=100 -s3 -s3.config=/tmp/users.json -s3.port.iceberg=0
+          -master.peers=none -master.volumeSizeLimitMB=1024 -volume.max=100 -s3 -s3.config=/tmp/users.json -s3.port.iceberg=0
         """;
 
     /** The bucket as a folder, which needs no login. */
