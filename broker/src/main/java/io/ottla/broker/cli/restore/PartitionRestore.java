@@ -24,7 +24,7 @@ record PartitionRestore(Target target, Report report) {
             report.say("  Aborted the transaction that began at offset " + firstOffset
                     + ". Its end was not uploaded, so it may have been committed.");
         }
-        stored.faults().forEach(report::problem);
+
         for (StoredPartition.Gap gap : stored.gaps()) {
             if (gap.toOffset() > startOffset) {
                 report.problem("the bucket lacks the offsets " + Math.max(startOffset, gap.fromOffset()) + " to "
@@ -42,7 +42,7 @@ record PartitionRestore(Target target, Report report) {
             throw new RestoreException("the bucket has " + last.partition() + " up to offset " + (last.nextOffset() - 1)
                     + ", but its leader has continued at " + endOffset
                     + ". Either the brokers have another bucket or prefix than --config, or the former cluster has uploaded"
-                    + " more since the first restore. Mend that, and restore into a cluster that lacks the topic");
+                    + " more since the first restore. Mend that, and restore into a new cluster");
         }
     }
 

@@ -1,8 +1,7 @@
 package io.ottla.broker.cli.restore;
 
 import io.ottla.controller.decide.RestoreTopic;
-import io.ottla.storage.checkpoint.CheckpointText;
-import io.ottla.storage.epoch.EpochEntry;
+import io.ottla.storage.log.LeaderEpochCheckpoint;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.IndexKind;
@@ -24,7 +23,6 @@ import java.util.Optional;
  * @param last the segment after which the log continues
  * @param newestMs the largest timestamp; negative if there is none
  * @param gaps the offsets from 0 on that no segment holds
- * @param faults a line for each unusable segment
  */
 record StoredPartition(
         RemotePartition name,
@@ -32,44 +30,41 @@ record StoredPartition(
         long newestMs,
         int highestEpoch,
         long nextProducerId,
-        List<Gap> gaps,
-        List<String> faults) {
+        List<Gap> gaps) {
 
     /** @param toOffset excluded */
     record Gap(long fromOffset, long toOffset) {}
 
     static StoredPartition read(Bucket bucket, RemotePartition name) throws IOException {
         RemoteListing listing = bucket.list(name, RemoteCatalog.EMPTY);
+        if (!listing.faults().isEmpty()) {
+            // Its leader would not serve, since the segment may be the last one.
+            throw new RestoreException(listing.faults().getFirst()
+                    + ". Put the segment back, or move its objects away to go on without it");
+        }
         RemoteCatalog catalog = listing.catalog().without(listing.dropped());
         Optional<RemoteSegment> last = catalog.newest();
         if (last.isEmpty()) {
-            if (!listing.faults().isEmpty()) {
-                throw new RestoreException(listing.faults().getFirst());
-            }
-            return new StoredPartition(name, last, -1, listing.highestEpoch(), 0, List.of(), List.of());
+
+            return new StoredPartition(name, last, -1, listing.highestEpoch(), 0, List.of());
         }
         ByteBuffer epochs = bucket.index(last.get(), IndexKind.LEADER_EPOCH);
         ByteBuffer producers = bucket.index(last.get(), IndexKind.PRODUCER_SNAPSHOT);
         try {
-            List<RemoteSpan> spans = catalog.spansFrom(0, lineage(epochs, last.get()));
+            List<RemoteSpan> spans = catalog.spansFrom(
+                    0,
+                    new Lineage(
+                            LeaderEpochCheckpoint.decode(epochs), 0, last.get().nextOffset()));
             long newestMs = spans.stream()
                     .mapToLong(span -> span.segment().maxTimestampMs())
                     .max()
                     .orElse(-1);
             long nextProducerId = idAfter(ProducerSnapshot.decode(producers));
-            return new StoredPartition(
-                    name, last, newestMs, listing.highestEpoch(), nextProducerId, gapsIn(spans), listing.faults());
-        } catch (IOException | NumberFormatException | ProducerSnapshot.Corrupt damaged) {
+            return new StoredPartition(name, last, newestMs, listing.highestEpoch(), nextProducerId, gapsIn(spans));
+        } catch (IOException | ProducerSnapshot.Corrupt damaged) {
             throw new RestoreException("the object " + bucket.keys().indexes(last.get())
                     + " is damaged. To restore the records before it, move the three objects of its segment away");
         }
-    }
-
-    private static Lineage lineage(ByteBuffer checkpoint, RemoteSegment last) throws IOException {
-        List<EpochEntry> epochs = CheckpointText.parse(checkpoint, 2).stream()
-                .map(words -> new EpochEntry(Integer.parseInt(words.get(0)), Long.parseLong(words.get(1))))
-                .toList();
-        return new Lineage(epochs, 0, last.nextOffset());
     }
 
     /** Leaves out huge ids, which only a client can have made up. */
