@@ -252,6 +252,12 @@ class RestoreTest {
                 .allMatch(line -> line.contains("no such topic"));
         assertThat(fresh.restore("--topic", ",").exitCode()).isEqualTo(2);
         assertThat(fresh.admin.listTopics().names().get()).isEmpty();
+
+        fresh.admin
+                .createTopics(List.of(new NewTopic("table", 1, (short) 1)))
+                .all()
+                .get();
+        assertThat(fresh.restore("--topic", "table").err()).contains("exists already");
     }
 
     @Test

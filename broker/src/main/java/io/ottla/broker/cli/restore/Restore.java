@@ -82,10 +82,9 @@ public final class Restore {
                     creation.create(topic.get());
                     created.add(topic.get());
                 } else if (named.isEmpty()) {
-                    report.say("  Skipped: it exists already, or the bucket has nothing of it.");
+                    report.say("  It exists already, and stays as it is.");
                 } else {
-                    throw new RestoreException(
-                            "it exists already, or the bucket has nothing of it. A restore never overwrites a topic");
+                    throw new RestoreException("it exists already, and a restore never overwrites a topic");
                 }
             });
         }

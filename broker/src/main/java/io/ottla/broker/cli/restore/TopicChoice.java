@@ -58,8 +58,7 @@ final class TopicChoice {
     }
 
     /**
-     * Returns the topic whose restore has begun, or else the one with the latest upload. Empty if the bucket has no records
-     * that the cluster lacks, and nothing can be created.
+     * Returns the topic whose restore has begun, or else the one with the latest upload. Empty if the cluster has its own topic of that name, and the bucket has no records of another.
      *
      * @param wanted NAME or NAME-ID
      */
@@ -80,7 +79,6 @@ final class TopicChoice {
         }
         stored.sort(Comparator.comparingLong(StoredTopic::uploadedMs).reversed());
         Optional<StoredTopic> chosen = stored.stream()
-                .filter(topic -> topic.partitionCount() > 0)
                 .filter(topic -> live.isEmpty() || live.get().topicId().equals(topic.id()))
                 .findFirst();
         chosen.ifPresent(stored::remove);

@@ -28,6 +28,9 @@ record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random
             report.say("  It exists already, from an earlier restore, and is not overwritten.");
             return;
         }
+        if (topic.partitionCount() == 0) {
+            throw new RestoreException("the bucket has neither its settings nor a complete segment");
+        }
         int replicas = replicasOf(topic);
         var creatable = new CreatableTopic()
                 .name(topic.name())
