@@ -50,6 +50,7 @@
     <kafka.version>4.4.0</kafka.version>
     <!-- The release before the reference. Tests hand data folders from it to Ottla and back. -->
     <kafka.former.version>4.3.1</kafka.former.version>
+    <aiven-tiered-storage.version>1.0.0</aiven-tiered-storage.version>
 
     <!-- Run-time dependencies; docs/dependencies.md gives the reason for each. -->
     <aws-sdk.version>2.59.7</aws-sdk.version>
@@ -391,6 +392,7 @@
         </property>
       </activation>
       <modules>
+        <module>compat-tests/reference/aiven</module>
         <module>compat-tests/reference/kafka-3.9</module>
         <module>compat-tests/reference/kafka-4.1</module>
       </modules>

@@ -15,11 +15,9 @@ import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteKeys;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,8 +28,6 @@ import picocli.CommandLine.ParseResult;
 /** The command {@code ottla restore}. */
 public final class RestoreProgram {
 
-    private static final String CONFIG = "--config";
-    private static final String ENVIRONMENT = "--environment";
     private static final String TOPIC = "--topic";
     private static final String TAKE_OVER = "--take-over";
 
@@ -58,16 +54,8 @@ public final class RestoreProgram {
                         "Never overwrites a topic. After an interruption, the same command goes on.")
                 .footer("%nExit codes: 0 success, 1 something is not restored, 2 wrong option or setting.");
         ClientCommand.addOptions(restore);
-        restore.addOption(CommandLineModel.option(CONFIG, "FILE", "A broker's settings, which name the bucket.")
-                        .type(Path.class)
-                        .build())
-                .addOption(CommandLineModel.option(
-                                ENVIRONMENT,
-                                "FILE",
-                                "In a container: reads the variables KAFKA_* too, as 'ottla start' does.")
-                        .type(Path.class)
-                        .build())
-                .addOption(CommandLineModel.option(TOPIC, "NAME", "Topics, separated by commas; all by default.")
+        BucketOptions.addTo(restore);
+        restore.addOption(CommandLineModel.option(TOPIC, "NAME", "Topics, separated by commas; all by default.")
                         .type(List.class)
                         .auxiliaryTypes(String.class)
                         .splitRegex(",")
@@ -111,15 +99,7 @@ public final class RestoreProgram {
     }
 
     private TierSettings tier(ParseResult parsed) {
-        Optional<Path> config = CommandLineModel.value(parsed, CONFIG, Path.class);
-        Optional<Path> environment = CommandLineModel.value(parsed, ENVIRONMENT, Path.class);
-        Path file = config.or(() -> environment)
-                .orElseThrow(() -> new ParameterException(parsed.commandSpec().commandLine(), CONFIG + " is missing"));
-        return new StartOptions(config, environment, Optional.empty(), Optional.empty(), Map.of())
-                .settings(variables)
-                .tier()
-                .orElseThrow(() -> new SettingsException(file + " is not of a broker with tiered storage; it needs"
-                        + " rsm.config.storage.s3.bucket.name or rsm.config.storage.root"));
+        return BucketOptions.settings(parsed, variables).tier().orElseThrow();
     }
 
     private List<String> restore(List<String> topics, TierSettings tier, ParseResult parsed)

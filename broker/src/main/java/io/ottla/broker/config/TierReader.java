@@ -29,6 +29,10 @@ final class TierReader {
     /** Refuses the plug-ins and formats that Ottla lacks. Needs no secrets. */
     void checkFeatures() {
         allow(TierKeys.PLUGIN, "other plug-ins cannot be loaded", AIVEN + "RemoteStorageManager");
+        allow(
+                "remote.log.metadata.manager.class.name",
+                "no other would learn of Ottla's uploads",
+                "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager");
         allow(TierKeys.BACKEND, "Ottla has no stores for GCS, Azure or others", S3, FOLDER);
         allow(TierKeys.COMPRESSION, "Ottla lacks the plug-in's compression", "false");
         allow(TierKeys.ENCRYPTION, "Ottla lacks the plug-in's encryption", "false");

@@ -62,6 +62,7 @@ final class BrokerRole {
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
         tierReads = new TierReadWiring(node, tier, service);
         var deadLetters = new DeadLetterWiring(node, service, replication);
+        tier.exportThrough(deadLetters, service);
         shares = new ShareWiring(node, service, shareStates, deadLetters, traffic.quotas());
         repair = new RepairWiring(node, network, service, replication, membership::epoch);
         stalls = new StallWiring(node, network, membership, partitions);

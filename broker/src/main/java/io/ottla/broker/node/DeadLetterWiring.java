@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
+import io.ottla.broker.data.append.BatchSender;
 import io.ottla.broker.data.deadletter.DeadLetterWriter;
 import io.ottla.broker.data.deadletter.DeadLetters;
 import io.ottla.broker.data.deadletter.LetterSender;
@@ -12,7 +13,7 @@ import java.util.Optional;
 final class DeadLetterWiring {
     private final int nodeId;
     private final PartitionService service;
-    private final Optional<LetterSender.Remote> remote;
+    private final Optional<BatchSender.Remote> remote;
 
     DeadLetterWiring(Node node, PartitionService service, ReplicationWiring replication) {
         Optional<OtherBrokers> others = replication.others();
@@ -23,14 +24,18 @@ final class DeadLetterWiring {
                 : Optional.of(remote(node, replication.callsUntilFenced(), others.get()));
     }
 
-    private static LetterSender.Remote remote(Node node, PeerCalls peers, OtherBrokers others) {
+    private static BatchSender.Remote remote(Node node, PeerCalls peers, OtherBrokers others) {
         node.parts().add("The connections for dead letters", peers::close);
-        return new LetterSender.Remote(peers, others::addressOf, others.timeoutMs());
+        return new BatchSender.Remote(peers, others::addressOf, others.timeoutMs());
+    }
+
+    BatchSender batches() {
+        return new BatchSender(nodeId, service.partitions(), remote);
     }
 
     /** Makes the writer. Called once, on any thread. */
     DeadLetters letters(ControllerAccess cluster) {
-        var sender = new LetterSender(nodeId, service.partitions(), remote, cluster.commands()::createTopics);
+        var sender = new LetterSender(batches(), cluster.commands()::createTopics);
         return new DeadLetterWriter(service.partitions(), service.views()::current, sender);
     }
 }

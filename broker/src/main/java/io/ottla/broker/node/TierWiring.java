@@ -5,6 +5,7 @@ import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.tier.TierEnvironment;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.Tiering;
+import io.ottla.broker.tier.export.Exporter;
 import java.util.Optional;
 
 /** Tiered storage. A broker without it loads none of its classes. */
@@ -30,6 +31,13 @@ final class TierWiring implements BrokerPart {
     /** Empty if it is off. A lambda that takes the value would load its class even then. */
     Optional<Tiering> tiering() {
         return tiering;
+    }
+
+    /** Keeps Kafka's topic of remote segments up to date, over the connections of the dead letters. */
+    void exportThrough(DeadLetterWiring sender, PartitionService partitions) {
+        if (tiering.isPresent()) {
+            Exporter.attach(tiering.get(), partitions.views(), sender.batches(), node.clockMs());
+        }
     }
 
     @Override

@@ -3,10 +3,12 @@ package io.ottla.broker.tier;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.storage.object.StoredObject;
 import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.Lineage;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteListing;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.RemoteSegment;
+import io.ottla.storage.remote.RemoteSpan;
 import io.ottla.storage.remote.Summary;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -50,8 +52,11 @@ record Term(Tiering tiering, RemotePartition name, int leaderEpoch, CompletableF
         }
     }
 
-    void announce(List<RemoteSegment> segments, Waiting waiting) throws IOException {
-        tiering.listener().stored(segments, leaderEpoch, waiting);
+    void announce(RemoteListing listing, Lineage log, Waiting waiting) throws IOException {
+        List<RemoteSpan> spans = listing.catalog().without(listing.dropped()).spansFrom(log.startOffset(), log);
+        if (!spans.isEmpty()) {
+            tiering.listener().stored(spans.stream().map(RemoteSpan::segment).toList(), waiting);
+        }
     }
 
     /** Lists the partition, and ends the job if a later leader or term has begun. */
@@ -66,7 +71,7 @@ record Term(Tiering tiering, RemotePartition name, int leaderEpoch, CompletableF
 
     void deleteSegments(List<RemoteSegment> segments, Waiting waiting) throws IOException {
         if (!segments.isEmpty()) {
-            tiering.listener().deleting(segments, leaderEpoch, waiting);
+            tiering.listener().deleting(segments, waiting);
         }
         for (RemoteSegment segment : segments) {
             check();

@@ -14,7 +14,6 @@ import io.ottla.wire.io.Uuid;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -38,7 +37,6 @@ record UploadJob(Term term, Uuid id, ClosedSegment closed, SegmentUpload files, 
         }
         term.tiering().counts.uploadedSegments.increment();
         term.tiering().counts.uploadedBytes.add(segment.sizeBytes());
-        term.announce(List.of(segment), waiting);
         return segment;
     }
 

@@ -33,6 +33,7 @@ final class Uploader implements Duty {
 
     private RemoteCatalog reliable = RemoteCatalog.EMPTY;
     private final Set<Uuid> announced = new HashSet<>();
+    private Uuid announcedTo = Uuid.ZERO;
     private long coveredOffset;
     private boolean isExpirysTurn;
 
@@ -78,6 +79,11 @@ final class Uploader implements Duty {
 
     @Override
     public void work(RemoteListing listing) {
+        Uuid recordId = term.tiering().listener().recordId();
+        if (!recordId.equals(announcedTo)) {
+            announcedTo = recordId;
+            announced.clear();
+        }
         long localStartOffset = log().tier().localStartOffset();
         if (listing.isEmpty() && log().logStartOffset() < localStartOffset) {
             // Uploads would spread the log over two places.
@@ -98,12 +104,12 @@ final class Uploader implements Duty {
     }
 
     private void announce(RemoteListing listing) {
-        RemoteCatalog found = reliable.without(announced);
+        Lineage log = Lineage.of(log());
         StoreJob<RemoteListing> job = waiting -> {
-            term.announce(found.segments(), waiting);
+            term.announce(listing, log, waiting);
             return listing;
         };
-        tier.run(Lane.EXPIRE, "announce", job, same -> announced.addAll(found.ids()));
+        tier.run(Lane.EXPIRE, "announce", job, same -> announced.addAll(reliable.ids()));
     }
 
     private boolean upload(RemoteListing listing) {
@@ -113,8 +119,13 @@ final class Uploader implements Duty {
             return false;
         }
         Uuid id = Ids.random(term.tiering().random());
-        var job = new UploadJob(term, id, next.get(), files.get(), Lineage.of(log()), tier.turn.nowMs());
-        tier.run(Lane.COPY, "upload", waiting -> listing.with(job.run(waiting)), longer -> announced.add(id));
+        var upload = new UploadJob(term, id, next.get(), files.get(), Lineage.of(log()), tier.turn.nowMs());
+        StoreJob<RemoteListing> job = waiting -> {
+            RemoteListing longer = listing.with(upload.run(waiting));
+            term.announce(longer, upload.log(), waiting);
+            return longer;
+        };
+        tier.run(Lane.COPY, "upload", job, longer -> announced.add(id));
         return true;
     }
 

@@ -100,7 +100,7 @@ class UploadTest {
     void aSegmentCountsOnlyAfterTheListenerHasTakenIt() throws IOException {
         leader.tiering.listen(new TierListener() {
             @Override
-            public void stored(List<RemoteSegment> segments, int leaderEpoch, Waiting waiting) throws IOException {
+            public void stored(List<RemoteSegment> segments, Waiting waiting) throws IOException {
                 throw new IOException("not now");
             }
         });

@@ -7,6 +7,7 @@
  *                                    .rsm-manifest   written last, deleted first
  *   ottla/ID/PARTITION/EPOCH-START.summary           a leader, its log's start, and a copy of the manifests
  *   ottla/ID/PARTITION/RANDOM.dropped                segments that are being deleted, since tiering was turned off
+ *   ottla/ID/PARTITION/ID.exported                   the segments that Kafka has been told of
  *   ottla/deleted/ID                                 a deleted topic
  *   ottla/owner                                      the cluster that may write
  * </pre>

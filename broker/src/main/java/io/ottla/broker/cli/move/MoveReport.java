@@ -2,6 +2,7 @@ package io.ottla.broker.cli.move;
 
 import io.ottla.broker.config.TrialStart;
 import io.ottla.broker.data.partition.TopicSettings;
+import io.ottla.broker.tier.export.KafkaSegmentTopic;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.decide.FeaturePolicy;
@@ -99,11 +100,14 @@ public final class MoveReport {
     private void check(ClusterFacts.Topic topic) {
         String subject = "topic " + topic.name();
         if (TopicSettings.of(defaults.topicValues(topic.overrides())).isTiered()) {
-            obstacle(
-                    subject,
-                    "remote.storage.enable is true, and Ottla has no tiered storage",
-                    "Copy the records that you need to another topic. Then delete the topic, or set"
-                            + " remote.storage.enable=false,remote.log.delete.on.disable=true, which deletes its remote records.");
+            note(subject, "it is tiered. Ottla cannot read segments that the plug-in has ever compressed or encrypted");
+            if (cluster.topics().stream().noneMatch(other -> other.name().equals(KafkaSegmentTopic.NAME))) {
+                obstacle(
+                        subject,
+                        "it is tiered, but no topic " + KafkaSegmentTopic.NAME
+                                + " shows, so Kafka would not learn of Ottla's uploads",
+                        "Use Kafka's own remote.log.metadata.manager.class.name, and run the check as a user that may see this topic.");
+            }
         }
         topic.overrides().keySet().stream()
                 .filter(key -> ConfigDefinitions.topic().find(key).isEmpty())

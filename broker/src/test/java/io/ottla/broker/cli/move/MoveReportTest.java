@@ -75,11 +75,15 @@ class MoveReportTest {
     }
 
     @Test
-    void tieredTopicsAreObstacles() {
+    void tieredTopicsNeedKafkasTopicOfSegments() {
         IntStream.range(0, 12)
                 .forEach(i ->
                         topics.add(new ClusterFacts.Topic("t" + i, 3, 1, Map.of("remote.storage.enable", "true"))));
 
-        assertThat(report(true)).contains("topic t9 and 2 more:", "remote.log.delete.on.disable=true");
+        assertThat(report(true)).contains("topic t9 and 2 more:", "__remote_log_metadata");
+
+        topics.add(new ClusterFacts.Topic("__remote_log_metadata", 3, 1, Map.of()));
+
+        assertThat(report(false)).contains("compressed or encrypted");
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.broker.data.deadletter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
+import io.ottla.broker.data.append.BatchSender;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
@@ -59,7 +60,7 @@ class LetterFaultsTest {
     }
 
     private PostOffice office(Map<String, String> settings) {
-        var remote = new LetterSender.Remote(
+        var remote = new BatchSender.Remote(
                 other, id -> id == 2 ? Optional.of(new PeerAddress("c", id, "localhost", 1)) : Optional.empty(), 1_000);
         PostOffice office = new PostOffice(settings, Optional.of(remote));
         office.requests.appendAll("work", 2, "a", "b");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
+import io.ottla.broker.data.append.BatchSender;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.Partitions;
@@ -33,7 +34,7 @@ final class PostOffice {
 
     private final DeadLetters letters;
 
-    PostOffice(Map<String, String> settings, Optional<LetterSender.Remote> remote) {
+    PostOffice(Map<String, String> settings, Optional<BatchSender.Remote> remote) {
         broker = SimulatedBroker.start(2, settings);
         requests = new Requests(broker);
         sourceId = broker.createTopic("work", 3);
@@ -41,7 +42,7 @@ final class PostOffice {
         letters = new DeadLetterWriter(
                 partitions,
                 broker.service.views()::current,
-                new LetterSender(SimulatedBroker.NODE_ID, partitions, remote, this::create));
+                new LetterSender(new BatchSender(SimulatedBroker.NODE_ID, partitions, remote), this::create));
         setOfGroup(Destination.TOPIC_NAME, "dlq.work");
         setOfGroup(Destination.COPY_ENABLE, "true");
     }

@@ -1,4 +1,4 @@
-package io.ottla.broker.observe.console;
+package io.ottla.broker.data.append;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

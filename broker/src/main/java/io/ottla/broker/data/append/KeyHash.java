@@ -1,4 +1,4 @@
-package io.ottla.broker.observe.console;
+package io.ottla.broker.data.append;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
  * Chooses the partition for a key as Kafka's producers do, so that all messages with the key are in one partition. The
  * hash is murmur2, of 32 bits, with Kafka's seed.
  */
-final class KeyHash {
+public final class KeyHash {
     private static final int SEED = 0x9747b28c;
     private static final int FACTOR = 0x5bd1e995;
     private static final int SHIFT = 24;
@@ -16,7 +16,7 @@ final class KeyHash {
 
     private KeyHash() {}
 
-    static int partition(byte[] key, int partitions) {
+    public static int partition(byte[] key, int partitions) {
         return (murmur2(key) & Integer.MAX_VALUE) % partitions;
     }
 

@@ -1,0 +1,139 @@
+package io.ottla.broker.cli.move;
+
+import io.ottla.broker.cli.balance.CommandClock;
+import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.control.balance.AdminCalls;
+import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.PeerCall;
+import io.ottla.broker.tier.export.KafkaSegmentTopic;
+import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.ExportNote;
+import io.ottla.storage.remote.RemoteCatalog;
+import io.ottla.storage.remote.RemotePartition;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.CreateTopicsRequest;
+import io.ottla.wire.message.CreateTopicsResponse;
+import io.ottla.wire.message.MetadataRequest;
+import io.ottla.wire.message.MetadataResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Creates the {@link KafkaSegmentTopic}, and waits until the leaders have filled it.
+ *
+ * @param keys a broker's settings, which may say how Kafka wants the topic
+ */
+public record Export(
+        Bucket bucket, Map<String, String> keys, AdminCalls calls, List<PeerAddress> servers, CommandClock clock) {
+    private static final String OF_TOPIC = "rlmm.config.remote.log.metadata.topic.";
+    private static final int PARTITIONS = 50;
+    private static final int REPLICAS = 3;
+    private static final int IN_SYNC_REPLICAS = 2;
+    private static final int TIMEOUT_MS = 30_000;
+    private static final long PATIENCE_MS = 120_000;
+    private static final long PAUSE_MS = 500;
+
+    /** @throws IOException with a message for the user, if Kafka must not start yet */
+    public void run(Consumer<String> say) throws IOException, InterruptedException {
+        MetadataResponse cluster = describe();
+        if (!bucket.owner().equals(Optional.of(cluster.clusterId().strip()))) {
+            throw new IOException("the bucket is not that of this cluster; check the store and rsm.config.key.prefix");
+        }
+        Uuid kafkasTopicId = findOrCreateTopic(cluster);
+        Set<Uuid> live = cluster.topics().stream()
+                .map(MetadataResponse.MetadataResponseTopic::topicId)
+                .collect(Collectors.toSet());
+        for (Map.Entry<Uuid, String> topic : bucket.topics().entrySet()) {
+            if (!live.contains(topic.getKey())) {
+                say.accept("Not checked: " + topic.getValue() + "-" + topic.getKey()
+                        + ", which is deleted or hidden from this user.");
+                continue;
+            }
+            for (RemotePartition partition : bucket.partitions(topic.getValue(), topic.getKey())) {
+                say.accept("Exported " + partition + ". Segments: "
+                        + await(new ExportNote(bucket, partition, kafkasTopicId)));
+            }
+        }
+        say.accept("Kafka can take over. The brokers keep " + KafkaSegmentTopic.NAME + " up to date.");
+    }
+
+    private MetadataResponse describe() throws IOException {
+        return ask(new MetadataRequest().topics(null).allowAutoTopicCreation(false), MetadataResponse::read);
+    }
+
+    private Uuid findOrCreateTopic(MetadataResponse cluster) throws IOException {
+        for (var topic : cluster.topics()) {
+            if (topic.name().equals(KafkaSegmentTopic.NAME)) {
+                return topic.topicId();
+            }
+        }
+        int replicas = number(
+                "replication.factor", Math.min(REPLICAS, cluster.brokers().size()));
+        var topic = new CreateTopicsRequest.CreatableTopic()
+                .name(KafkaSegmentTopic.NAME)
+                .numPartitions(number("num.partitions", PARTITIONS))
+                .replicationFactor((short) replicas)
+                .configs(List.of(
+                        config("cleanup.policy", "delete"),
+                        config("retention.ms", -1),
+                        config("retention.bytes", -1),
+                        config("min.insync.replicas", number("min.isr", Math.min(IN_SYNC_REPLICAS, replicas)))));
+        var result = ask(
+                        new CreateTopicsRequest().topics(List.of(topic)).timeoutMs(TIMEOUT_MS),
+                        CreateTopicsResponse::read)
+                .topics()
+                .getFirst();
+        ErrorCode error = ErrorCode.forCode(result.errorCode());
+        if (error != ErrorCode.NONE) {
+            throw new IOException("cannot create " + KafkaSegmentTopic.NAME + ": "
+                    + Objects.requireNonNullElse(result.errorMessage(), error.text()));
+        }
+        return result.topicId();
+    }
+
+    private static CreateTopicsRequest.CreatableTopicConfig config(String key, Object value) {
+        return new CreateTopicsRequest.CreatableTopicConfig().name(key).value(value.toString());
+    }
+
+    private int number(String name, int byDefault) {
+        String text =
+                keys.getOrDefault(OF_TOPIC + name, Integer.toString(byDefault)).strip();
+        if (!text.matches("[1-9]\\d{0,3}")) {
+            throw new SettingsException(OF_TOPIC + name + " must be a whole number from 1 to 9999");
+        }
+        return Integer.parseInt(text);
+    }
+
+    /** Returns the number of exported segments. */
+    private int await(ExportNote note) throws IOException, InterruptedException {
+        long endMs = clock.steadyMs() + PATIENCE_MS;
+        RemoteCatalog catalog = RemoteCatalog.EMPTY;
+        while (clock.steadyMs() < endMs) {
+            int exported = note.read().size();
+            if (exported > 0) {
+                return exported;
+            }
+            catalog = bucket.list(note.partition(), catalog).catalog();
+            if (catalog.segments().isEmpty()) {
+                return 0;
+            }
+            clock.sleep(PAUSE_MS);
+        }
+        throw new IOException(
+                note.partition() + " is not exported; check that its leader runs Ottla, and read that broker's log");
+    }
+
+    private <R> R ask(ApiMessage request, PeerCall.ResponseReader<R> reader) throws IOException {
+        ApiKey api = ApiKey.find(request.apiKey());
+        return calls.ask(servers, new PeerCall<>(api, api.versions(), version -> request, reader, TIMEOUT_MS));
+    }
+}
