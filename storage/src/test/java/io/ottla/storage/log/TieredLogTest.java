@@ -101,8 +101,8 @@ class TieredLogTest {
 
     @Test
     void aDamagedSnapshotIsRebuiltBeforeItsRecordsGo() throws IOException {
-        overwrite(2, SegmentFileName.Kind.PRODUCER_SNAPSHOT, 12);
-        freeDiskUpTo(2);
+        overwrite(3, SegmentFileName.Kind.PRODUCER_SNAPSHOT, 12);
+        freeDiskUpTo(3);
         startAfterKill();
         assertThat(bed.log.abortedTransactions(0, 5)).containsExactly(new AbortedTransaction(PRODUCER, 1, 3, 4));
     }
