@@ -95,6 +95,27 @@
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
+          <!-- Kafka ships no store for tiered storage. bench/tiering gives it the one of its own tests. -->
+          <execution>
+            <id>folder-store</id>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <phase>package</phase>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-storage</artifactId>
+                  <version>${kafka.version}</version>
+                  <classifier>test-fixtures</classifier>
+                  <destFileName>kafka-folder-store.jar</destFileName>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -38,15 +38,18 @@ final class Cluster implements AutoCloseable {
     }
 
     static Cluster create(TargetKind kind, Path parent, int size) throws IOException {
+        return create(kind, parent, size, Map.of());
+    }
+
+    /** @param more further settings of each node */
+    static Cluster create(TargetKind kind, Path parent, int size, Map<String, String> more) throws IOException {
         List<TargetSettings> alone = new ArrayList<>();
         for (int id = 1; id <= size; id++) {
-            alone.add(Brokers.settings(
-                    parent,
-                    Map.of(
-                            "node.id", Integer.toString(id),
-                            "process.roles", "broker,controller",
-                            "controller.listener.names", "CONTROLLER",
-                            "min.insync.replicas", "2")));
+            alone.add(Brokers.settings(parent, more)
+                    .with("node.id", Integer.toString(id))
+                    .with("process.roles", "broker,controller")
+                    .with("controller.listener.names", "CONTROLLER")
+                    .with("min.insync.replicas", "2"));
         }
         String voters = alone.stream()
                 .map(node -> node.properties().get("node.id") + "@" + controller(node))

@@ -42,7 +42,7 @@ final class MovedTopic implements AutoCloseable {
     private final Map<String, Object> connection;
     private final Admin admin;
 
-    private interface Condition {
+    interface Condition {
         boolean holds() throws InterruptedException, ExecutionException;
     }
 
@@ -137,7 +137,7 @@ final class MovedTopic implements AutoCloseable {
                 .sum();
     }
 
-    private static void await(String what, Condition condition) throws InterruptedException, ExecutionException {
+    static void await(String what, Condition condition) throws InterruptedException, ExecutionException {
         long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.holds()) {
             if (System.nanoTime() - deadlineNanos > 0) {
