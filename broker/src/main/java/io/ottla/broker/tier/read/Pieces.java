@@ -128,14 +128,13 @@ final class Pieces {
 
     private void readAhead(Partition partition, long offset, int count) {
         if (count > 0 && offset < partition.log().tier().localStartOffset()) {
-            spans.known(partition, offset)
-                    .map(span -> placeOf(partition, span))
-                    .filter(Arrival::isReady)
-                    .map(Arrival::value)
-                    .ifPresent(place -> {
-                        pieces.prepare(place.key(), order(place));
-                        readAhead(partition, place.endOffset(), count - 1);
-                    });
+            spans.known(partition, offset).ifPresent(span -> {
+                Arrival<Place> place = placeOf(partition, span);
+                if (place.isReady()) {
+                    pieces.prepare(place.value().key(), order(place.value()));
+                }
+                readAhead(partition, place.isReady() ? place.value().endOffset() : span.toOffset(), count - 1);
+            });
         }
     }
 
