@@ -46,8 +46,14 @@ final class TieredLog implements AutoCloseable {
 
     /** Reads the partition again and again, by fetches of 1 MiB. */
     LoadReport read(int seconds) throws IOException, InterruptedException {
-        return load("--consumers=1 --pid=" + leader.pid() + " --warm-up=" + seconds + " --settle=" + 2 * seconds
-                + " --seconds=" + seconds);
+        // Large fetches are so few that the JIT compilers would take minutes to get to their code.
+        var unused = read(seconds, 1 << 16, 0);
+        return read(seconds, 1 << 20, seconds);
+    }
+
+    private LoadReport read(int warmUpSeconds, int fetchBytes, int seconds) throws IOException, InterruptedException {
+        return load("--consumers=1 --fetch-bytes=" + fetchBytes + " --pid=" + leader.pid() + " --warm-up="
+                + warmUpSeconds + " --settle=" + 3 * warmUpSeconds + " --seconds=" + seconds);
     }
 
     /** Adds a replica, and returns the seconds until it is in sync. */
