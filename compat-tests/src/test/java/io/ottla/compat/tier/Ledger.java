@@ -161,7 +161,7 @@ final class Ledger {
         return offsets;
     }
 
-    /** Waits until the broker's files keep to the local retention, which deletes only whole segments. */
+    /** Waits until the broker's logs keep to the local retention, which deletes only whole segments. */
     void awaitSmallDisk(Target broker) {
         for (TopicPartition partition : PARTITIONS) {
             File folder = broker.dataFolder().resolve(partition.toString()).toFile();
@@ -169,7 +169,7 @@ final class Ledger {
                     AT_MOST.plusSeconds(transactions / 5),
                     () -> "a smaller " + folder,
                     () -> Stream.of(folder.listFiles())
-                                    .filter(file -> file.getName().contains(".log"))
+                                    .filter(file -> file.getName().endsWith(".log"))
                                     .mapToLong(File::length)
                                     .sum()
                             <= 2 * segmentBytes);
