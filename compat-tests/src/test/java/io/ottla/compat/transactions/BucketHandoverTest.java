@@ -2,27 +2,21 @@ package io.ottla.compat.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
+import io.ottla.compat.AivenPlugin;
 import io.ottla.compat.FolderOwner;
-import io.ottla.compat.Installation;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import javax.tools.ToolProvider;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
@@ -36,27 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 class BucketHandoverTest {
     private static final TopicPartition PARTITION = new TopicPartition("tiered", 0);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Map<String, String> TIERED = Map.of(
-            "remote.storage.enable",
-            "true",
-            "internal.segment.bytes",
-            "500",
-            "index.interval.bytes",
-            "100",
-            "local.retention.ms",
-            "500");
-
-    /** The plug-in needs this class, which Kafka 4.4 has moved. */
-    private static final String STAND_IN = """
-            package org.apache.kafka.common.utils;
-
-            public class ByteBufferInputStream extends java.io.ByteArrayInputStream {
-                public ByteBufferInputStream(java.nio.ByteBuffer bytes) {
-                    super(new byte[bytes.remaining()]);
-                    bytes.get(buf);
-                }
-            }
-            """;
 
     @TempDir
     private Path folder;
@@ -74,10 +47,10 @@ class BucketHandoverTest {
     }
 
     private void handOver(FolderOwner first, FolderOwner second) throws IOException {
-        TargetSettings settings = settings();
+        TargetSettings settings = AivenPlugin.addTo(TargetSettings.in(folder), folder);
         try (Target target = first.create(settings)) {
             target.start();
-            Clients.createTopic(target, PARTITION.topic(), 1, TIERED);
+            Clients.createTopic(target, PARTITION.topic(), 1, AivenPlugin.TIERED);
             upload(target);
             run(target, first == FolderOwner.OTTLA ? List.of("remote", "export") : List.of("move-check"));
             target.stop();
@@ -91,35 +64,6 @@ class BucketHandoverTest {
                 target.stop();
             }
         }
-    }
-
-    private TargetSettings settings() throws IOException {
-        Path classes = Files.createDirectory(folder.resolve("classes"));
-        Path source = Files.writeString(folder.resolve("ByteBufferInputStream.java"), STAND_IN);
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-proc:none", "-d", classes.toString(), source.toString()))
-                .isZero();
-        return TargetSettings.in(folder)
-                .with("remote.log.storage.system.enable", "true")
-                .with("remote.log.storage.manager.class.name", "io.aiven.kafka.tieredstorage.RemoteStorageManager")
-                .with(
-                        "remote.log.storage.manager.class.path",
-                        classes + File.pathSeparator + Installation.referenceClassPath("aiven"))
-                .with("remote.log.metadata.manager.listener.name", "PLAINTEXT")
-                .with("remote.log.manager.task.interval.ms", "300")
-                .with("rlmm.config.remote.log.metadata.topic.replication.factor", "1")
-                .with("rlmm.config.remote.log.metadata.topic.min.isr", "1")
-                .with(
-                        "rsm.config.storage.backend.class",
-                        "io.aiven.kafka.tieredstorage.storage.filesystem.FileSystemStorage")
-                .with(
-                        "rsm.config.storage.root",
-                        Files.createDirectory(folder.resolve("bucket")).toString())
-                .with("rsm.config.key.prefix", "prod/")
-                .with("rsm.config.chunk.size", "4194304")
-                .with("transaction.state.log.num.partitions", "1")
-                .with("log.initial.task.delay.ms", "100")
-                .with("log.retention.check.interval.ms", "300");
     }
 
     /** Commits and aborts transactions in turn, and waits until their records are in the bucket only. */
@@ -136,16 +80,8 @@ class BucketHandoverTest {
                 Transactional.send(producer, PARTITION.topic(), 0, committed.getLast());
                 producer.commitTransaction();
             }
-            Await.until(
-                    PATIENCE,
-                    () -> "an empty local log",
-                    () -> offset(admin, OffsetSpec.earliestLocal()) == offset(admin, OffsetSpec.latest()));
+            AivenPlugin.awaitAllRemote(admin, PARTITION);
         }
-    }
-
-    private static long offset(Admin admin, OffsetSpec which) {
-        return Clients.get(admin.listOffsets(Map.of(PARTITION, which)).partitionResult(PARTITION))
-                .offset();
     }
 
     private void run(Target target, List<String> command) {
