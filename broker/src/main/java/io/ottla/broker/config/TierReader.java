@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.storage.object.StoreSettings;
+import io.ottla.storage.remote.RemoteKeys;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -85,13 +86,15 @@ final class TierReader {
         need(TierKeys.BACKEND, TierKeys.ROOT);
         Path root = StorageSettings.absolute(TierKeys.ROOT, text(TierKeys.ROOT));
         List<Path> dirs = StorageSettings.readLogDirs(values);
-        if (dirs.stream().anyMatch(root::startsWith)
-                || root.startsWith(StorageSettings.readMetadataLogDir(values, dirs))) {
-            throw SettingsException.wrong(TierKeys.ROOT, root, "a folder outside the data folders");
-        }
         String prefix = text(TierKeys.PREFIX);
         if (prefix.startsWith("/") || ("/" + prefix).contains("/../")) {
             throw SettingsException.wrong(TierKeys.PREFIX, prefix, "a path within the folder, such as cluster-a/");
+        }
+        Path own = StorageSettings.absolute(TierKeys.PREFIX, root + "/" + new RemoteKeys(prefix).own(""));
+        if (dirs.stream().anyMatch(own::startsWith)
+                || own.startsWith(StorageSettings.readMetadataLogDir(values, dirs))) {
+            throw SettingsException.wrong(
+                    TierKeys.ROOT, root, "a folder outside the data folders, since it gets " + own);
         }
         return new StoreSettings.Folder(root);
     }

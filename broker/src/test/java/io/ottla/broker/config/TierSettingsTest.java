@@ -55,6 +55,7 @@ class TierSettingsTest {
             key.prefix=a | exactly one store
             storage.root=/b storage.s3.bucket.name=b | exactly one store
             storage.root=data/b | outside the data folders
+            storage.root=. key.prefix=data/ | outside the data folders
             storage.root=/b key.prefix=../a | within the folder
             storage.root=/b compression.enabled=true | compression
             storage.root=/b encryption.enabled=true | encryption

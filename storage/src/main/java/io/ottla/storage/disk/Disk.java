@@ -65,6 +65,11 @@ public interface Disk {
         return false;
     }
 
+    /** True if the path is known to be a symbolic link. {@link #delete} removes one even if it leads to a full folder. */
+    default boolean isLink(Path path) {
+        return false;
+    }
+
     /** True if there is a file or folder of this name. */
     default boolean exists(Path path) throws IOException {
         return stat(path).kind() != Kind.MISSING;

@@ -144,6 +144,11 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    public boolean isLink(Path path) {
+        return Files.isSymbolicLink(path);
+    }
+
+    @Override
     public boolean isLocal(Path path) {
         try {
             return Files.getFileStore(path).type().matches("ext[234]|xfs|btrfs|zfs|tmpfs|overlay|apfs");

@@ -156,10 +156,14 @@ public final class FolderStore implements ObjectStore {
     @Override
     public void delete(String key) throws IOException {
         Path entry = pathOf(key);
-        while (!entry.equals(root) && deleteUnlessFilled(entry)) {
+        while (!entry.equals(root) && !isLinkedFolder(entry) && deleteUnlessFilled(entry)) {
             entry = entry.getParent();
         }
         disk.forceDirectory(entry);
+    }
+
+    private boolean isLinkedFolder(Path entry) throws IOException {
+        return disk.isLink(entry) && disk.stat(entry).kind() != Disk.Kind.FILE;
     }
 
     private boolean deleteUnlessFilled(Path entry) throws IOException {

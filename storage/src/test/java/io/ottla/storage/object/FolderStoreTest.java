@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.channels.Channels;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A folder keeps the promises of an object store. */
 class FolderStoreTest {
@@ -49,6 +52,18 @@ class FolderStoreTest {
         store.delete("ab/1/x");
 
         assertThat(store.folders("")).containsExactly("ac", "b");
+    }
+
+    @Test
+    void aLinkToAnotherVolumeOutlivesDeletions(@TempDir Path root, @TempDir Path volume) throws IOException {
+        Files.createSymbolicLink(root.resolve("prod"), volume);
+        ObjectStore linked = new FolderStore(new FileDisk(), root, new Random(1));
+        linked.put("prod/a/x", ObjectBody.of(new byte[1]));
+        linked.put("prod/b/y", ObjectBody.of(new byte[1]));
+
+        linked.delete("prod/a/x");
+
+        assertThat(linked.list("")).extracting(StoredObject::key).containsExactly("prod/b/y");
     }
 
     @Test
