@@ -2,12 +2,13 @@ package io.ottla.controller;
 
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.io.Uuid;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 
 /**
  * A node's knowledge of its cluster, from following the metadata log. Only committed records count. Any thread may call
- * it. Only {@link #deletedTopics} waits for the disk.
+ * it. Only the questions about deleted topics wait for the disk.
  */
 public interface Metadata {
 
@@ -29,6 +30,9 @@ public interface Metadata {
      * so call it only when the disk has partitions of unknown topics. Empty when the metadata log cannot be read.
      */
     Set<Uuid> deletedTopics();
+
+    /** A leader epoch that each of the {@link #deletedTopics} had, as far as the metadata log tells. Just as slow. */
+    Map<Uuid, Integer> epochsOfDeletedTopics();
 
     /** The quorum's leader, and the log end offset of each voter. */
     QuorumInfo quorum();

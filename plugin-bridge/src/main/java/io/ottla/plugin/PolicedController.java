@@ -141,6 +141,11 @@ public final class PolicedController implements Controller {
     }
 
     @Override
+    public Map<Uuid, Integer> epochsOfDeletedTopics() {
+        return controller.epochsOfDeletedTopics();
+    }
+
+    @Override
     public Set<Uuid> deletedTopics() {
         return controller.deletedTopics();
     }

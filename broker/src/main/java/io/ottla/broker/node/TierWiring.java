@@ -45,7 +45,7 @@ final class TierWiring implements BrokerPart {
         if (tiering.isPresent()) {
             cluster.whenConfigured(node, tiering.get()::configure);
             cluster.controller().addListener(tiering.get().imageListener());
-            tiering.get().start(cluster.controller()::deletedTopics);
+            tiering.get().start(cluster.controller()::epochsOfDeletedTopics);
         }
     }
 }

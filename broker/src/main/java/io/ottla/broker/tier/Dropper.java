@@ -49,7 +49,7 @@ final class Dropper implements Duty {
         if (note.isPresent()) {
             bucket.store().delete(note.get());
         }
-        term.deleteOrphans(RemoteCatalog.EMPTY, nowMs);
+        term.deleteOrphans(listing, nowMs);
         return bucket.list(term.name(), RemoteCatalog.EMPTY);
     }
 }

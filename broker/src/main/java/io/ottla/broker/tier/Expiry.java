@@ -45,6 +45,10 @@ final class Expiry {
     /** Takes over the start that earlier leaders have noted, and applies the retention once in each interval. */
     void moveLogStart(RemoteListing listing) {
         PartitionLog log = tier.partition.log();
+        if (listing.highestEpoch() > term.leaderEpoch()) {
+            // A later leader, as after a restore elsewhere, may have other records at this log's offsets.
+            return;
+        }
         startAt(listing.logStartOffset(Lineage.of(log)));
         if (tier.turn.steadyMs() < retentionDueMs) {
             return;
@@ -69,6 +73,12 @@ final class Expiry {
             log.advanceLogStartOffset(committed);
             tier.table.touch(tier.partition, tier.turn);
         }
+    }
+
+    private boolean hasGap(RemoteListing listing) {
+        PartitionLog log = tier.partition.log();
+        return listing.catalog().coveredUntil(log.logStartOffset(), Lineage.of(log))
+                < log.tier().localStartOffset();
     }
 
     private void findGap(RemoteListing listing, PartitionLog log) {
@@ -142,7 +152,8 @@ final class Expiry {
         List<Summary> summaries =
                 listing.summaries().stream().filter(noted::supersedes).toList();
         long nowMs = tier.turn.nowMs();
-        boolean hasOrphans = !listing.abandoned(nowMs).isEmpty();
+        // An object that has lost its manifest may be the only copy of the records in a gap.
+        boolean hasOrphans = !listing.abandoned(nowMs).isEmpty() && !hasGap(listing);
         if (segments.isEmpty() && summaries.isEmpty() && !hasOrphans) {
             return false;
         }
@@ -150,7 +161,7 @@ final class Expiry {
             term.deleteSegments(segments, waiting);
             term.deleteSummaries(summaries);
             if (hasOrphans) {
-                term.deleteOrphans(listing.catalog(), nowMs);
+                term.deleteOrphans(listing, nowMs);
             }
             return term.bucket().list(term.name(), listing.catalog());
         };

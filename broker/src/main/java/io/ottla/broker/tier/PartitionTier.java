@@ -159,9 +159,13 @@ final class PartitionTier {
      * @param verb what the job does to the segments, for the message if it fails
      */
     void run(Lane lane, String verb, StoreJob<RemoteListing> job, Consumer<RemoteListing> then) {
+        RemoteListing before = listing.orElseThrow();
         submit(
                 lane,
-                job,
+                waiting -> {
+                    term.checkStore(before);
+                    return job.run(waiting);
+                },
                 changed -> {
                     listing = Optional.of(changed);
                     highestEpoch = changed.highestEpoch();

@@ -64,6 +64,14 @@ public final class ShardTier {
         });
     }
 
+    /** A replica whose first records are in the bucket only. */
+    Optional<TopicPartition> anyWithRemotePart() {
+        return table.allOnline().stream()
+                .filter(partition -> partition.log().tier().hasRemotePart())
+                .map(Partition::name)
+                .findFirst();
+    }
+
     /** Safe from any thread. */
     List<TierSnapshot.Led> figures() {
         return figures;

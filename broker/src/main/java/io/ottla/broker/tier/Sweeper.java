@@ -6,6 +6,7 @@ import io.ottla.controller.ImageListener;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.Era;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * A tombstone stays for a day, since uploads may still arrive. Owned by a shard, and has one job at a time.
  *
  * <p>Only a deletion in the metadata log counts. A topic also leaves the image when the controllers lose their data, and
- * then the bucket is needed most.
+ * then the bucket is needed most. It also counts only for objects of the deleted topic's {@link Era}. With an earlier
+ * one, the topic was restored just for reading. With a later one, another cluster has restored it.
  */
 final class Sweeper implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
@@ -38,12 +39,14 @@ final class Sweeper implements ImageListener {
     private final Map<Uuid, String> vanished = new TreeMap<>();
 
     /** Deleted topics, until they have their tombstones. */
-    private final Set<Uuid> deleted = new TreeSet<>();
+    private final Map<Uuid, Deletion> deleted = new TreeMap<>();
 
     private final Set<Uuid> reported = new HashSet<>();
     private long sweepMs = Long.MIN_VALUE;
     private long surveyMs = Long.MIN_VALUE;
     private boolean isBusy;
+
+    private record Deletion(String topic, int era) {}
 
     Sweeper(Tiering tiering, Shard shard) {
         this.tiering = tiering;
@@ -62,14 +65,14 @@ final class Sweeper implements ImageListener {
         });
     }
 
-    void step(Supplier<Set<Uuid>> deletedTopics, ShardTurn turn) {
+    void step(Supplier<Map<Uuid, Integer>> deletedTopics, ShardTurn turn) {
         if (isBusy) {
             return;
         }
         if (!vanished.isEmpty()) {
             Map<Uuid, String> asked = new TreeMap<>(vanished);
             vanished.clear();
-            run(waiting -> deletedTopics.get(), ids -> sort(asked, ids), turn);
+            run(waiting -> deletedTopics.get(), epochs -> sort(asked, epochs), turn);
         } else if (tiering.mayWrite() && attempts.isDue(turn)) {
             if (!deleted.isEmpty()) {
                 beginTombstones(turn);
@@ -79,12 +82,20 @@ final class Sweeper implements ImageListener {
         }
     }
 
-    private void sort(Map<Uuid, String> topics, Set<Uuid> deletedIds) {
-        List<String> unknown = new ArrayList<>();
+    private void sort(Map<Uuid, String> topics, Map<Uuid, Integer> deletedEpochs) {
         topics.forEach((id, name) -> {
-            if (deletedIds.contains(id)) {
-                deleted.add(id);
-            } else if (!exists(id) && reported.add(id)) {
+            if (deletedEpochs.containsKey(id)) {
+                deleted.put(id, new Deletion(name, Era.startOf(deletedEpochs.get(id))));
+            }
+        });
+        topics.keySet().removeAll(deleted.keySet());
+        report(topics);
+    }
+
+    private void report(Map<Uuid, String> kept) {
+        List<String> unknown = new ArrayList<>();
+        kept.forEach((id, name) -> {
+            if (!exists(id) && reported.add(id)) {
                 unknown.add(name + "-" + id);
             }
         });
@@ -98,20 +109,32 @@ final class Sweeper implements ImageListener {
     }
 
     private void beginTombstones(ShardTurn turn) {
-        List<Uuid> ids = deleted.stream().filter(id -> !exists(id)).toList();
-        StoreJob<Void> job = waiting -> {
-            for (Uuid id : ids) {
-                tiering.bucket().noteDeleted(id);
-            }
-            return null;
-        };
+        deleted.keySet().removeIf(this::exists);
+        Map<Uuid, Deletion> due = new TreeMap<>(deleted);
         run(
-                job,
-                done -> {
+                waiting -> writeTombstones(due),
+                kept -> {
+                    report(kept);
                     deleted.clear();
                     sweepMs = turn.steadyMs();
                 },
                 turn);
+    }
+
+    /** Returns the topics whose segments stay. Runs on the store's threads. */
+    private Map<Uuid, String> writeTombstones(Map<Uuid, Deletion> deletions) throws IOException {
+        tiering.checkOwner();
+        Bucket bucket = tiering.bucket();
+        Map<Uuid, String> kept = new TreeMap<>();
+        for (Uuid id : deletions.keySet()) {
+            Deletion deletion = deletions.get(id);
+            if (bucket.eraOf(id) == deletion.era()) {
+                bucket.noteDeleted(id);
+            } else if (!bucket.partitions(deletion.topic(), id).isEmpty()) {
+                kept.put(id, deletion.topic());
+            }
+        }
+        return kept;
     }
 
     /** Begins the job that is due first, so that one which keeps failing does not hold up the other. */

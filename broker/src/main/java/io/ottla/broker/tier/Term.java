@@ -12,7 +12,9 @@ import io.ottla.storage.remote.RemoteSpan;
 import io.ottla.storage.remote.Summary;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -27,6 +29,21 @@ record Term(Tiering tiering, RemotePartition name, int leaderEpoch, CompletableF
     void check() throws IOException {
         if (end.isDone()) {
             throw new InterruptedIOException(name + " has another leader or other settings now");
+        }
+    }
+
+    /**
+     * Ends a job if the store is no longer this leader's. Since the listing, its folder may have been unmounted, or
+     * another cluster may have taken it over.
+     */
+    void checkStore(RemoteListing listing) throws IOException {
+        if (listing.summaryOf(leaderEpoch).isPresent()) {
+            List<Summary> summaries = bucket().summaries(name);
+            if (summaries.isEmpty() || summaries.getLast().leaderEpoch() != leaderEpoch) {
+                throw new IOException("the store has lost or replaced this leader's summary");
+            }
+        } else {
+            tiering.checkOwner();
         }
     }
 
@@ -80,9 +97,11 @@ record Term(Tiering tiering, RemotePartition name, int leaderEpoch, CompletableF
         }
     }
 
-    /** Lists the partition first, since an orphan may have got its manifest. */
-    void deleteOrphans(RemoteCatalog known, long nowMs) throws IOException {
-        for (StoredObject orphan : listAsLatest(known).abandoned(nowMs)) {
+    /** Deletes the abandoned objects of a listing. Lists again first, since one may have got its manifest. */
+    void deleteOrphans(RemoteListing listing, long nowMs) throws IOException {
+        List<StoredObject> orphans = new ArrayList<>(listing.abandoned(nowMs));
+        orphans.retainAll(Set.copyOf(listAsLatest(listing.catalog()).orphans()));
+        for (StoredObject orphan : orphans) {
             check();
             bucket().store().delete(orphan.key());
         }

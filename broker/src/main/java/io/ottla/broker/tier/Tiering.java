@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -61,7 +60,7 @@ public final class Tiering {
         shards = partitions.shards().stream()
                 .map(shard -> new ShardTier(this, partitions.tableOf(shard)))
                 .toList();
-        ownership = new Ownership(this, partitions.shards().getFirst());
+        ownership = new Ownership(this, partitions.shards());
         sweeper = new Sweeper(this, partitions.shards().getFirst());
         configure(view().brokerConfigs());
     }
@@ -71,8 +70,8 @@ public final class Tiering {
         listener = only;
     }
 
-    /** @param deletedTopics reads the ids of the topics whose deletion is in the metadata log */
-    public void start(Supplier<Set<Uuid>> deletedTopics) {
+    /** @param deletedTopics reads the topics whose deletion is in the metadata log, each with a leader epoch that it had */
+    public void start(Supplier<Map<Uuid, Integer>> deletedTopics) {
         for (Shard shard : partitions.shards()) {
             shard.sendEvenIfFull(on(shard)::start);
         }
@@ -186,6 +185,17 @@ public final class Tiering {
                     .at(turn.nowMs() + Math.min(TICK_MAX_MS, settings.intervalMs()), nowMs -> everyTick(turn, task));
             task.run();
         }
+    }
+
+    /** Ends a job if the bucket has changed hands since {@link #mayWrite} allowed it. Blocks. */
+    void checkOwner() throws IOException {
+        if (!bucket.owner().equals(Optional.of(clusterId()))) {
+            throw new IOException("the store no longer names this cluster as its owner");
+        }
+    }
+
+    String clusterId() {
+        return view().image().clusterId().strip();
     }
 
     ClusterView view() {

@@ -27,6 +27,7 @@ import io.ottla.wire.record.metadata.FeatureLevelRecord;
 import io.ottla.wire.record.metadata.RegisterBrokerRecord;
 import io.ottla.wire.record.metadata.TopicRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
@@ -119,6 +120,11 @@ public final class DecidingController implements Controller {
     @Override
     public void addListener(ImageListener listener) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Map<Uuid, Integer> epochsOfDeletedTopics() {
+        return Map.of();
     }
 
     @Override

@@ -190,6 +190,26 @@ class RestoreTest {
     }
 
     @Test
+    void aDeletionRemovesObjectsOnlyOnceTheTopicIsTakenOver() throws Exception {
+        start(settings -> settings);
+        fresh.restore("--topic", "orders");
+        var witness = new NewTopic("witness", 1, (short) 1).configs(Map.of("remote.storage.enable", "true"));
+        fresh.admin.createTopics(List.of(witness)).all().get();
+        fresh.admin.deleteTopics(List.of("orders", "witness")).all().get();
+        fresh.restore("--topic", "table", "--take-over");
+        await(() -> !fresh.bucket.tombstones().isEmpty());
+
+        assertThat(fresh.restore("--topic", "orders").out())
+                .contains("offsets 0 to 3")
+                .doesNotContain("lacks its settings");
+
+        Uuid id = fresh.bucket.topics().firstKey();
+        await(() -> fresh.bucket.eraOf(id) > 0);
+        fresh.admin.deleteTopics(List.of("orders")).all().get();
+        await(() -> fresh.bucket.topics().isEmpty());
+    }
+
+    @Test
     void aTopicIsNeverOverwritten() throws Exception {
         start(settings -> settings);
         fresh.admin

@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** A simulated broker with one tiered partition, which has a segment for each record. The test's thread runs the jobs. */
 final class LeaderWithBucket implements Pool {
@@ -54,7 +55,7 @@ final class LeaderWithBucket implements Pool {
             tiering.imageListener().onImage(image, after, delta);
             image = after;
         });
-        tiering.start(() -> deletedInLog);
+        tiering.start(() -> deletedInLog.stream().collect(Collectors.toMap(topic -> topic, topic -> 0)));
         Uuid id = broker.createTopic(
                 "t", 1, "remote.storage.enable", "true", "internal.segment.bytes", "100", "retention.ms", "-1");
         name = new RemotePartition("t", id, 0);

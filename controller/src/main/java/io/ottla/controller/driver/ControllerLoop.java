@@ -22,6 +22,7 @@ import io.ottla.wire.api.VersionRange;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -176,13 +177,16 @@ final class ControllerLoop implements Controller, QuorumMember {
 
     @Override
     public Set<Uuid> deletedTopics() {
-        MetadataFolder folder = new MetadataFolder(settings.metadataLogDir());
-        try {
-            return MentionedIds.read(environment.disk(), folder).deletedTopics();
-        } catch (IOException refused) {
-            LOG.warn("Cannot find out which topics were deleted: {}", refused.getMessage());
-            return Set.of();
-        }
+        return mentionedIds().deletedTopics();
+    }
+
+    @Override
+    public Map<Uuid, Integer> epochsOfDeletedTopics() {
+        return mentionedIds().epochsOfDeletedTopics();
+    }
+
+    private MentionedIds mentionedIds() {
+        return MentionedIds.readOrWarn(environment.disk(), new MetadataFolder(settings.metadataLogDir()));
     }
 
     @Override

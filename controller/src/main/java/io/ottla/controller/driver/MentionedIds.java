@@ -8,6 +8,7 @@ import io.ottla.wire.batch.ControlType;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.VotersRecord;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
+import io.ottla.wire.record.metadata.PartitionRecord;
 import io.ottla.wire.record.metadata.RegisterBrokerRecord;
 import io.ottla.wire.record.metadata.RemoveTopicRecord;
 import io.ottla.wire.record.metadata.TopicRecord;
@@ -17,6 +18,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The ids of topics and data folders in the metadata snapshots and log. A node compares them with the ids in its data
@@ -24,8 +27,11 @@ import java.util.Set;
  * Immutable after {@link #read}.
  */
 final class MentionedIds implements MetadataVisitor {
+    private static final Logger LOG = LoggerFactory.getLogger(MentionedIds.class);
+
     private final Set<Uuid> topics = new HashSet<>(Set.of(Uuid.METADATA_TOPIC));
     private final Set<Uuid> deletedTopics = new HashSet<>();
+    private final Map<Uuid, Integer> leaderEpochs = new HashMap<>();
     private final Map<Integer, Set<Uuid>> voterDirectories = new HashMap<>();
     private final Map<Integer, Set<Uuid>> brokerDirectories = new HashMap<>();
 
@@ -37,6 +43,16 @@ final class MentionedIds implements MetadataVisitor {
         return ids;
     }
 
+    /** Like {@link #read}, but finds no ids in a log that cannot be read. */
+    static MentionedIds readOrWarn(Disk disk, MetadataFolder folder) {
+        try {
+            return read(disk, folder);
+        } catch (IOException refused) {
+            LOG.warn("Cannot find out which topics were deleted: {}", refused.getMessage());
+            return new MentionedIds();
+        }
+    }
+
     /** The ids of all topics, including deleted ones. */
     Set<Uuid> topics() {
         return topics;
@@ -45,6 +61,13 @@ final class MentionedIds implements MetadataVisitor {
     /** The ids of topics whose deletion is still in the log. */
     Set<Uuid> deletedTopics() {
         return deletedTopics;
+    }
+
+    /** For each deleted topic, the highest leader epoch in a full record of a partition. */
+    Map<Uuid, Integer> epochsOfDeletedTopics() {
+        Map<Uuid, Integer> epochs = new HashMap<>(leaderEpochs);
+        epochs.keySet().retainAll(deletedTopics);
+        return epochs;
     }
 
     /** The ids of all dynamic voters, including former ones. */
@@ -73,6 +96,8 @@ final class MentionedIds implements MetadataVisitor {
     public void record(VersionedRecord record, long offset) {
         if (record.message() instanceof TopicRecord topic) {
             topics.add(topic.topicId());
+        } else if (record.message() instanceof PartitionRecord partition) {
+            leaderEpochs.merge(partition.topicId(), partition.leaderEpoch(), Math::max);
         } else if (record.message() instanceof RemoveTopicRecord removal) {
             topics.add(removal.topicId());
             deletedTopics.add(removal.topicId());

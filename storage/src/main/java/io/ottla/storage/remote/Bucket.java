@@ -29,6 +29,17 @@ public record Bucket(ObjectStore store, RemoteKeys keys) {
         return new ListingReader(store, keys, partition).read(known);
     }
 
+    /** The summaries of a partition, the newest last. Much cheaper than {@link #list}. */
+    public List<Summary> summaries(RemotePartition partition) throws IOException {
+        return ListingReader.summaries(store.list(keys.notesOf(partition)));
+    }
+
+    /** The start of the latest {@link Era} in which a leader of the topic has written here. */
+    public int eraOf(Uuid topicId) throws IOException {
+        List<Summary> summaries = ListingReader.summaries(store.list(keys.notesOf(topicId)));
+        return summaries.isEmpty() ? 0 : Era.startOf(summaries.getLast().leaderEpoch());
+    }
+
     /** The names of the topics that have segments, by id. Some may be deleted, and may share a name with a later one. */
     public SortedMap<Uuid, String> topics() throws IOException {
         SortedMap<Uuid, String> topics = new TreeMap<>();

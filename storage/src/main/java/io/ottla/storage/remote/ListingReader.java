@@ -64,7 +64,7 @@ final class ListingReader {
         knownManifests.put(keys.manifest(segment), segment);
     }
 
-    private static List<Summary> summaries(List<StoredObject> notes) {
+    static List<Summary> summaries(List<StoredObject> notes) {
         return notes.stream()
                 .map(note -> SUMMARY.matcher(note.key()))
                 .filter(Matcher::matches)

@@ -107,7 +107,7 @@ public final class Restore {
         }
     }
 
-    /** This is the last step, since an owner may delete objects: those of a topic that a trial has deleted, too. */
+    /** This is the last step, since an owner applies its retention to the bucket. */
     private void takeOver(String owner, String clusterId, boolean areAllTopicsBack) throws IOException {
         if (areAllTopicsBack) {
             bucket.claim(clusterId);

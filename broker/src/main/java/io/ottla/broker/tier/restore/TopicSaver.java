@@ -74,7 +74,10 @@ final class TopicSaver {
             absent.removeAll(saved.bucket().tombstones().keySet());
         }
         if (!foreign.containsAll(absent)) {
-            absent.removeAll(deletedTopics.get());
+            // Segments may outlive a deletion, and then need their settings. For them, only a tombstone is proof.
+            Set<Uuid> deleted = new HashSet<>(deletedTopics.get());
+            deleted.removeAll(saved.bucket().topics().keySet());
+            absent.removeAll(deleted);
         }
         foreign = absent;
         List<SavedTopic> after = Stream.concat(

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -287,6 +288,11 @@ class MembershipTest {
         @Override
         public void addListener(ImageListener listener) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Map<Uuid, Integer> epochsOfDeletedTopics() {
+            return Map.of();
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.ottla.controller.decide.Command;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -37,6 +38,11 @@ final class LateController implements Controller {
     @Override
     public void addListener(ImageListener listener) {
         opened.addListener(listener);
+    }
+
+    @Override
+    public Map<Uuid, Integer> epochsOfDeletedTopics() {
+        return opened.epochsOfDeletedTopics();
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.ottla.controller.image.FeatureRange;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -87,6 +88,11 @@ final class ControllerOwner extends Owner implements Controller {
     @Override
     public void addListener(ImageListener listener) {
         real.addListener(listener);
+    }
+
+    @Override
+    public Map<Uuid, Integer> epochsOfDeletedTopics() {
+        return real.epochsOfDeletedTopics();
     }
 
     @Override

@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -54,7 +53,7 @@ public final class RemoteSide implements Pool {
                 broker.service.partitions(),
                 broker.disk,
                 broker.service.views().current().brokerConfigs());
-        tiering.start(Set::of);
+        tiering.start(Map::of);
         reads.start();
         broker.settle();
     }
