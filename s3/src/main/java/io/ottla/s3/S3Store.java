@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -142,7 +143,7 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
-    public void dropUnfinished(String prefix, long beforeMs) throws IOException {
+    public void dropUnfinished(String prefix, Predicate<String> keys, long beforeMs) throws IOException {
         List<MultipartUpload> unfinished = call(
                 "s3:ListBucketMultipartUploads",
                 s3 -> s3
@@ -153,7 +154,9 @@ final class S3Store implements ObjectStore {
                         .toList());
         for (MultipartUpload upload : unfinished) {
             // An upload of unknown age may still be running.
-            if (upload.initiated() != null && upload.initiated().toEpochMilli() < beforeMs) {
+            if (keys.test(upload.key())
+                    && upload.initiated() != null
+                    && upload.initiated().toEpochMilli() < beforeMs) {
                 call(
                         "s3:AbortMultipartUpload",
                         s3 -> s3.abortMultipartUpload(

@@ -160,7 +160,7 @@ class BadAnswerCases {
         </Result>
         """);
 
-        store.dropUnfinished("p/", 2_000);
+        store.dropUnfinished("p/", key -> true, 2_000);
 
         assertThat(requests).containsExactly("GET /logs?uploads&prefix=p%2F", "DELETE /logs/p/old?uploadId=1");
     }

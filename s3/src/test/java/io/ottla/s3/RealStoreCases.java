@@ -89,7 +89,7 @@ class RealStoreCases {
         assertThat(store.folders("many/t-")).containsExactlyInAnyOrderElementsOf(names);
         assertThat(store.folders("many/u-")).isEmpty();
         assertThat(store.list("none/")).isEmpty();
-        store.dropUnfinished("", Long.MAX_VALUE);
+        store.dropUnfinished("", key -> true, Long.MAX_VALUE);
     }
 
     @ParameterizedTest

@@ -193,7 +193,7 @@ final class Sweeper implements ImageListener {
         topics.keySet().removeIf(this::exists);
         topics.keySet().removeAll(bucket.tombstones().keySet());
         try {
-            bucket.store().dropUnfinished(bucket.keys().prefix(), abandonedMs);
+            bucket.dropUnfinished(abandonedMs);
         } catch (IOException refused) {
             // S3 has separate rights for this, and all else works without them.
             tiering.warn("Tiered storage cannot remove unfinished uploads: " + Attempts.reason(refused));

@@ -6,6 +6,7 @@ import io.ottla.storage.object.StoredObject;
 import java.io.IOException;
 import java.nio.channels.ReadableByteChannel;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A store that lets a test act before and after each call, such as {@code put KEY}. */
 final class WatchedStore implements ObjectStore {
@@ -70,8 +71,8 @@ final class WatchedStore implements ObjectStore {
     }
 
     @Override
-    public void dropUnfinished(String prefix, long beforeMs) throws IOException {
-        real.dropUnfinished(prefix, beforeMs);
+    public void dropUnfinished(String prefix, Predicate<String> keys, long beforeMs) throws IOException {
+        real.dropUnfinished(prefix, keys, beforeMs);
     }
 
     @Override

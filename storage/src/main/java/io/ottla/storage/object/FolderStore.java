@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Keeps each object as a file, whose path below the root is the key. Several processes may share the folder. */
@@ -176,9 +177,9 @@ public final class FolderStore implements ObjectStore {
     }
 
     @Override
-    public void dropUnfinished(String prefix, long beforeMs) throws IOException {
+    public void dropUnfinished(String prefix, Predicate<String> keys, long beforeMs) throws IOException {
         for (StoredObject file : files(prefix)) {
-            if (file.key().endsWith(UNFINISHED) && file.modifiedMs() < beforeMs) {
+            if (file.key().endsWith(UNFINISHED) && keys.test(file.key()) && file.modifiedMs() < beforeMs) {
                 delete(file.key());
             }
         }

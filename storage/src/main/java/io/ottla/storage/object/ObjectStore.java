@@ -7,6 +7,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Holds objects by key. Any thread may call the methods, which block. An object appears whole or not at all, and each
@@ -38,8 +39,8 @@ public interface ObjectStore extends AutoCloseable {
     /** Deletes an object. A missing one is no error. */
     void delete(String key) throws IOException;
 
-    /** Frees the space of puts below {@code prefix} that were left unfinished before this time of day. */
-    void dropUnfinished(String prefix, long beforeMs) throws IOException;
+    /** Frees the space of puts for these keys below {@code prefix} that were left unfinished before this time of day. */
+    void dropUnfinished(String prefix, Predicate<String> keys, long beforeMs) throws IOException;
 
     /** Closes the connections, without waiting for calls that run. */
     @Override

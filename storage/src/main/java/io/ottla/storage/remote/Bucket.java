@@ -52,6 +52,16 @@ public record Bucket(ObjectStore store, RemoteKeys keys) {
         return topics;
     }
 
+    /** Frees the space of abandoned uploads. Other programs may use the same prefix, so their uploads stay. */
+    public void dropUnfinished(long beforeMs) throws IOException {
+        store.dropUnfinished(keys.prefix(), this::isInLayout, beforeMs);
+    }
+
+    private boolean isInLayout(String key) {
+        String folder = key.substring(keys.prefix().length()).split("/", 2)[0];
+        return key.startsWith(keys.own("")) || TOPIC.matcher(folder).matches();
+    }
+
     /** The partitions of a topic that have segments, in order. */
     public List<RemotePartition> partitions(String topic, Uuid topicId) throws IOException {
         return store.folders(keys.segmentsOf(topic, topicId)).stream()

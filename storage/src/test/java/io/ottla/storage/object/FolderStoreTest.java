@@ -89,7 +89,7 @@ class FolderStoreTest {
             if (isFinished || !left.folders("").isEmpty()) {
                 assertThat(left.find("a/b/c").orElseThrow()).isEqualTo(content);
             }
-            left.dropUnfinished("", Long.MAX_VALUE);
+            left.dropUnfinished("", key -> true, Long.MAX_VALUE);
             if (after.exists(ROOT.resolve("a/b"))) {
                 assertThat(after.list(ROOT.resolve("a/b"))).isSubsetOf("c");
             }
