@@ -24,6 +24,7 @@ import java.util.function.Predicate;
 /** Reads a partition once, as a consumer with {@code read_committed} does. */
 final class CommittedRecords {
     private static final byte READ_COMMITTED = 1;
+    private static final long EARLIEST_LOCAL = -4;
     private static final int FETCH_BYTES = 1 << 20;
     private static final int LIST_TIMEOUT_MS = 5_000;
     private static final int UNPACKED_BYTES_MAX = 256 << 20;
@@ -55,6 +56,9 @@ final class CommittedRecords {
         while (askedOffset < nextOffset && nextOffset < endOffset && found.size() < enough) {
             askedOffset = nextOffset;
             take(fetch());
+        }
+        if (nextOffset == askedOffset) {
+            NotYetException.unless(nextOffset >= offsetAt(EARLIEST_LOCAL), "tiered storage has not delivered them");
         }
         return found;
     }
