@@ -1,5 +1,6 @@
 package io.ottla.broker.tier.follow;
 
+import io.ottla.broker.coordinator.runtime.TransactionEnd;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.LeadGate;
 import io.ottla.broker.data.partition.Leadership;
@@ -10,10 +11,13 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSnapshot;
+import io.ottla.storage.remote.Era;
 import io.ottla.storage.remote.Lineage;
 import io.ottla.storage.remote.RemoteListing;
 import io.ottla.storage.remote.RemoteSegment;
+import io.ottla.wire.batch.TransactionMarker;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -143,10 +147,32 @@ final class EmptyLeaders implements LeadGate, PartitionWatcher {
                         "{} has no records on this broker, and continues at offset {}, after those in tiered storage",
                         partition,
                         past.endOffset());
+                abortOpenTransactions(past);
             }
             TopicPartition name = partition.name();
             complete.add(name);
             bucket.table().lifecycle().lead(name, partition.topicId(), partition.settings(), postponed.get(name), turn);
+        }
+
+        /**
+         * These transactions had ended before the upload, and their markers are lost. A producer's next commit would take in
+         * their records, even aborted ones. Those of an earlier era are left to the restore, which reports them.
+         */
+        private void abortOpenTransactions(LogPast past) {
+            if (past.epochs().isEmpty() || past.epochs().getLast().epoch() < Era.startOf(leaderEpoch)) {
+                return;
+            }
+            for (ProducerSnapshot.Entry producer : past.producers().entries()) {
+                if (producer.transactionFirstOffset() >= 0) {
+                    var abort = new TransactionMarker(false, Math.max(0, producer.coordinatorEpoch()));
+                    var end = new TransactionEnd(producer.producerId(), producer.epoch(), abort, (short) 0);
+                    partition.log().stage(end.batch(turn.nowMs()), AppendOrigin.COORDINATOR, leaderEpoch, turn.nowMs());
+                    LOG.warn(
+                            "{} aborts the transaction from offset {}. Its end was not uploaded, so it may have been committed",
+                            partition,
+                            producer.transactionFirstOffset());
+                }
+            }
         }
 
         private void failed(String reason) {

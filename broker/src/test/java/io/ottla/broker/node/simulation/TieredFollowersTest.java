@@ -150,8 +150,22 @@ class TieredFollowersTest {
 
         partition.cluster.bucketDisk.heal();
         partition.fill(1);
-        assertThat(partition.offsets(1)).containsExactly(9L);
+        assertThat(partition.offsets(1)).as("a marker and the new record").containsExactly(9L, 10L);
         assertThat(partition.log(1).logStartOffset()).isZero();
+    }
+
+    @Test
+    void aLeaderWithoutItsLogAbortsTheTransactionsWhoseEndsAreLost() {
+        begin(1);
+        writeAndFree(1);
+        Path folder = partition.log(1).folder();
+        restart(1, () -> partition.files(1).delete(folder));
+        partition.fill(1);
+
+        assertThat(partition.log(1).abortedTransactions(0, 9))
+                .containsExactly(new AbortedTransaction(PRODUCER, 1, 9, 10));
+        partition.fill(3);
+        partition.await("uploads go on", () -> localStart(1) > 9);
     }
 
     @Test
