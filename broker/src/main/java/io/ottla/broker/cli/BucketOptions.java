@@ -17,13 +17,16 @@ final class BucketOptions {
     private BucketOptions() {}
 
     static void addTo(CommandSpec command) {
-        command.addOption(CommandLineModel.option(CONFIG, "FILE", "A broker's settings, which name the bucket.")
+        command.addOption(CommandLineModel.option(
+                                CONFIG,
+                                "FILE",
+                                "A broker's settings, which name the bucket. Required, or --environment.")
                         .type(Path.class)
                         .build())
                 .addOption(CommandLineModel.option(
                                 ENVIRONMENT,
                                 "FILE",
-                                "In a container: reads the variables KAFKA_* too, as 'ottla start' does.")
+                                "In a container: reads the variables KAFKA_* too, as 'ottla start' does. FILE is /etc/kafka/docker/server.properties.")
                         .type(Path.class)
                         .build());
     }
@@ -37,8 +40,9 @@ final class BucketOptions {
         Settings settings =
                 new StartOptions(config, environment, Optional.empty(), Optional.empty(), Map.of()).settings(variables);
         if (settings.tier().isEmpty()) {
-            throw new SettingsException(file + " is not of a broker with tiered storage; it needs"
-                    + " rsm.config.storage.s3.bucket.name or rsm.config.storage.root");
+            throw new SettingsException(
+                    file + " does not turn on tiered storage; it needs remote.log.storage.system.enable=true, and"
+                            + " rsm.config.storage.s3.bucket.name or rsm.config.storage.root");
         }
         return settings;
     }

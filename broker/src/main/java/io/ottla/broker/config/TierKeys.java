@@ -11,6 +11,7 @@ final class TierKeys {
     static final String BACKEND = STORAGE + "backend.class";
     static final String ROOT = STORAGE + "root";
     static final String BUCKET = STORAGE + "s3.bucket.name";
+    static final String REGION = STORAGE + "s3.region";
     static final String ENDPOINT = STORAGE + "s3.endpoint.url";
     static final String PATH_STYLE = STORAGE + "s3.path.style.access.enabled";
     static final String ACCESS_KEY = STORAGE + "aws.access.key.id";
@@ -42,7 +43,7 @@ final class TierKeys {
             STORAGE_CLASS,
             CERTIFICATE_CHECK,
             STORAGE + "aws.credentials.provider.class",
-            STORAGE + "s3.region");
+            REGION);
 
     private TierKeys() {}
 

@@ -29,7 +29,11 @@ final class TierReader {
 
     /** Refuses the plug-ins and formats that Ottla lacks. Needs no secrets. */
     void checkFeatures() {
-        allow(TierKeys.PLUGIN, "other plug-ins cannot be loaded", AIVEN + "RemoteStorageManager");
+        allow(
+                TierKeys.PLUGIN,
+                "Ottla cannot read the stores of other plug-ins. For a new store, remove this key and set "
+                        + TierKeys.BUCKET + " or " + TierKeys.ROOT,
+                AIVEN + "RemoteStorageManager");
         allow(
                 "remote.log.metadata.manager.class.name",
                 "no other would learn of Ottla's uploads",
@@ -84,6 +88,11 @@ final class TierReader {
 
     private StoreSettings folder() {
         need(TierKeys.BACKEND, TierKeys.ROOT);
+        // As a relative path, such a value would put the only copy below the working folder.
+        refuse(
+                TierKeys.ROOT,
+                "([~\"']|\\w{2,}:/).*",
+                "a plain path, without ~, quotes or a scheme; a bucket goes into " + TierKeys.BUCKET);
         Path root = StorageSettings.absolute(TierKeys.ROOT, text(TierKeys.ROOT));
         List<Path> dirs = StorageSettings.readLogDirs(values);
         String prefix = text(TierKeys.PREFIX);
@@ -104,6 +113,7 @@ final class TierReader {
         need(TierKeys.ACCESS_KEY, TierKeys.SECRET_KEY);
         need(TierKeys.SECRET_KEY, TierKeys.ACCESS_KEY);
         allow(TierKeys.PATH_STYLE, "it is a switch", "true", "false");
+        refuse(TierKeys.REGION, ".*[\\s\"'#/].*", "a name alone, such as eu-west-1");
         checkNumber(TierKeys.PART_SIZE, PART_BYTES_MIN);
         checkNumber(TierKeys.CALL_TIMEOUT, 1);
         checkNumber(TierKeys.ATTEMPT_TIMEOUT, 1);
@@ -111,7 +121,8 @@ final class TierReader {
         if (!bucket.matches("[\\w.:-]+|arn:\\S+")) {
             throw SettingsException.about(
                     TierKeys.BUCKET,
-                    TierKeys.BUCKET + " must be a name alone, without s3://; a path goes into " + TierKeys.PREFIX);
+                    TierKeys.BUCKET + " must be a name alone, without s3:// or quotes; a path goes into "
+                            + TierKeys.PREFIX);
         }
         // The value is not shown, since an address may hold a password.
         if (has(TierKeys.ENDPOINT) && !isPlainAddress(text(TierKeys.ENDPOINT))) {

@@ -50,12 +50,27 @@ class TierSettingsTest {
                 .contains("did you mean rsm.config.key.prefix?");
     }
 
+    @Test
+    void theFileOfKafkasQuickStartIsRefusedWithTheKeyForAFolder() {
+        Settings.Builder file = with("dir=/b")
+                .set(TierKeys.ENABLE, "true")
+                .set(TierKeys.PLUGIN, "org.apache.kafka.server.log.remote.storage.LocalTieredStorage");
+
+        assertThatThrownBy(file::build).hasMessageContainingAll("remove this key", TierKeys.ROOT);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             key.prefix=a | exactly one store
             storage.root=/b storage.s3.bucket.name=b | exactly one store
             storage.root=data/b | outside the data folders
             storage.root=. key.prefix=data/ | outside the data folders
+            storage.root=s3://b/a | a bucket goes into rsm.config.storage.s3.bucket.name
+            storage.root=file:/b | a plain path
+            storage.root=~/b | a plain path
+            storage.root="/b" | a plain path
+            storage.s3.bucket.name="b" | or quotes
+            storage.s3.bucket.name=b storage.s3.region="eu-west-1" | a name alone
             storage.root=/b key.prefix=../a | within the folder
             storage.root=/b compression.enabled=true | compression
             storage.root=/b encryption.enabled=true | encryption
