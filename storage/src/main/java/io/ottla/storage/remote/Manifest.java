@@ -83,9 +83,15 @@ public final class Manifest {
             throw new IllegalArgumentException("Aiven's plug-in has compressed or encrypted its segment");
         }
         JsonFields metadata = manifest.object("remoteLogSegmentMetadata");
+        JsonFields id = metadata.object("remoteLogSegmentId");
+        JsonFields name = id.object("topicIdPartition").object("topicPartition");
+        // With the prefix "prod", the topic "orders" of the prefix "prod2" looks like a topic "2orders".
+        if (!name.get("topic", String.class).equals(partition.topic())) {
+            throw new IllegalArgumentException("it names another topic, so it may belong to a longer key prefix");
+        }
         return new RemoteSegment(
                 partition,
-                Uuid.parse(metadata.object("remoteLogSegmentId").get("id", String.class)),
+                Uuid.parse(id.get("id", String.class)),
                 metadata.number("startOffset"),
                 metadata.number("endOffset") + 1,
                 manifest.object("chunkIndex").integer("originalFileSize"),

@@ -36,6 +36,7 @@ class ManifestTest {
     @CsvSource({
         "false, true, compressed",
         "endOffset, end, endOffset",
+        "orders, ders, another topic",
         "true}}, true}, damaged",
         "8388608, 9999999999, damaged"
     })
