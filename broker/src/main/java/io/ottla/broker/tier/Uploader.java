@@ -8,7 +8,9 @@ import io.ottla.storage.log.SegmentUpload;
 import io.ottla.storage.remote.Lineage;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteListing;
+import io.ottla.storage.remote.Summary;
 import io.ottla.wire.io.Uuid;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -120,13 +122,23 @@ final class Uploader implements Duty {
         }
         Uuid id = Ids.random(term.tiering().random());
         var upload = new UploadJob(term, id, next.get(), files.get(), Lineage.of(log()), tier.turn.nowMs());
+        Summary start = new Summary(term.leaderEpoch(), log().logStartOffset());
         StoreJob<RemoteListing> job = waiting -> {
-            RemoteListing longer = listing.with(upload.run(waiting));
+            RemoteListing longer = noting(start, listing).with(upload.run(waiting));
             term.announce(longer, upload.log(), waiting);
             return longer;
         };
         tier.run(Lane.COPY, "upload", job, longer -> announced.add(id));
         return true;
+    }
+
+    /** A segment's epochs begin at the log's start. A restore with an earlier start could not read the records between. */
+    private RemoteListing noting(Summary start, RemoteListing listing) throws IOException {
+        if (listing.summaryOf(start.leaderEpoch()).orElseThrow().compareTo(start) >= 0) {
+            return listing;
+        }
+        term.bucket().summarize(term.name(), start, listing.catalog());
+        return listing.with(start);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The objects of one partition. Immutable.
@@ -56,6 +57,12 @@ public record RemoteListing(
     /** True if no leader has left a segment or a summary. */
     public boolean isEmpty() {
         return summaries.isEmpty() && catalog.segments().isEmpty();
+    }
+
+    public RemoteListing with(Summary added) {
+        List<Summary> all =
+                Stream.concat(summaries.stream(), Stream.of(added)).sorted().toList();
+        return new RemoteListing(catalog, all, dropped, orphans, faults);
     }
 
     public RemoteListing with(RemoteSegment added) {
