@@ -51,10 +51,13 @@ record StoredPartition(
         ByteBuffer epochs = bucket.index(last.get(), IndexKind.LEADER_EPOCH);
         ByteBuffer producers = bucket.index(last.get(), IndexKind.PRODUCER_SNAPSHOT);
         try {
-            List<RemoteSpan> spans = catalog.spansFrom(
-                    0,
-                    new Lineage(
-                            LeaderEpochCheckpoint.decode(epochs), 0, last.get().nextOffset()));
+            List<RemoteSpan> spans = listing.catalog()
+                    .spansFrom(
+                            0,
+                            new Lineage(
+                                    LeaderEpochCheckpoint.decode(epochs),
+                                    0,
+                                    last.get().nextOffset()));
             long newestMs = spans.stream()
                     .mapToLong(span -> span.segment().maxTimestampMs())
                     .max()
