@@ -304,6 +304,9 @@ final class LeaderFetcher {
         } else if (data.divergingEpoch().epoch() >= 0) {
             session.exclude(one.partition().id());
             repair.diverged(one, data.divergingEpoch(), turn, fault -> repaired(one, fault, turn));
+        } else if (LogRepair.endsUnconfirmedAt(one, data.logStartOffset())) {
+            session.exclude(one.partition().id());
+            repair.dropAll(one, turn, fault -> repaired(one, fault, turn));
         } else if (repair.triesToSkip(one)) {
             session.exclude(one.partition().id());
             // After a fault, the follower copies the records instead.

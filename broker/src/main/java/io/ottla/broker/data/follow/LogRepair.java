@@ -66,6 +66,24 @@ final class LogRepair {
         });
     }
 
+    /**
+     * True if a tiered log ends at the leader's start, with records that the leader may never have had. The leader has
+     * forgotten the epochs that would tell, and uploads would pass the records' producers on to all later replicas.
+     */
+    static boolean endsUnconfirmedAt(CopiedPartition one, long leaderStartOffset) {
+        PartitionLog log = one.partition().log();
+        return one.partition().settings().isTiered()
+                && log.logEndOffset() == leaderStartOffset
+                && log.highWatermark() < leaderStartOffset
+                && log.epochs().latest().orElse(-1) < one.askedEpoch();
+    }
+
+    /** Drops the log's records, and continues at its end. */
+    void dropAll(CopiedPartition one, ShardTurn turn, Ended then) {
+        PartitionLog log = one.partition().log();
+        cuts.change(one.partition(), turn, () -> log.truncateFullyAndStartAt(log.logEndOffset(), turn.nowMs()), then);
+    }
+
     /** True once for a new replica that may skip records which the leader could send. */
     boolean triesToSkip(CopiedPartition one) {
         return remote.isPresent()
