@@ -29,6 +29,9 @@ import org.slf4j.LoggerFactory;
  * one, the topic was restored just for reading. With a later one, another cluster has restored it.
  */
 final class Sweeper implements ImageListener {
+    /** Stands for the name of a topic that has notes, but no segments. */
+    private static final String NAMELESS = "";
+
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
 
     private final Tiering tiering;
@@ -95,7 +98,7 @@ final class Sweeper implements ImageListener {
     private void report(Map<Uuid, String> kept) {
         List<String> unknown = new ArrayList<>();
         kept.forEach((id, name) -> {
-            if (!exists(id) && reported.add(id)) {
+            if (!name.equals(NAMELESS) && !exists(id) && reported.add(id)) {
                 unknown.add(name + "-" + id);
             }
         });
@@ -170,13 +173,12 @@ final class Sweeper implements ImageListener {
         }
         Map<Uuid, String> topics = bucket.topics();
         topics.keySet().retainAll(tombstones.keySet());
-        Set<String> withNotes =
-                new HashSet<>(bucket.store().folders(bucket.keys().own("")));
+        Set<Uuid> withNotes = bucket.topicsWithNotes();
         for (Uuid id : tombstones.keySet()) {
             if (topics.containsKey(id)) {
                 bucket.deleteAll(bucket.keys().segmentsOf(topics.get(id), id));
             }
-            if (withNotes.contains(id.toString())) {
+            if (withNotes.contains(id)) {
                 bucket.deleteAll(bucket.keys().notesOf(id));
             }
             if (tombstones.get(id) < abandonedMs) {
@@ -190,6 +192,7 @@ final class Sweeper implements ImageListener {
     private Map<Uuid, String> survey(long abandonedMs) throws IOException {
         Bucket bucket = tiering.bucket();
         Map<Uuid, String> topics = bucket.topics();
+        bucket.topicsWithNotes().forEach(id -> topics.putIfAbsent(id, NAMELESS));
         topics.keySet().removeIf(this::exists);
         topics.keySet().removeAll(bucket.tombstones().keySet());
         try {

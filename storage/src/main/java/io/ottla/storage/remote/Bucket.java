@@ -11,10 +11,12 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The tiered topics in an object store. Any thread may call the methods, which block. */
 public record Bucket(ObjectStore store, RemoteKeys keys) {
@@ -60,6 +62,14 @@ public record Bucket(ObjectStore store, RemoteKeys keys) {
     private boolean isInLayout(String key) {
         String folder = key.substring(keys.prefix().length()).split("/", 2)[0];
         return key.startsWith(keys.own("")) || TOPIC.matcher(folder).matches();
+    }
+
+    /** The topics that have summaries or other notes. */
+    public Set<Uuid> topicsWithNotes() throws IOException {
+        return store.folders(keys.own("")).stream()
+                .filter(folder -> folder.matches(RemoteKeys.ID))
+                .map(Uuid::parse)
+                .collect(Collectors.toSet());
     }
 
     /** The partitions of a topic that have segments, in order. */
