@@ -18,6 +18,13 @@ public final class InspectedNode {
         return start.start();
     }
 
+    public long remoteCacheBytes() {
+        return start.broker()
+                .flatMap(broker -> broker.tierReads().reads())
+                .map(reads -> reads.counts().cacheBytes())
+                .orElse(0L);
+    }
+
     /** Empty until the data folders are open. */
     public Optional<PartitionService> partitions() {
         return start.broker().map(BrokerRole::partitions);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What must hold at all times. All brokers agree on the {@link CommittedRecords}, and all in-sync replicas have them.
@@ -22,8 +23,15 @@ final class ClusterChecks {
     /** The partitions in which a node has cut, renamed or deleted records since the last step. */
     private final Set<CommittedRecords> touched = new LinkedHashSet<>();
 
+    private Consumer<SimulatedProcess> further = node -> {};
+
     ClusterChecks(SimulatedCluster cluster) {
         this.cluster = cluster;
+    }
+
+    /** Adds a check to {@link #see}. */
+    void alsoSee(Consumer<SimulatedProcess> check) {
+        further = further.andThen(check);
     }
 
     List<CommittedRecords> all() {
@@ -36,7 +44,7 @@ final class ClusterChecks {
 
     void changed(PartitionId id, PartitionRegistration now) {
         // Brokers remove records from these topics, so their clients check them.
-        if (id.topic().equals(KeyedWriter.TOPIC) || id.topic().equals(SimulatedQueue.STATES)) {
+        if (List.of(KeyedWriter.TOPIC, SimulatedQueue.STATES, TieredPlan.TOPIC).contains(id.topic())) {
             return;
         }
         if (!committed.containsKey(id)) {
@@ -54,6 +62,7 @@ final class ClusterChecks {
 
     /** Called after each turn of a shard, so before any client gets an answer of that turn. */
     void see(SimulatedProcess node) {
+        further.accept(node);
         for (CommittedRecords records : committed.values()) {
             Partition partition = node.partition(records.id);
             if (partition != null && node.hasServed()) {

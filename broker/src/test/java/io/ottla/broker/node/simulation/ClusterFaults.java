@@ -109,7 +109,7 @@ final class ClusterFaults {
     }
 
     /** Each run has only some kinds of faults. With all at once, the cluster would hardly ever work. */
-    private void add(int weight, Runnable fault) {
+    void add(int weight, Runnable fault) {
         if (random.nextBoolean()) {
             faults.addAll(Collections.nCopies(weight, fault));
         }

@@ -23,15 +23,20 @@ record ElectionFaults(SimulatedCluster cluster) {
      */
     void electForAMoment(PartitionId id) {
         PartitionRegistration now = cluster.metadata().of(id);
-        cluster.running(now.leader()).ifPresent(leader -> {
-            leader.threads().slowMetadata(cluster.random().nextInt(SLOW_MAX_MS));
-            cluster.operator()
-                    .prefer(id, cluster.anyOf(now.replicas().without(leader.id).toList()));
-            cluster.network()
-                    .later(
-                            cluster.random().nextInt(SLOW_MAX_MS / 2),
-                            () -> cluster.operator().prefer(id, leader.id));
-        });
+        cluster.running(now.leader())
+                .filter(leader -> now.replicas().size() > 1)
+                .ifPresent(leader -> {
+                    leader.threads().slowMetadata(cluster.random().nextInt(SLOW_MAX_MS));
+                    cluster.operator()
+                            .prefer(
+                                    id,
+                                    cluster.anyOf(
+                                            now.replicas().without(leader.id).toList()));
+                    cluster.network()
+                            .later(
+                                    cluster.random().nextInt(SLOW_MAX_MS / 2),
+                                    () -> cluster.operator().prefer(id, leader.id));
+                });
     }
 
     /** Moves a partition to random brokers. */

@@ -77,6 +77,12 @@ record Operator(SimulatedCluster cluster) {
         submit(new CreateTopics(List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, CONFIGS)), false));
     }
 
+    /** Creates a topic whose replicas the controller places. */
+    void createTopic(String name, int partitions, int replicas, Map<String, String> configs) {
+        submit(new CreateTopics(
+                List.of(new CreateTopics.NewTopic(name, partitions, (short) replicas, List.of(), configs)), false));
+    }
+
     void configure(String topic, String key, String value) {
         configure(new ConfigResource(ConfigResource.Type.TOPIC, topic), key, value);
     }

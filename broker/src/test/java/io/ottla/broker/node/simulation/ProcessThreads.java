@@ -79,6 +79,14 @@ final class ProcessThreads implements Threads {
         return dataShards.contains(last);
     }
 
+    /** Blocks the thread that is working now. */
+    void sleep(long ms) {
+        if (!(last instanceof MainThread thread) || last == main) {
+            throw new AssertionError("only the threads of a pool may wait for the store");
+        }
+        thread.await(() -> false, ms);
+    }
+
     long dueMs() {
         long dueMs = Owner.NEVER;
         for (Owner owner : owners) {
@@ -108,6 +116,10 @@ final class ProcessThreads implements Threads {
             dataShards.get(machine.random().nextInt(dataShards.size())).hangUntil(machine.steadyMs() + ms);
             diskIsSlowUntilMs = Math.max(diskIsSlowUntilMs, machine.steadyMs() + ms);
         }
+    }
+
+    void overlookPause(long ms) {
+        dataShards.forEach(shard -> shard.overlookPauseUntil(machine.steadyMs() + ms));
     }
 
     boolean isDiskSlow() {

@@ -11,7 +11,7 @@ import java.util.List;
 final class ShardOwner extends Owner {
     private final Shard shard;
     private final Machine machine;
-    private final Pauses pauses;
+    private Pauses pauses;
     private long wakesAtMs;
     private long hangsUntilMs;
 
@@ -39,6 +39,11 @@ final class ShardOwner extends Owner {
             turn.suspend();
             pending = List.of();
         }
+    }
+
+    /** Lets the time until then count for the shard, even if it has no turn. */
+    void overlookPauseUntil(long timeMs) {
+        pauses = new Pauses(timeMs);
     }
 
     List<DiskCall> pendingCalls() {

@@ -16,6 +16,7 @@ final class SimulatedCluster implements AutoCloseable {
     private final ClusterPlan plan;
     private final SimulatedNetwork network;
     private final NodeLogs log;
+    private final SimulatedBucket bucket = new SimulatedBucket();
     private final List<SimulatedHost> hosts = new ArrayList<>();
     private final CommittedMetadata metadata = new CommittedMetadata(this);
     private final ClusterChecks checks = new ClusterChecks(this);
@@ -32,14 +33,19 @@ final class SimulatedCluster implements AutoCloseable {
         this.log = new NodeLogs(network::nowMs);
     }
 
-    /** Formats and starts the nodes, and creates the topics with their clients. */
-    void found() {
+    /** Formats and starts the nodes. */
+    void start() {
         log.trace(plan.toString());
         for (int id = 1; id <= plan.nodes(); id++) {
             hosts.add(new SimulatedHost(id, this));
         }
         hosts.forEach(SimulatedHost::start);
         runUntil("all nodes serve", FOUNDING_MAX_MS, () -> running().stream().allMatch(SimulatedProcess::isServing));
+    }
+
+    /** Starts the nodes, and creates the topics with their clients. */
+    void found() {
+        start();
         if (plan.has(ClusterPlan.Trait.SHORT_TOPIC)) {
             clients.writeKeys(create(KeyedWriter.TOPIC, 1).getFirst());
         }
@@ -86,6 +92,10 @@ final class SimulatedCluster implements AutoCloseable {
 
     SimulatedNetwork network() {
         return network;
+    }
+
+    SimulatedBucket bucket() {
+        return bucket;
     }
 
     NodeLogs log() {

@@ -14,21 +14,35 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** {@code ottla balance --apply} or {@code ottla drain --apply}, which runs while the cluster's time passes. */
+/** A command of {@code ottla}, which runs while the cluster's time passes. */
 final class SimulatedCommand implements AdminCalls, CommandClock {
+    static final List<PeerAddress> BOOTSTRAP = List.of(new PeerAddress(ClusterPlan.HOST + 1, ClusterPlan.BROKER_PORT));
+
     private final SimulatedCluster cluster;
     private final Coroutine code;
     private final List<String> output = new ArrayList<>();
     private Optional<String> failure = Optional.empty();
     private Optional<ApiKey> forbidden = Optional.empty();
 
+    interface Program {
+        void run(SimulatedCommand command, Consumer<String> out) throws IOException, InterruptedException;
+    }
+
+    /** {@code ottla balance --apply} or {@code ottla drain --apply}. */
     SimulatedCommand(SimulatedCluster cluster, Goal goal, Optional<Long> bytesPerSecond) {
+        this(
+                cluster,
+                (command, out) -> new Balancer(new ClusterAdmin(command, BOOTSTRAP, 0), command, out)
+                        .apply(goal, bytesPerSecond));
+    }
+
+    SimulatedCommand(SimulatedCluster cluster, Program program) {
         this.cluster = cluster;
-        var admin = new ClusterAdmin(this, List.of(new PeerAddress(ClusterPlan.HOST + 1, ClusterPlan.BROKER_PORT)), 0);
         code = new Coroutine(() -> {
             try {
-                new Balancer(admin, this, output::add).apply(goal, bytesPerSecond);
+                program.run(this, output::add);
             } catch (BalanceException | IOException | InterruptedException e) {
                 failure = Optional.of(e.getMessage());
             }

@@ -199,6 +199,10 @@ final class SimulatedProcess implements Machine {
                                 && level.value() > 0);
     }
 
+    long remoteCacheBytes() {
+        return node.remoteCacheBytes();
+    }
+
     boolean hasServed() {
         return started != null;
     }
@@ -259,6 +263,9 @@ final class SimulatedProcess implements Machine {
 
     @Override
     public ObjectStore openStore(StoreSettings settings) {
+        if (settings instanceof StoreSettings.S3) {
+            return new SimulatedStore(cluster, id, threads::sleep, this::hasEnded);
+        }
         return new FolderStore(cluster.bucketDisk, ((StoreSettings.Folder) settings).root(), random());
     }
 

@@ -1,0 +1,162 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.controller.image.PartitionRegistration;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Adds the faults that concern tiered storage to the {@link ClusterFaults}. An instance serves one run. */
+final class TieredFaults {
+    private static final int OUTAGE_MAX_MS = 1_500;
+
+    private final TieredCluster tiered;
+    private final SimulatedCluster cluster;
+    private final RandomGenerator random;
+    private final ClusterFaults faults;
+    private final DiskFaults disks;
+
+    TieredFaults(TieredCluster tiered) {
+        this.tiered = tiered;
+        cluster = tiered.cluster;
+        random = cluster.random();
+        disks = new DiskFaults(cluster);
+        faults = new ClusterFaults(cluster, ClusterFaults.Severity.DISRUPTIVE);
+        cluster.bucket()
+                .allow(Stream.of(SimulatedBucket.Fault.values())
+                        .filter(any -> random.nextBoolean())
+                        .toList());
+        faults.add(1, this::cutOffBucket);
+        faults.add(1, this::deleteRecords);
+        faults.add(2, () -> destroy(this::emptyDisk));
+        faults.add(2, () -> destroy(SimulatedHost::losePower));
+        switch (random.nextInt(3)) {
+            case 0 -> faults.add(1, this::createAgain);
+            case 1 -> faults.add(4, this::turnOffOrOn);
+            default -> faults.add(2, this::changePrefix);
+        }
+        if (tiered.plan.isDestructive()) {
+            faults.add(6, this::electUncleanly);
+        }
+    }
+
+    void strike() {
+        faults.strike();
+    }
+
+    private void cutOffBucket() {
+        long untilMs = cluster.network().nowMs() + random.nextInt(OUTAGE_MAX_MS);
+        List<Integer> nodes = random.nextBoolean() ? cluster.brokers() : List.of(cluster.anyOf(cluster.brokers()));
+        cluster.log().trace("the bucket is down for " + nodes + " until " + untilMs);
+        nodes.forEach(node -> cluster.bucket().cutOff(node, untilMs));
+    }
+
+    private void deleteRecords() {
+        for (TieredHistory history : tiered.partitions()) {
+            history.replicas().stream().filter(UntieredLog::leads).forEach(leader -> {
+                long offset = random.nextLong(leader.log.highWatermark() + 1);
+                cluster.log().trace("records before " + offset + " are to be deleted: " + leader);
+                history.starts.request(offset);
+                new TieredWrites(leader, random).deleteBefore(offset);
+            });
+        }
+    }
+
+    /** Unless the run is destructive, the fault hits only a host whose records the others have. */
+    private void destroy(Consumer<SimulatedHost> fault) {
+        boolean isHarmless = tiered.plan.replicas() > 1
+                && cluster.plan().comparesLogs()
+                && cluster.plan().minInSync() > 1
+                && tiered.partitions().stream().allMatch(TieredHistory::isInSync);
+        if (isHarmless || tiered.plan.isDestructive()) {
+            if (!isHarmless) {
+                tiered.partitions().forEach(TieredHistory::acceptLosses);
+            }
+            SimulatedHost host = cluster.anyOf(cluster.hosts());
+            fault.accept(host);
+            host.start();
+        }
+    }
+
+    private void emptyDisk(SimulatedHost host) {
+        host.kill();
+        disks.empty(host);
+    }
+
+    /** Kills the in-sync replicas of a partition that has others, and lets one of those lead. */
+    private void electUncleanly() {
+        tiered.partitions().forEach(TieredHistory::acceptLosses);
+        for (PartitionId id : cluster.metadata().partitions()) {
+            PartitionRegistration now = cluster.metadata().of(id);
+            if (now.isr().size() > 1) {
+                now.isr()
+                        .without(now.leader())
+                        .toList()
+                        .forEach(follower -> cluster.network().cut(follower, now.leader()));
+            } else if (now.hasLeader()) {
+                cluster.host(now.leader()).kill();
+            }
+        }
+        cluster.operator().configure(TieredPlan.TOPIC, "unclean.leader.election.enable", "true");
+    }
+
+    private void createAgain() {
+        cluster.operator().deleteTopic(TieredPlan.TOPIC);
+        tiered.createTopic();
+    }
+
+    private void turnOffOrOn() {
+        boolean turnsOn = !TieredPlan.isOn(cluster.metadata().image()) || random.nextBoolean();
+        cluster.operator().configure(TieredPlan.TOPIC, TieredPlan.ENABLE, Boolean.toString(turnsOn));
+    }
+
+    private void changePrefix() {
+        if (tiered.misled.isEmpty()) {
+            tiered.misled.addAll(
+                    random.nextInt(4) == 0 ? cluster.brokers() : List.of(cluster.anyOf(cluster.brokers())));
+            cluster.log().trace("the prefix is wrong on " + tiered.misled);
+            tiered.misled.forEach(id -> cluster.host(id).kill());
+        } else {
+            mendPrefix();
+        }
+        cluster.hosts().forEach(SimulatedHost::start);
+    }
+
+    private void mendPrefix() {
+        cluster.log().trace("the prefix is right");
+        tiered.misled.forEach(id -> cluster.host(id).kill());
+        tiered.misled.clear();
+        gatherStrays(cluster.bucket());
+    }
+
+    /** A leader with all its records on disk cannot tell a wrong prefix from a new one. The operator moves its uploads. */
+    static void gatherStrays(SimulatedBucket bucket) {
+        new TreeMap<>(bucket.below(TieredPlan.WRONG_PREFIX)).forEach((key, content) -> {
+            String right = TieredPlan.PREFIX + key.substring(TieredPlan.WRONG_PREFIX.length());
+            bucket.put(right, bucket.find(right).orElse(content));
+            bucket.remove(key);
+        });
+    }
+
+    /** Ends all faults, and waits for the calls and commands that are on their way. */
+    void heal() {
+        cluster.network().heal();
+        cluster.bucket().heal();
+        cluster.hosts().forEach(SimulatedHost::heal);
+        cluster.hosts().stream().filter(SimulatedHost::hasFailedDir).forEach(SimulatedHost::kill);
+        mendPrefix();
+        long calmMs = Math.max(
+                cluster.network().nowMs() + Pace.HURRIED.requestTimeoutMs,
+                cluster.bucket().lastArrivalMs());
+        tiered.await(
+                "all nodes serve",
+                () -> cluster.network().nowMs() > calmMs
+                        && cluster.running().stream()
+                                .allMatch(node -> node.isServing()
+                                        && !node.isStopping()
+                                        && cluster.metadata().isKnownTo(node)));
+        gatherStrays(cluster.bucket());
+        tiered.awaitTopic();
+    }
+}

@@ -1,0 +1,87 @@
+package io.ottla.broker.node.simulation;
+
+import io.ottla.storage.remote.Bucket;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Checks that a cluster without clients and faults clears away all that it no longer needs. */
+record TieredRest(TieredCluster tiered, SimulatedCluster cluster) {
+    /** Longer than the time between two surveys of the bucket, and than the life of an unused piece in the cache. */
+    private static final int REST_MS = 25_000;
+
+    private static final List<String> LASTING = Stream.of("owner", "topics", "offsets/", "deleted/")
+            .map(name -> TieredPlan.PREFIX + "ottla/" + name)
+            .toList();
+
+    /** The nodes stand still for most of the time, since their heartbeats would take longer than the rest of the run. */
+    void check() {
+        tiered.await(
+                "the disks are within their limits",
+                () -> tiered.partitions().stream().allMatch(this::areDisksFreed));
+        for (SimulatedProcess node : cluster.running()) {
+            node.pause(REST_MS);
+            node.threads().overlookPause(REST_MS);
+        }
+        cluster.network().advance(REST_MS - 1);
+        cluster.bucket().age(Bucket.ABANDONED_MS);
+        tiered.await(
+                "the caches are empty",
+                () -> cluster.running().stream().allMatch(node -> node.remoteCacheBytes() == 0));
+        tiered.await(
+                "old records have expired",
+                () -> tiered.partitions().stream()
+                        .allMatch(history ->
+                                history.leader().filter(this::isWithinRetention).isPresent()));
+        try {
+            tiered.await("no orphan is left", () -> orphans().isEmpty());
+        } catch (AssertionError failed) {
+            throw new AssertionError(failed.getMessage() + "\n" + orphans(), failed);
+        }
+    }
+
+    private boolean isOn() {
+        return TieredPlan.isOn(cluster.metadata().image());
+    }
+
+    /** A follower's closed segment may reach into its leader's open one. */
+    private boolean areDisksFreed(TieredHistory history) {
+        return !isOn()
+                || history.replicas().stream().allMatch(replica -> {
+                    StoredFiles files = replica.node.host.files();
+                    return files.segmentsIn(replica.log.folder()).stream()
+                                    .mapToLong(file -> files.content(file).limit())
+                                    .sum()
+                            <= tiered.plan.localBytes() + 2 * TieredPlan.SEGMENT_BYTES;
+                });
+    }
+
+    /** Segments that overlap may count as one. */
+    private boolean isWithinRetention(UntieredLog leader) {
+        long bytes = leader.bytesFrom(leader.log.logStartOffset());
+        TieredPlan plan = tiered.plan;
+        return plan.retentionMs() >= 0
+                ? bytes == 0
+                : plan.retentionBytes() < 0 || bytes <= 2 * (plan.retentionBytes() + TieredPlan.SEGMENT_BYTES);
+    }
+
+    private Set<String> orphans() {
+        Set<String> keys = new TreeSet<>(cluster.bucket().below("").keySet());
+        keys.removeIf(key -> LASTING.stream().anyMatch(key::startsWith));
+        if (isOn()) {
+            tiered.partitions()
+                    .forEach(history -> history.leader().ifPresent(leader -> removeNeeded(keys, history, leader)));
+        }
+        return keys;
+    }
+
+    private static void removeNeeded(Set<String> keys, TieredHistory history, UntieredLog leader) {
+        keys.removeIf(key -> key.startsWith(TieredPlan.PREFIX + "ottla/" + history.id.topicId()));
+        history.uploaded.segments().forEach((stem, batches) -> {
+            if (batches.getLast().nextOffset() > leader.log.logStartOffset()) {
+                keys.removeIf(key -> key.startsWith(stem));
+            }
+        });
+    }
+}

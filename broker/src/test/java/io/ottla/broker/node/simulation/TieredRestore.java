@@ -1,0 +1,90 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.api.Records;
+import io.ottla.broker.cli.restore.Restore;
+import io.ottla.broker.cli.restore.Target;
+import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.RemoteKeys;
+import io.ottla.wire.batch.RecordBatch;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The bucket at one moment. A new cluster that restores it must get a prefix of each log, with all that was uploaded. */
+final class TieredRestore {
+    private final TieredCluster former;
+    private final boolean wasEverOff;
+    private final Map<String, SimulatedBucket.Content> objects;
+
+    /** The last uploaded batch on the latest branch of each partition. */
+    private final Map<PartitionId, RecordBatch> newest = new LinkedHashMap<>();
+
+    TieredRestore(TieredCluster former) {
+        this.former = former;
+        former.cluster.log().trace("the bucket is copied");
+        objects = new TreeMap<>(former.cluster.bucket().below(""));
+        wasEverOff = former.partitions().stream().anyMatch(history -> history.starts.wasEverOff());
+        for (TieredHistory history : former.partitions()) {
+            if (!wasEverOff) {
+                history.uploaded.segments().values().stream()
+                        .map(List::getLast)
+                        .max(Comparator.comparingInt(RecordBatch::partitionLeaderEpoch)
+                                .thenComparingLong(RecordBatch::lastOffset))
+                        .ifPresent(batch -> newest.put(history.id, batch));
+            }
+        }
+    }
+
+    void check() {
+        try (TieredCluster next = new TieredCluster(former.plan, former.cluster.random())) {
+            next.succeed(former);
+            SimulatedBucket bucket = next.cluster.bucket();
+            objects.forEach(bucket::put);
+            TieredFaults.gatherStrays(bucket);
+            // All simulated clusters have the same id.
+            bucket.put(TieredPlan.PREFIX + "ottla/owner", new SimulatedBucket.Content(Records.bytes("former"), 0));
+            next.cluster.start();
+            String problems = restore(next.cluster);
+            if (wasEverOff && problems.contains("the bucket lacks the offsets")) {
+                // The objects were half deleted, and the command says so.
+                return;
+            }
+            assertThat(problems).as("the problems of the restore").isEqualTo("[]");
+            newest.forEach((id, batch) -> checkEnd(next, next.historyOf(id), batch));
+            next.checkService();
+        }
+    }
+
+    private static String restore(SimulatedCluster cluster) {
+        return new SimulatedCommand(cluster, (command, out) -> {
+                    var bucket = new Bucket(
+                            new SimulatedStore(cluster, 0, command::sleep, () -> false),
+                            new RemoteKeys(TieredPlan.PREFIX));
+                    var target = new Target(command, SimulatedCommand.BOOTSTRAP, command);
+                    out.accept(new Restore(bucket, target, cluster.random(), cluster.log()::trace)
+                            .run(List.of(), true)
+                            .toString());
+                })
+                .result();
+    }
+
+    private static void checkEnd(TieredCluster next, TieredHistory history, RecordBatch last) {
+        assertThat(next.cluster.metadata().partitions())
+                .as("the restored partitions")
+                .contains(history.id);
+        next.await("the restored replicas are in sync", history::isInSync);
+        for (UntieredLog replica : history.replicas()) {
+            if (!replica.has(last)
+                    && (history.starts.mustKeep(last) || replica.log.logStartOffset() < last.nextOffset())) {
+                throw new AssertionError("a restored log lacks " + last + ": " + replica);
+            }
+            if (replica.log.lastStableOffset() < replica.log.logEndOffset()) {
+                throw new AssertionError("a restored log has an open transaction: " + replica);
+            }
+        }
+    }
+}
