@@ -14,20 +14,36 @@ public final class AtomicFile {
 
     /** Replaces the content of {@code file} with the remaining bytes of {@code content}, and forces it to disk. */
     public static void replace(Disk disk, Path file, ByteBuffer content) throws IOException {
-        Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED_SUFFIX);
-        try {
-            try (DiskFile target = disk.open(unfinished, Disk.Mode.CREATE)) {
-                target.truncate(0);
-                target.write(0, content);
-                target.force();
-            }
-            disk.rename(unfinished, file);
+        prepare(disk, file, content);
+        commit(disk, file);
+    }
+
+    /** The first half of {@link #replace}, which takes the space. The file keeps its old content. */
+    public static void prepare(Disk disk, Path file, ByteBuffer content) throws IOException {
+        try (DiskFile target = disk.open(unfinished(file), Disk.Mode.CREATE)) {
+            target.truncate(0);
+            target.write(0, content);
+            target.force();
         } catch (ShortageException shortage) {
             // The unfinished file would only take up space.
-            disk.delete(unfinished);
+            disk.delete(unfinished(file));
+            throw shortage;
+        }
+    }
+
+    /** The second half of {@link #replace}. */
+    public static void commit(Disk disk, Path file) throws IOException {
+        try {
+            disk.rename(unfinished(file), file);
+        } catch (ShortageException shortage) {
+            disk.delete(unfinished(file));
             throw shortage;
         }
         disk.forceDirectory(file.toAbsolutePath().getParent());
+    }
+
+    private static Path unfinished(Path file) {
+        return file.resolveSibling(file.getFileName() + UNFINISHED_SUFFIX);
     }
 
     /** The content of {@code file}; empty when it does not exist. */

@@ -107,6 +107,9 @@ public final class LogRecovery {
             openSegments();
             deleteBeforeStart();
             producers.deleteStraySnapshots(segments);
+            if (request.isTiered() && !losses.hasOtherReplicas()) {
+                producers.mendFirstSnapshot(segments);
+            }
             inspection.checkIndexes(segments.all().subList(0, firstUnflushed()), losses.abortedChecksums());
             if (request.cleanShutdown() && segments.count() > 0) {
                 readEndOffset = inspection.findEnd(segments.active());

@@ -2,6 +2,7 @@ package io.ottla.storage.log;
 
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
@@ -106,19 +107,32 @@ final class LogTruncation {
         writeEmptySnapshot(offset);
     }
 
+    /** Writes the files for {@link #continueAfter}. After a shortage, the log is as it was. */
+    void prepare(LogPast past, long nowMs) throws IOException {
+        Invariant.check(!flusher.isRunning(), "no flush writes older epochs over those of the past");
+        Disk disk = log.environment.disk();
+        try {
+            AtomicFile.prepare(
+                    disk,
+                    log.folder.resolve(LeaderEpochCheckpoint.FILE_NAME),
+                    LeaderEpochCheckpoint.encode(past.epochs()));
+            AtomicFile.prepare(
+                    disk, log.snapshots.path(past.endOffset()), past.producers().encode());
+        } catch (ShortageException shortage) {
+            log.noteShortage(shortage, nowMs);
+            throw shortage;
+        }
+    }
+
     /**
      * Removes all records, and goes on after {@code past}. The new segment comes last. A crash before it leaves the first
      * of the old records, or an empty log at the old start.
      */
     void continueAfter(LogPast past, long nowMs) throws IOException {
-        Invariant.check(!flusher.isRunning(), "no flush writes older epochs over those of the past");
         removeAll(past.logStartOffset(), nowMs);
         log.snapshots.deleteWhere(snapshot -> true);
-        log.snapshots.replace(past.endOffset(), past.producers());
-        AtomicFile.replace(
-                log.environment.disk(),
-                log.folder.resolve(LeaderEpochCheckpoint.FILE_NAME),
-                LeaderEpochCheckpoint.encode(past.epochs()));
+        log.snapshots.commit(past.endOffset());
+        AtomicFile.commit(log.environment.disk(), log.folder.resolve(LeaderEpochCheckpoint.FILE_NAME));
         log.epochs.prepend(past.epochs());
         log.producers.restore(past.producers(), past.endOffset(), nowMs);
         beginAt(past.endOffset(), nowMs);

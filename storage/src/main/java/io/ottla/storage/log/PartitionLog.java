@@ -401,6 +401,10 @@ public final class PartitionLog {
 
     /** Like {@link #truncateFullyAndStartAt}, for a tiered log that is not {@linkplain #isBusy busy}. */
     public void continueAfter(LogPast past, long nowMs) {
+        guard.runRepeatable("truncating", () -> {
+            truncation.prepare(past, nowMs);
+            return null;
+        });
         restartAt(past.endOffset(), () -> truncation.continueAfter(past, nowMs));
     }
 

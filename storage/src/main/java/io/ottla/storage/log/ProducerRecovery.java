@@ -3,10 +3,13 @@ package io.ottla.storage.log;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.producer.CompletedTransaction;
 import io.ottla.storage.producer.ProducerAppend;
+import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.producer.ProducerStateTable;
+import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +59,36 @@ final class ProducerRecovery {
             good.add(snapshots.offsets().getLast());
         }
         snapshots.deleteWhere(offset -> !good.contains(offset));
+    }
+
+    /**
+     * Replaces a lost snapshot at the first segment of a tiered log. The transactions that reach into that segment had
+     * ended before the upload, so the transaction indexes list the aborted ones. A rebuilt index would lack them.
+     */
+    void mendFirstSnapshot(Segments segments) throws IOException {
+        if (segments.count() == 0
+                || snapshots.newest(segments.first().baseOffset()).isPresent()) {
+            return;
+        }
+        long firstOffset = segments.first().baseOffset();
+        List<ProducerSnapshot.Entry> open = new ArrayList<>();
+        for (LogSegment segment : segments.all()) {
+            open.addAll(abortedFromBefore(firstOffset, segment));
+        }
+        if (!open.isEmpty()) {
+            snapshots.replace(firstOffset, new ProducerSnapshot(open));
+        }
+    }
+
+    private List<ProducerSnapshot.Entry> abortedFromBefore(long offset, LogSegment segment) throws IOException {
+        List<AbortedTransaction> aborted = new ArrayList<>();
+        if (segment.transactionIndexDefect().isEmpty()) {
+            segment.collectAborted(0, offset, aborted);
+        }
+        return aborted.stream()
+                .map(one -> new ProducerSnapshot.Entry(
+                        one.producerId(), (short) 0, -1, -1, 0, request.nowMs(), -1, one.firstOffset()))
+                .toList();
     }
 
     /** Notes that the recovery skips a segment, or has deleted all segments. The state must then be built again. */

@@ -68,6 +68,12 @@ final class ProducerSnapshotFiles {
         remember(offset);
     }
 
+    /** Puts a snapshot in place that was {@linkplain AtomicFile#prepare prepared}. */
+    void commit(long offset) throws IOException {
+        AtomicFile.commit(disk, path(offset));
+        remember(offset);
+    }
+
     /** Forces a snapshot that was written to disk. */
     void force(long offset) throws IOException {
         try (DiskFile file = disk.open(path(offset), Disk.Mode.WRITE)) {

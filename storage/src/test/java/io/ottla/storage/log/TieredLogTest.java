@@ -108,6 +108,31 @@ class TieredLogTest {
     }
 
     @Test
+    void aDamagedFirstSnapshotLosesNoAbortedTransaction() throws IOException {
+        freeDiskUpTo(2);
+        overwrite(2, SegmentFileName.Kind.PRODUCER_SNAPSHOT, 12);
+        overwrite(3, SegmentFileName.Kind.PRODUCER_SNAPSHOT, 12);
+        startAfterKill();
+        assertThat(bed.log.abortedTransactions(0, 5)).containsExactly(new AbortedTransaction(PRODUCER, 1, 3, 4));
+        bed.log.updateHighWatermark(5);
+        assertThat(bed.log.lastStableOffset()).isEqualTo(5);
+    }
+
+    @Test
+    void aFullDiskPutsOffANewPast() {
+        freeDiskUpTo(3);
+        LogPast past = bed.log.tier().past().orElseThrow();
+        LogTestBed follower = tiered(2);
+        follower.append("a");
+        follower.simulatedDisk().fillUp();
+        assertThatThrownBy(() -> follower.log.continueAfter(past, bed.nowMs)).isInstanceOf(Shortage.class);
+        assertThat(follower.log.logEndOffset()).isEqualTo(1);
+        follower.simulatedDisk().leaveRoomFor(past.sizeBytes());
+        follower.log.continueAfter(past, bed.nowMs);
+        assertThat(follower.log.tier().past()).contains(past);
+    }
+
+    @Test
     void turningTieringOffMovesTheStartToTheDisk() {
         freeDiskUpTo(2);
         bed.log.configure(bed.with("remote.storage.enable", false).config());

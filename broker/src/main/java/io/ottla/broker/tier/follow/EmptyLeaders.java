@@ -11,6 +11,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.Shortage;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.remote.Era;
@@ -142,7 +143,12 @@ final class EmptyLeaders implements LeadGate, PartitionWatcher {
                     failed("its data folder is busy or full");
                     return;
                 }
-                log.continueAfter(past, turn.nowMs());
+                try {
+                    log.continueAfter(past, turn.nowMs());
+                } catch (Shortage shortage) {
+                    failed(shortage.getMessage());
+                    return;
+                }
                 LOG.info(
                         "{} has no records on this broker, and continues at offset {}, after those in tiered storage",
                         partition,
