@@ -32,6 +32,9 @@ final class LogState {
     long tieredOffset = LogTier.UNKNOWN;
     /** The offset of the {@link StartMark}. */
     long markedStartOffset;
+
+    /** See {@link LogTier#expectTiering}. */
+    boolean mayBecomeTiered;
     /** Retention and compaction leave the records from this offset on alone. */
     long heldOffset = PartitionLog.NOTHING_HELD;
 

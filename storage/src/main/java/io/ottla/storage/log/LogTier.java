@@ -29,6 +29,11 @@ public final class LogTier {
         this.guard = guard;
     }
 
+    /** Gives the log a {@link StartMark} even without tiering, since that may be turned on while the broker is down. */
+    public void expectTiering() {
+        log.mayBecomeTiered = true;
+    }
+
     /** The first offset on disk. Without tiering, this is the log's start. */
     public long localStartOffset() {
         return log.localStartOffset();

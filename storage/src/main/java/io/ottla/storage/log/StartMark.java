@@ -29,11 +29,11 @@ final class StartMark {
         return 0;
     }
 
-    /** Marks the start of a log that is or was tiered. After a shortage, the next call tries again. */
+    /** Marks the start of a log that is, was or may become tiered. After a shortage, the next call tries again. */
     static void update(LogState log) throws IOException {
         TierConfig tier = log.config.tier();
         if (log.markedStartOffset == log.logStartOffset
-                || !(tier.isEnabled() || tier.deletesOnDisable() || log.markedStartOffset > 0)) {
+                || !(tier.isEnabled() || tier.deletesOnDisable() || log.mayBecomeTiered || log.markedStartOffset > 0)) {
             return;
         }
         Disk disk = log.environment.disk();

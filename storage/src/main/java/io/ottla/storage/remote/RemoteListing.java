@@ -47,6 +47,16 @@ public record RemoteListing(
                 .findFirst();
     }
 
+    /**
+     * The segments for which a follower may give up its records. These include the dropped ones that its leader relies on
+     * already. Their note may have arrived late: then they stay, and are never uploaded again.
+     */
+    public RemoteCatalog reliableWith(long leaderLocalStartOffset) {
+        return new RemoteCatalog(catalog.segments().stream()
+                .filter(segment -> segment.baseOffset() < leaderLocalStartOffset || !dropped.contains(segment.id()))
+                .toList());
+    }
+
     /** The orphans that are too old to be in use. */
     public List<StoredObject> abandoned(long nowMs) {
         return orphans.stream()

@@ -2,6 +2,7 @@ package io.ottla.broker.tier.follow;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionWatcher;
+import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.LogTier;
@@ -49,6 +50,7 @@ final class LocalRetention implements PartitionWatcher {
 
     @Override
     public void led(Partition partition, ShardTurn now) {
+        partition.log().tier().expectTiering();
         if (!partition.settings().isTiered()) {
             gone(partition.name());
             return;
@@ -93,14 +95,22 @@ final class LocalRetention implements PartitionWatcher {
     }
 
     private void ask(List<Partition> followers) {
+        Shard shard = bucket.table().shard();
+        leaders.offsets(shard, followers, LeaderQuestions.Place.LOCAL_START, starts -> ask(followers, starts));
+    }
+
+    private void ask(List<Partition> followers, Map<TopicPartition, Long> localStarts) {
         leaders.offsets(bucket.table().shard(), followers, LeaderQuestions.Place.LAST_UPLOADED, lastOffsets -> {
             for (Partition partition : followers) {
-                confirm(partition, lastOffsets.getOrDefault(partition.name(), -1L) + 1);
+                confirm(
+                        partition,
+                        localStarts.getOrDefault(partition.name(), 0L),
+                        lastOffsets.getOrDefault(partition.name(), -1L) + 1);
             }
         });
     }
 
-    private void confirm(Partition partition, long uploadedOffset) {
+    private void confirm(Partition partition, long leaderLocalStartOffset, long uploadedOffset) {
         if (!isProgress(partition, uploadedOffset)) {
             asking.remove(partition);
             return;
@@ -109,12 +119,13 @@ final class LocalRetention implements PartitionWatcher {
                 partition,
                 listing -> {
                     asking.remove(partition);
-                    bucket.ifOpen(partition, turn, () -> free(partition, uploadedOffset, listing));
+                    bucket.ifOpen(
+                            partition, turn, () -> free(partition, leaderLocalStartOffset, uploadedOffset, listing));
                 },
                 reason -> asking.remove(partition));
     }
 
-    private void free(Partition partition, long uploadedOffset, RemoteListing listing) {
+    private void free(Partition partition, long leaderLocalStartOffset, long uploadedOffset, RemoteListing listing) {
         if (partition.leadership().leads() || !partition.settings().isTiered()) {
             return;
         }
@@ -125,8 +136,7 @@ final class LocalRetention implements PartitionWatcher {
                                     + " has uploaded segments, but this broker finds none, and keeps its own. Check that all brokers share one store and one rsm.config.key.prefix");
         }
         LogTier tier = partition.log().tier();
-        long coveredOffset = listing.catalog()
-                .without(listing.dropped())
+        long coveredOffset = listing.reliableWith(leaderLocalStartOffset)
                 .tieredUntil(tier.localStartOffset(), Lineage.of(partition.log()));
         tier.setTieredOffset(Math.min(dueOffset(partition), Math.min(uploadedOffset, coveredOffset)));
         bucket.table().applyRetention(partition, turn);

@@ -5,7 +5,7 @@ import io.ottla.broker.tier.follow.LeaderQuestions.Place;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.remote.Lineage;
-import io.ottla.storage.remote.RemoteCatalog;
+import io.ottla.storage.remote.RemoteListing;
 import io.ottla.storage.remote.RemoteSegment;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +33,9 @@ final class PastSearch {
     private final Consumer<String> failed;
     private long logStartOffset;
     private long leaderLocalStartOffset;
-    private RemoteCatalog reliable = RemoteCatalog.EMPTY;
+
+    /** Null until the bucket is listed. */
+    private RemoteListing listing;
 
     PastSearch(
             ShardBucket bucket,
@@ -81,8 +83,8 @@ final class PastSearch {
         }
         bucket.list(
                 partition,
-                listing -> {
-                    reliable = listing.catalog().without(listing.dropped());
+                listed -> {
+                    listing = listed;
                     choose(listing.catalog().segments().stream()
                             .filter(segment -> segment.nextOffset() >= offset)
                             .sorted(Comparator.comparingLong(RemoteSegment::nextOffset))
@@ -119,9 +121,11 @@ final class PastSearch {
     private void finish(LogPast past) {
         PartitionLog log = partition.log();
         Lineage lineage = new Lineage(past.epochs(), logStartOffset, past.endOffset());
-        long ownCovered =
-                reliable.coveredUntil(Math.max(logStartOffset, log.tier().localStartOffset()), Lineage.of(log));
-        long skippedCovered = reliable.coveredUntil(Math.max(logStartOffset, leaderLocalStartOffset), lineage);
+        long ownCovered = listing.reliableWith(leaderLocalStartOffset)
+                .coveredUntil(Math.max(logStartOffset, log.tier().localStartOffset()), Lineage.of(log));
+        long skippedCovered = listing.catalog()
+                .without(listing.dropped())
+                .coveredUntil(Math.max(logStartOffset, leaderLocalStartOffset), lineage);
         if (ownCovered < log.logEndOffset()) {
             failed.accept("this replica has the records from offset " + ownCovered
                     + " on, which the bucket and the leader lack. Save its folder, and then move the log's start to "
