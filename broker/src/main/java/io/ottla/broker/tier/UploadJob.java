@@ -6,6 +6,7 @@ import io.ottla.storage.log.ClosedSegment;
 import io.ottla.storage.log.SegmentUpload;
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.remote.IndexKind;
+import io.ottla.storage.remote.JoinedIndexes;
 import io.ottla.storage.remote.Lineage;
 import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.storage.remote.SegmentWriter;
@@ -30,7 +31,9 @@ record UploadJob(Term term, Uuid id, ClosedSegment closed, SegmentUpload files, 
                 DiskFile file = files.openLog()) {
             writer.putLog(body(file, waiting));
             CheckedSegment checked = files.check();
-            segment = describe(checked.maxTimestampMs(), writer.putIndexes(indexes(checked)));
+            Map<IndexKind, ByteBuffer> indexes = indexes(checked);
+            segment = describe(checked.maxTimestampMs(), JoinedIndexes.placesOf(indexes));
+            writer.putIndexes(segment, indexes);
             // A log is truncated only after its leader's term. So all that was read until now is of this term.
             term.check();
             writer.complete(segment);

@@ -4,10 +4,8 @@ import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.object.StoredObject;
 import io.ottla.wire.io.Uuid;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +26,7 @@ public record Bucket(ObjectStore store, RemoteKeys keys) {
 
     /** @param known segments whose manifests need not be read again */
     public RemoteListing list(RemotePartition partition, RemoteCatalog known) throws IOException {
-        return new ListingReader(store, keys, partition).read(known);
+        return new ListingReader(this, partition).read(known);
     }
 
     /** The summaries of a partition, the newest last. Much cheaper than {@link #list}. */
@@ -84,18 +82,14 @@ public record Bucket(ObjectStore store, RemoteKeys keys) {
 
     /** Downloads one of a segment's small files. */
     public ByteBuffer index(RemoteSegment segment, IndexKind kind) throws IOException {
-        RemoteSegment.Place place = segment.indexes().get(kind);
-        ByteBuffer content = ByteBuffer.allocate(place.sizeBytes());
-        if (content.hasRemaining()) {
-            try (ReadableByteChannel source = store.get(keys.indexes(segment), place.position(), place.sizeBytes())) {
-                while (content.hasRemaining()) {
-                    if (source.read(content) < 0) {
-                        throw new EOFException("the object " + keys.indexes(segment) + " has arrived incomplete");
-                    }
-                }
-            }
-        }
-        return content.flip();
+        return JoinedIndexes.read(this, segment, kind)
+                .orElseThrow(() -> new IOException("the object " + keys.indexes(segment)
+                        + " is damaged. If this lasts, put a good copy of it back"));
+    }
+
+    /** Like {@link #index}, for one that only shortens a search. If it is damaged, it has no entries. */
+    public ByteBuffer indexOrNone(RemoteSegment segment, IndexKind kind) throws IOException {
+        return JoinedIndexes.read(this, segment, kind).orElse(ByteBuffer.allocate(0));
     }
 
     public void delete(RemoteSegment segment) throws IOException {

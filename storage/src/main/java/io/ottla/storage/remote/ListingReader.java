@@ -1,5 +1,6 @@
 package io.ottla.storage.remote;
 
+import io.ottla.storage.object.MissingObjectException;
 import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.object.StoredObject;
 import io.ottla.wire.io.Uuid;
@@ -23,6 +24,7 @@ final class ListingReader {
             Pattern.compile("(.*/\\d{20}-" + RemoteKeys.ID + ")\\.(?:log|indexes|rsm-manifest)");
     private static final Pattern SUMMARY = Pattern.compile(".*/(\\d{1,9})-(\\d{1,18})\\.summary");
 
+    private final Bucket bucket;
     private final ObjectStore store;
     private final RemoteKeys keys;
     private final RemotePartition partition;
@@ -31,9 +33,10 @@ final class ListingReader {
     private final List<StoredObject> orphans = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
 
-    ListingReader(ObjectStore store, RemoteKeys keys, RemotePartition partition) {
-        this.store = store;
-        this.keys = keys;
+    ListingReader(Bucket bucket, RemotePartition partition) {
+        this.bucket = bucket;
+        this.store = bucket.store();
+        this.keys = bucket.keys();
         this.partition = partition;
     }
 
@@ -107,31 +110,36 @@ final class ListingReader {
     private Optional<RemoteSegment> segment(StoredObject manifest) throws IOException {
         try {
             RemoteSegment known = knownManifests.get(manifest.key());
-            Optional<RemoteSegment> segment = known == null ? download(manifest) : Optional.of(known);
-            segment.ifPresent(found -> check(manifest.key(), found));
-            return segment;
+            return Optional.of(known == null ? download(manifest) : checked(manifest.key(), known));
+        } catch (MissingObjectException deletedSinceListed) {
+            return Optional.empty();
         } catch (IllegalArgumentException unusable) {
             faults.add(manifest.key() + " cannot be used: " + unusable.getMessage());
             return Optional.empty();
         }
     }
 
-    /** Empty if the manifest was deleted since it was listed. */
-    private Optional<RemoteSegment> download(StoredObject manifest) throws IOException {
-        Optional<byte[]> content = store.find(manifest.key());
-        if (content.isPresent() && content.get().length != manifest.sizeBytes()) {
+    private RemoteSegment download(StoredObject manifest) throws IOException {
+        byte[] content = store.find(manifest.key()).orElseThrow(() -> new MissingObjectException(manifest.key()));
+        if (content.length != manifest.sizeBytes()) {
             throw new IOException("the object " + manifest.key() + " has arrived incomplete");
         }
-        return content.map(bytes -> Manifest.parse(partition, new String(bytes, StandardCharsets.UTF_8)));
+        RemoteSegment segment =
+                checked(manifest.key(), Manifest.parse(partition, new String(content, StandardCharsets.UTF_8)));
+        if (JoinedIndexes.contradicts(bucket, segment, content)) {
+            throw new IllegalArgumentException("it does not fit the checksum in its .indexes");
+        }
+        return segment;
     }
 
-    private void check(String key, RemoteSegment segment) {
+    private RemoteSegment checked(String key, RemoteSegment segment) {
         if (!keys.manifest(segment).equals(key)) {
             throw new IllegalArgumentException("it describes another segment");
         }
         if (!has(keys.log(segment), segment.sizeBytes()) || !has(keys.indexes(segment), segment.indexesBytes())) {
             throw new IllegalArgumentException("its .log or .indexes is missing, or has another size");
         }
+        return segment;
     }
 
     private boolean has(String key, long sizeBytes) {

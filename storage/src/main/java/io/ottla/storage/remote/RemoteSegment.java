@@ -37,7 +37,7 @@ public record RemoteSegment(
 
     /** The size of the object {@code .indexes}. */
     public long indexesBytes() {
-        return indexes.values().stream().mapToLong(Place::sizeBytes).sum();
+        return JoinedIndexes.sizeBytes(this);
     }
 
     /** The epoch of the last record; -1 if it has none. */

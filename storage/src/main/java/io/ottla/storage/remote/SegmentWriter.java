@@ -7,7 +7,6 @@ import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -26,21 +25,9 @@ public final class SegmentWriter implements AutoCloseable {
         store.put(stem + RemoteKeys.LOG, batches);
     }
 
-    /** Joins the small files, and returns their places. A kind that is left out counts as empty. */
-    public Map<IndexKind, RemoteSegment.Place> putIndexes(Map<IndexKind, ByteBuffer> files) throws IOException {
-        ByteBuffer joined = ByteBuffer.allocate(
-                files.values().stream().mapToInt(ByteBuffer::remaining).sum());
-        Map<IndexKind, RemoteSegment.Place> places = new EnumMap<>(IndexKind.class);
-        for (IndexKind kind : IndexKind.values()) {
-            ByteBuffer file = files.getOrDefault(kind, ByteBuffer.allocate(0)).duplicate();
-            boolean isAbsent = kind == IndexKind.TRANSACTION && !file.hasRemaining();
-            places.put(
-                    kind,
-                    isAbsent ? RemoteSegment.Place.NONE : new RemoteSegment.Place(joined.position(), file.remaining()));
-            joined.put(file);
-        }
-        store.put(stem + RemoteKeys.INDEXES, ObjectBody.of(joined.array()));
-        return places;
+    /** @param segment has the {@linkplain JoinedIndexes#placesOf places} of the files */
+    public void putIndexes(RemoteSegment segment, Map<IndexKind, ByteBuffer> files) throws IOException {
+        store.put(stem + RemoteKeys.INDEXES, JoinedIndexes.join(segment, manifestOf(segment), files));
     }
 
     /** Checks that the store has both objects in full, and writes the manifest. */
@@ -52,9 +39,11 @@ public final class SegmentWriter implements AutoCloseable {
             throw new IOException("the store has taken the objects of " + stem + ", but does not list them in full");
         }
         mayHaveManifest = true;
-        store.put(
-                stem + RemoteKeys.MANIFEST,
-                ObjectBody.of(Manifest.format(segment).getBytes(StandardCharsets.UTF_8)));
+        store.put(stem + RemoteKeys.MANIFEST, ObjectBody.of(manifestOf(segment)));
+    }
+
+    private static byte[] manifestOf(RemoteSegment segment) {
+        return Manifest.format(segment).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Removes an incomplete upload. Even a manifest whose put has failed may arrive, and another leader may rely on it. */

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   TOPIC-ID/PARTITION/OFFSET-SEGMENT.log            the segment as it is
- *                                    .indexes        its five small files, joined
+ *                                    .indexes        its five small files, joined, and checksums
  *                                    .rsm-manifest   written last, deleted first
  *   ottla/ID/PARTITION/EPOCH-START.summary           a leader, its log's start, and a copy of the manifests
  *   ottla/ID/PARTITION/RANDOM.dropped                segments that are being deleted, since tiering was turned off

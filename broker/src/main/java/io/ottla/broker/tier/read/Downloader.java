@@ -46,7 +46,7 @@ final class Downloader {
     SegmentCuts cuts(RemoteSegment segment, int pieceBytes) throws IOException {
         return new SegmentCuts(
                 segment,
-                segment.sizeBytes() > pieceBytes ? bucket.index(segment, IndexKind.OFFSET) : Bytes.EMPTY,
+                segment.sizeBytes() > pieceBytes ? bucket.indexOrNone(segment, IndexKind.OFFSET) : Bytes.EMPTY,
                 pieceBytes);
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Divides a segment into pieces of whole batches. The cuts come from its offset index, which has no checksum and names
+ * Divides a segment into pieces of whole batches. The cuts come from its offset index, which may lack a checksum, and names
  * only the last offset of a batch. So the downloads correct them. For use by one thread.
  */
 final class SegmentCuts {

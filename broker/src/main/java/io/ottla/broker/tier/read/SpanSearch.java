@@ -43,7 +43,7 @@ record SpanSearch(Downloader downloader, RemoteSpan span) {
     /** An offset of the time index. All batches before its own are older than the time. */
     private long offsetBefore(long timestampMs) throws IOException {
         ByteBuffer index = span.segment().sizeBytes() > STEP_BYTES
-                ? downloader.bucket().index(span.segment(), IndexKind.TIMESTAMP)
+                ? downloader.bucket().indexOrNone(span.segment(), IndexKind.TIMESTAMP)
                 : Bytes.EMPTY;
         int relativeOffset = 0;
         while (index.remaining() >= IndexLayout.TIME.entrySize() && index.getLong() <= timestampMs) {

@@ -63,8 +63,15 @@ class RemoteAbortsTest {
     }
 
     @Test
-    void aDamagedIndexIsRefused() throws IOException {
+    void aChangedProducerIsRefused() throws IOException {
+        topic.flipInIndex(2, IndexKind.TRANSACTION, 9);
+        assertThat(committedAt(0).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+    }
+
+    @Test
+    void anImpossibleEntryIsRefusedWithoutAChecksum() throws IOException {
         topic.flipInIndex(2, IndexKind.TRANSACTION, 18);
+        topic.hideDamage(2, IndexKind.TRANSACTION);
         assertThat(committedAt(0).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
     }
 

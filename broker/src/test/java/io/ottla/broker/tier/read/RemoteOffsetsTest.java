@@ -6,6 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.log.ListOffsetsHandler;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.storage.remote.IndexKind;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.message.ListOffsetsRequest;
@@ -64,6 +65,14 @@ class RemoteOffsetsTest {
         assertThat(offsets(103)).containsExactly(10L);
         assertThat(topic.remote.reads.counts().downloadedBytes()).isLessThan(400_000);
         assertThat(topic.readFrom(0)).isEqualTo(12);
+    }
+
+    @Test
+    void aDamagedTimeIndexSkipsNoRecords() throws IOException {
+        LongStream.range(100, 107).forEach(timestampMs -> append(300_000, timestampMs));
+        topic.remote.moveAll(TieredTopic.NAME, 0);
+        topic.flipInIndex(2, IndexKind.TIMESTAMP, 2 * 12 + 11);
+        assertThat(offsets(103)).containsExactly(10L);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.remote.IndexKind;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemotePartition;
@@ -18,7 +19,9 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.zip.CRC32C;
 
 /** A topic on a broker with tiered storage. Unless a method names another, it means partition 0. */
 final class TieredTopic {
@@ -104,5 +107,16 @@ final class TieredTopic {
         remote.disk.flipBit(
                 RemoteSide.ROOT.resolve(remote.bucket.keys().indexes(segment)),
                 8L * (segment.indexes().get(kind).position() + position) + 1);
+    }
+
+    /** Mends the checksum of an index. Its damage then goes unnoticed, as in the uploads of Aiven's plug-in. */
+    void hideDamage(int number, IndexKind kind) throws IOException {
+        String key = remote.bucket.keys().indexes(segment(number));
+        RemoteSegment.Place place = segment(number).indexes().get(kind);
+        byte[] joined = remote.bucket.store().find(key).orElseThrow();
+        CRC32C crc = new CRC32C();
+        crc.update(joined, place.position(), place.sizeBytes());
+        ByteBuffer.wrap(joined).putInt(place.position() - Integer.BYTES, (int) crc.getValue());
+        remote.bucket.store().put(key, ObjectBody.of(joined));
     }
 }

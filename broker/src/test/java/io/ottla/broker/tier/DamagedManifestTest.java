@@ -1,0 +1,58 @@
+package io.ottla.broker.tier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.storage.object.ObjectBody;
+import io.ottla.storage.remote.RemoteSegment;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A changed manifest is never believed. */
+class DamagedManifestTest {
+    private final LeaderWithBucket leader = new LeaderWithBucket();
+    private RemoteSegment segment;
+    private String key;
+    private byte[] manifest;
+
+    @BeforeEach
+    void upload() throws IOException {
+        leader.set("message.timestamp.type", "LogAppendTime");
+        leader.produce(2);
+        segment = leader.listing().catalog().segments().getFirst();
+        key = leader.bucket.keys().manifest(segment);
+        manifest = leader.bucket.store().find(key).orElseThrow();
+    }
+
+    private void flip(int position) throws IOException {
+        byte[] changed = manifest.clone();
+        changed[position] ^= 1;
+        leader.bucket.store().put(key, ObjectBody.of(changed));
+    }
+
+    @Test
+    void eachChangedDigitIsNoticed() throws IOException {
+        for (int position = 0; position < manifest.length; position++) {
+            if (Character.isDigit(manifest[position])) {
+                flip(position);
+                assertThat(leader.listing().faults())
+                        .as("position %d", position)
+                        .hasSize(1);
+            }
+        }
+    }
+
+    @Test
+    void anEarlierTimestampDeletesNothing() throws IOException {
+        leader.set("retention.ms", 3_600_000);
+        leader.freeDisk();
+        String earlier = new String(manifest, StandardCharsets.UTF_8)
+                .replace(":" + segment.maxTimestampMs(), ":" + (segment.maxTimestampMs() - 7_200_000));
+        leader.bucket.store().put(key, ObjectBody.of(earlier.getBytes(StandardCharsets.UTF_8)));
+        leader.electAgain();
+        assertThat(leader.log().logStartOffset()).isZero();
+        assertThat(leader.keys()).contains(leader.bucket.keys().log(segment));
+        assertThat(leader.figures().trouble().orElseThrow()).contains(key, "checksum");
+    }
+}
