@@ -36,6 +36,10 @@ final class JmxWiring {
             watch(role.network().server(), true);
             beans.addBroker(role.network().shards(), views, dirs, () -> state(views));
             beans.addPartitions(role.partitions());
+            if (role.tier().tiering().isPresent()) {
+                beans.addTiers(
+                        role.tier().tiering().get(), role.tierReads().reads().orElseThrow());
+            }
         });
     }
 

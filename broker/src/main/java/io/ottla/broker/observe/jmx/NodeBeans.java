@@ -7,6 +7,8 @@ import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.shard.Shards;
+import io.ottla.broker.tier.Tiering;
+import io.ottla.broker.tier.read.TierReads;
 import io.ottla.controller.Metadata;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
@@ -118,6 +120,10 @@ public final class NodeBeans implements AutoCloseable {
         long heapBytes = Runtime.getRuntime().maxMemory();
         TrafficBeans traffic = new TrafficBeans(registry, heapBytes / HEAP_PER_METER);
         PartitionBeans.watch(service, registry, heapBytes / HEAP_PER_GAUGE, traffic, SHARD_PATIENCE);
+    }
+
+    public void addTiers(Tiering tiering, TierReads reads) {
+        registry.add(new TierBeans(tiering::snapshot, reads::counts, registry.clockNs())::all);
     }
 
     public void addQuorum(Metadata metadata) {
