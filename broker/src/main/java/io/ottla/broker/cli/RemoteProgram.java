@@ -36,7 +36,7 @@ public final class RemoteProgram {
         export.usageMessage()
                 .description(
                         "Prepares a running cluster for Kafka with Aiven's plug-in: lists the remote segments in the topic "
-                                + KafkaSegmentTopic.NAME + ". Without it, Kafka gives up all remote records.")
+                                + KafkaSegmentTopic.NAME + ". Without it, Kafka does not start on the data folders.")
                 .footer("%nExit codes: 0 Kafka can take over, 1 not yet, 2 wrong option or setting.");
         ClientCommand.addOptions(export);
         BucketOptions.addTo(export);

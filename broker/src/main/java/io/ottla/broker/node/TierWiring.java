@@ -1,20 +1,25 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.tier.TierEnvironment;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.Tiering;
+import io.ottla.broker.tier.export.ExportGuard;
 import io.ottla.broker.tier.export.Exporter;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Tiered storage. A broker without it loads none of its classes. */
 final class TierWiring implements BrokerPart {
     private final Node node;
+    private final PartitionService service;
     private final Optional<Tiering> tiering;
 
     TierWiring(Node node, PartitionService partitions) {
         this.node = node;
+        service = partitions;
         Optional<TierSettings> settings = node.settings().tier();
         tiering = settings.isPresent() ? Optional.of(open(node, settings.get(), partitions)) : Optional.empty();
     }
@@ -46,6 +51,15 @@ final class TierWiring implements BrokerPart {
             cluster.whenConfigured(node, tiering.get()::configure);
             cluster.controller().addListener(tiering.get().imageListener());
             tiering.get().start(cluster.controller()::epochsOfDeletedTopics);
+            guardFolders(cluster);
+        }
+    }
+
+    private void guardFolders(ControllerAccess cluster) {
+        PartitionTable table =
+                service.partitions().tableOf(service.partitions().shards().getFirst());
+        for (Path folder : node.settings().storage().logDirs()) {
+            cluster.controller().addListener(new ExportGuard(table, service.views(), folder));
         }
     }
 }

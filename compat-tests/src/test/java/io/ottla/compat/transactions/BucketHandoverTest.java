@@ -1,6 +1,7 @@
 package io.ottla.compat.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.compat.AivenPlugin;
 import io.ottla.compat.FolderOwner;
@@ -44,6 +45,25 @@ class BucketHandoverTest {
     @Test
     void aBucketOfOttlaMovesToKafkaAfterAnExport() throws IOException {
         handOver(FolderOwner.OTTLA, FolderOwner.REFERENCE);
+    }
+
+    @Test
+    void kafkaDoesNotStartWithoutTheExport() throws IOException {
+        TargetSettings settings = AivenPlugin.addTo(TargetSettings.in(folder), folder);
+        try (Target ottla = FolderOwner.OTTLA.create(settings)) {
+            ottla.start();
+            Clients.createTopic(ottla, PARTITION.topic(), 1, AivenPlugin.TIERED);
+            upload(ottla);
+            ottla.stop();
+        }
+        try (Target kafka = FolderOwner.REFERENCE.create(settings)) {
+            assertThatThrownBy(kafka::start);
+            assertThat(kafka.logFile()).content().contains("run_ottla_remote_export_before_starting_kafka");
+        }
+        try (Target ottla = FolderOwner.OTTLA.create(settings)) {
+            ottla.start();
+            assertThat(Transactional.committed(ottla, PARTITION.topic())).isEqualTo(committed);
+        }
     }
 
     private void handOver(FolderOwner first, FolderOwner second) throws IOException {

@@ -68,7 +68,7 @@ record FolderContent(
             Optional<PartitionFolder> folder = PartitionFolder.parse(name);
             if (folder.isPresent() && folder.get().state() == PartitionFolder.State.CURRENT) {
                 found.add(folder.get());
-            } else if (folder.isEmpty() && !name.equals(REMOTE_INDEX_CACHE)) {
+            } else if (folder.isEmpty() && !name.equals(REMOTE_INDEX_CACHE) && !name.equals(KafkaBarrier.NAME)) {
                 LOG.warn("Ignoring {} in {}: it is not the folder of a partition", name, dir);
             } else if (folder.isPresent() && folder.get().state() == PartitionFolder.State.STRAY) {
                 strays.add(name);
