@@ -3,7 +3,15 @@ package io.ottla.storage.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.ottla.storage.disk.sim.SimulatedDisk;
+import io.ottla.storage.object.FolderStore;
+import io.ottla.storage.object.ObjectBody;
 import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +38,25 @@ class ManifestTest {
         assertThat(new RemoteKeys("a/").manifest(segment))
                 .isEqualTo(
                         "a/orders-AAAAAAAAAAAAAAAAAAAAAg/0/00000000000000000007-AAAAAAAAAAAAAAAAAAAAAw.rsm-manifest");
+    }
+
+    @Test
+    void anUploadOfThePluginIsReadWithoutChecksums() throws IOException {
+        RemoteSegment segment = Manifest.parse(ORDERS, TEXT.replace("8388608", "1"));
+        var bucket = new Bucket(
+                new FolderStore(new SimulatedDisk(1), Path.of("/bucket"), new Random(1)), new RemoteKeys(""));
+        bucket.store().put(bucket.keys().log(segment), ObjectBody.of(new byte[1]));
+        bucket.store()
+                .put(
+                        bucket.keys().indexes(segment),
+                        ObjectBody.of(ByteBuffer.allocate(1_000).putLong(992, 7).array()));
+        bucket.store()
+                .put(
+                        bucket.keys().manifest(segment),
+                        ObjectBody.of(Manifest.format(segment).getBytes(StandardCharsets.UTF_8)));
+        assertThat(bucket.list(ORDERS, RemoteCatalog.EMPTY).catalog().segments())
+                .containsExactly(segment);
+        assertThat(bucket.index(segment, IndexKind.LEADER_EPOCH).getLong()).isEqualTo(7);
     }
 
     @ParameterizedTest
