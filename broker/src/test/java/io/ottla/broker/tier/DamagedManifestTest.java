@@ -45,10 +45,10 @@ class DamagedManifestTest {
 
     @Test
     void anEarlierTimestampDeletesNothing() throws IOException {
-        leader.set("retention.ms", 3_600_000);
+        leader.set("retention.ms", 60_000);
         leader.freeDisk();
         String earlier = new String(manifest, StandardCharsets.UTF_8)
-                .replace(":" + segment.maxTimestampMs(), ":" + (segment.maxTimestampMs() - 7_200_000));
+                .replace(":" + segment.maxTimestampMs(), ":" + (segment.maxTimestampMs() - 120_000));
         leader.bucket.store().put(key, ObjectBody.of(earlier.getBytes(StandardCharsets.UTF_8)));
         leader.electAgain();
         assertThat(leader.log().logStartOffset()).isZero();
