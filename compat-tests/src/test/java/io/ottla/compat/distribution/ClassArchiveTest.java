@@ -95,6 +95,14 @@ class ClassArchiveTest {
     }
 
     @Test
+    void anArchiveIsMadeAndUsedWithTheModuleOfAgents() throws IOException {
+        String module = "--add-modules=java.instrument";
+
+        assertThat(Files.readString(folder.resolve("lib/start-java-99"))).contains(module);
+        assertThat(launch("start").text()).contains(module);
+    }
+
+    @Test
     void anArchiveOfAnotherJarIsNotUsed() throws IOException {
         Path jar = folder.resolve("lib/broker.jar");
         FileTime time = Files.getLastModifiedTime(jar);
