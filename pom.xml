@@ -111,7 +111,9 @@
     <tier.tags>!full &amp; !long</tier.tags>
     <!-- The tags for compat-tests, where a test without a tag belongs to the full tier. -->
     <tier.compat.tags>quick</tier.compat.tags>
-    <!-- Error Prone triples the time to compile. The quick tier has this harmless option in its place. -->
+    <!-- Test JVMs at a time, for a machine of two cores. All tests use folders and ports of their own. -->
+    <tier.forks>2</tier.forks>
+    <!-- Error Prone triples the time to compile. Without its profile, this harmless option takes its place. -->
     <static.analysis.arg>-Xdiags:compact</static.analysis.arg>
 
     <!-- The options of each test JVM. Surefire reads this property. -->
@@ -349,9 +351,23 @@
         <ottla.tier>full</ottla.tier>
         <tier.tags>(full | seeded) &amp; !long</tier.tags>
         <tier.compat.tags>!quick &amp; !long &amp; !matrix</tier.compat.tags>
-        <static.analysis.arg>${error.prone.arg}</static.analysis.arg>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
+        <!-- Many tests of this tier wait for a timer or another process. -->
+        <tier.forks>3</tier.forks>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Compiles with Error Prone, in any tier. -->
+      <id>error-prone</id>
+      <activation>
+        <property>
+          <name>env.ERROR_PRONE</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <static.analysis.arg>${error.prone.arg}</static.analysis.arg>
       </properties>
       <build>
         <plugins>
@@ -578,8 +594,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- Two test JVMs at a time, for a machine of two cores. All tests use folders and ports of their own. -->
-            <forkCount>2</forkCount>
+            <forkCount>${tier.forks}</forkCount>
             <groups>${tier.tags}</groups>
             <systemPropertyVariables>
               <ottla.tier>${ottla.tier}</ottla.tier>

@@ -199,7 +199,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- One more than in other modules, since these tests often wait for a tool or a broker to start. -->
+          <!-- Three in every tier, since these tests often wait for a tool or a broker to start. -->
           <forkCount>3</forkCount>
           <groups>${tier.compat.tags}</groups>
         </configuration>
