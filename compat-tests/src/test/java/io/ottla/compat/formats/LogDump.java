@@ -62,7 +62,7 @@ final class LogDump {
         List<String> arguments = new ArrayList<>(List.of(options));
         arguments.add("--files");
         arguments.add(String.join(",", files.stream().map(Path::toString).toList()));
-        ToolResult result = ReferenceTool.run(TOOL, arguments);
+        ToolResult result = ReferenceTool.runPacked(TOOL, arguments, null);
         assertThat(result.exitCode()).as(result::toString).isZero();
         assertThat(result.text()).doesNotContainPattern(ERROR);
         assertThat(result.lines().stream().filter(line -> line.startsWith("Dumping ")))

@@ -37,13 +37,13 @@ public abstract class ToolTest extends OnBothTargets {
 
     /** Runs a tool that must succeed, with a file as its standard input. */
     protected ToolResult succeedWithInput(Path input, String tool, String... arguments) {
-        ToolResult result = ReferenceTool.run(tool, withBootstrap(arguments), input);
+        ToolResult result = ReferenceTool.runPacked(tool, withBootstrap(arguments), input);
         assertThat(result.exitCode()).as(result::toString).isZero();
         return result;
     }
 
     protected ToolResult run(String tool, String... arguments) {
-        return ReferenceTool.run(tool, withBootstrap(arguments));
+        return ReferenceTool.runPacked(tool, withBootstrap(arguments), null);
     }
 
     private List<String> withBootstrap(String... arguments) {
