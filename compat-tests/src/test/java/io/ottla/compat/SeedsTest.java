@@ -16,12 +16,19 @@ import org.junit.jupiter.api.Test;
 @Tag("quick")
 class SeedsTest {
     @Test
-    void theQuickAndTheFullTierRunEachSeedOnce() {
+    void theFullTierGoesOnAfterTheQuickOne() {
         List<Long> run = seeds(Tier.QUICK, Map.of());
         assertThat(run).containsExactly(1L, 2L, 3L);
 
         run.addAll(seeds(Tier.FULL, Map.of()));
-        assertThat(run).hasSize(50).isEqualTo(seeds(Tier.LONG, Map.of()));
+        assertThat(run).isEqualTo(seeds(Tier.LONG, Map.of()).subList(0, 20));
+    }
+
+    @Test
+    void theFullTierLeavesSeedsToTheLongOneOnlyIfThereAreMany() {
+        assertThat(Seeds.of(12, Tier.FULL, new Properties())).isEqualTo(new Seeds(2, 11, true));
+        assertThat(Seeds.of(300, Tier.FULL, new Properties())).isEqualTo(new Seeds(16, 85, false));
+        assertThat(Seeds.of(300, Tier.LONG, new Properties())).isEqualTo(new Seeds(1, 300, true));
     }
 
     @Test

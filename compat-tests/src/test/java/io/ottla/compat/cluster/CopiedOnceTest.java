@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
+import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Several {@link Copier} processes copy a topic in transactions. Meanwhile, brokers, coordinators and the active
@@ -39,12 +41,16 @@ class CopiedOnceTest {
     @TempDir
     private Path folder;
 
+    static Stream<Boolean> assignments() {
+        return Tier.current() == Tier.LONG ? Stream.of(false, true) : Stream.of(true);
+    }
+
     /**
      * @param asGroup whether the consumer group assigns the partitions to the copiers. If not, each copier has a fixed
      *     partition
      */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("assignments")
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void eachRecordIsCopiedOnceAndInOrder(boolean asGroup, TestReporter reporter) throws Exception {
         int records = RECORDS_AN_OUTAGE * (Outages.COUNT + 1);

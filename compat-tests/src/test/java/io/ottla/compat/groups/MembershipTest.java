@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -58,6 +59,7 @@ class MembershipTest extends OnBothTargets {
         group.finish(feed);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @EnumSource
     void thePartitionsOfAKilledMemberAreReassigned(GroupKind kind) throws IOException, InterruptedException {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 @Tag("seeded")
 @ExtendWith(Seeded.Resolver.class)
 public @interface Seeded {
-    /** The number of seeds that the quick and the full tier run together. */
+    /** The number of seeds in the long tier. */
     int value();
 
     /** Provides the parameter. */

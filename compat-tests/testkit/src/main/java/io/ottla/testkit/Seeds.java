@@ -5,13 +5,17 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * The seeds for one run of a {@link Seeded} test. The quick tier has the first twentieth of them, and the full tier the
- * rest. {@code -Dottla.seed} sets the first seed, and {@code -Dottla.seeds} their number.
+ * The seeds for one run of a {@link Seeded} test. The quick tier has the first twentieth of them. The full tier goes on to
+ * a third, or to the 20th seed if that is later. The long tier has all.
+ *
+ * <p>{@code -Dottla.seed} sets the first seed, and {@code -Dottla.seeds} their number.
  *
  * @param areMany true if the test may expect that even its rare cases occur
  */
 public record Seeds(long first, long count, boolean areMany) {
     private static final int QUICK_SHARE = 20;
+    private static final int FULL_SHARE = 3;
+    private static final int FULL_SEEDS_MIN = 20;
 
     /** A run ends after this many failed seeds. */
     private static final int FAILURES_MAX = Integer.getInteger("ottla.failures", 10);
@@ -26,7 +30,7 @@ public record Seeds(long first, long count, boolean areMany) {
         long with(long seed) throws Exception;
     }
 
-    /** @param usual the number of seeds of both tiers together */
+    /** @param usual the number of seeds in the long tier */
     public static Seeds of(int usual, Tier tier, Properties options) {
         long first = Long.parseLong(options.getProperty("ottla.seed", "1"));
         if (options.containsKey("ottla.seeds")) {
@@ -34,9 +38,10 @@ public record Seeds(long first, long count, boolean areMany) {
             return new Seeds(first, count, count >= usual);
         }
         int quick = Math.ceilDiv(usual, QUICK_SHARE);
+        int full = Math.min(usual, Math.max(FULL_SEEDS_MIN, usual / FULL_SHARE));
         return switch (tier) {
             case QUICK -> new Seeds(first, quick, false);
-            case FULL -> new Seeds(first + quick, usual - quick, true);
+            case FULL -> new Seeds(first + quick, full - quick, full == usual);
             case LONG -> new Seeds(first, usual, true);
         };
     }

@@ -8,6 +8,7 @@ import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.SecureTarget;
 import io.ottla.compat.SecureTarget.Access;
 import io.ottla.compat.matrix.MatrixCase;
+import io.ottla.testkit.Tier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +31,23 @@ class JavaClientVersionsTest extends OnBothTargets {
         // Drivers list the features. A driver is test code that needs a minimum version of the client. Only the newest
         // client can load all drivers.
         List<ClientFeature> known = clients.getLast().loader().features();
+        List<JavaClient> tried = Tier.current() == Tier.LONG
+                ? clients
+                : List.of(clients.getFirst(), clients.get(clients.size() / 2), clients.getLast());
         return clients.stream()
-                .map(client -> dynamicContainer(client.version().toString(), cases(client, known, secure)));
+                .map(client -> dynamicContainer(
+                        client.version().toString(),
+                        tried.contains(client) ? cases(client, known, secure) : leftOut(client, known)));
+    }
+
+    private Stream<DynamicTest> leftOut(JavaClient client, List<ClientFeature> known) {
+        String version = client.version().toString();
+        return known.stream()
+                .map(ClientFeature::name)
+                .distinct()
+                .map(name -> dynamicTest(
+                        name,
+                        () -> MatrixCase.skip(SUITE, CLIENT, version, name, target.kind(), "left to a long run")));
     }
 
     private Stream<DynamicTest> cases(JavaClient client, List<ClientFeature> known, SecureTarget secure) {
