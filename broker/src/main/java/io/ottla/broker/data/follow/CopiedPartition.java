@@ -45,9 +45,14 @@ final class CopiedPartition {
     }
 
     /**
-     * True if the {@link FetchPosition} has not changed since the last request. Otherwise, do not use the answer. For
-     * example, the log may have been cut off.
+     * True if the answer to the last request still fits the log, which may have been cut off since. A new start does not
+     * matter, and the leader would not repeat its high watermark.
      */
+    boolean endsWhereItAsked() {
+        return asked != null && FetchPosition.of(partition).endsLike(asked);
+    }
+
+    /** True if the {@link FetchPosition} has not changed since the last request. */
     boolean isWhereItAsked() {
         return FetchPosition.of(partition).equals(asked);
     }

@@ -22,4 +22,9 @@ record FetchPosition(int leaderEpoch, long offset, int lastEpoch, long logStartO
                 log.epochs().latest().orElse(NO_EPOCH),
                 log.firstStoredOffset());
     }
+
+    /** True if the two differ at most in the log's start. */
+    boolean endsLike(FetchPosition other) {
+        return leaderEpoch == other.leaderEpoch && offset == other.offset && lastEpoch == other.lastEpoch;
+    }
 }

@@ -288,7 +288,7 @@ final class LeaderFetcher {
     }
 
     private void copy(CopiedPartition one, PartitionData data, ShardTurn turn) {
-        if (!one.isWhereItAsked()) {
+        if (!one.endsWhereItAsked()) {
             session.include(one);
             return;
         }

@@ -67,13 +67,12 @@ final class LogRepair {
     }
 
     /**
-     * True if a tiered log ends at the leader's start, with records that the leader may never have had. The leader has
-     * forgotten the epochs that would tell, and uploads would pass the records' producers on to all later replicas.
+     * True if a log ends at the leader's start, with records that the leader may never have had. The leader has
+     * forgotten the epochs that would tell, and a transaction among the records would stay open for ever.
      */
     static boolean endsUnconfirmedAt(CopiedPartition one, long leaderStartOffset) {
         PartitionLog log = one.partition().log();
-        return one.partition().settings().isTiered()
-                && log.logEndOffset() == leaderStartOffset
+        return log.logEndOffset() == leaderStartOffset
                 && log.highWatermark() < leaderStartOffset
                 && log.epochs().latest().orElse(-1) < one.askedEpoch();
     }

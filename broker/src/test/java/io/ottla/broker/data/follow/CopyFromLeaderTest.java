@@ -32,6 +32,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests a follower's log after each kind of answer from its leader. {@code ScriptedLeader.records(7, 2, "a")} is an
@@ -224,11 +226,15 @@ class CopyFromLeaderTest {
         assertThat(leader.asked().fetchOffset()).isEqualTo(1);
     }
 
-    private void divergeAtOffsetOne() {
+    private void followInALaterEpoch() {
         broker.elect(topic, 0, 3);
         broker.elect(topic, 0, LEADER);
         leader.disconnect();
         broker.advance(RETRY_MS);
+    }
+
+    private void divergeAtOffsetOne() {
+        followInALaterEpoch();
 
         answer(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(1).endOffset(1)));
 
@@ -318,6 +324,28 @@ class CopyFromLeaderTest {
         answer(ScriptedLeader.records(0, 1, "a", "b", "c").highWatermark(3).logStartOffset(2));
 
         assertThat(partition.log().logStartOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void anAnswerCountsThoughTheFollowerHasMovedItsOwnStart() {
+        answer(ScriptedLeader.records(0, 1, "a", "b").highWatermark(1));
+        partition.log().advanceLogStartOffset(1);
+
+        answer(new PartitionData().highWatermark(2));
+
+        assertThat(partition.highWatermark()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1, 1"})
+    void ofRecordsThatEndAtANewLeadersStartOnlyConfirmedOnesLeaveProducers(long highWatermark, int producers) {
+        answer(ScriptedLeader.marker(0, 1).highWatermark(highWatermark));
+        followInALaterEpoch();
+
+        answer(new PartitionData().highWatermark(1).logStartOffset(1));
+
+        assertThat(partition.log().producers().snapshot().entries()).hasSize(producers);
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
     }
 
     @Test

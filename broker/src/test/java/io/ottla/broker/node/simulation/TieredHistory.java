@@ -139,17 +139,9 @@ final class TieredHistory {
         return now.leaderEpoch() == ledEpoch
                 && now.isr().size() == now.replicas().size()
                 && replicas.size() == now.replicas().size()
-                && leader().filter(leader ->
-                                replicas.stream().allMatch(replica -> reachOf(replica) == leader.log.logEndOffset()))
+                && leader().filter(leader -> replicas.stream()
+                                .allMatch(replica -> replica.log.highWatermark() == leader.log.logEndOffset()))
                         .isPresent();
-    }
-
-    /**
-     * Without tiering, a follower moves its own start. It then drops the answer to its open fetch, and learns the high
-     * watermark only with the next records.
-     */
-    private long reachOf(UntieredLog replica) {
-        return starts.wasEverOff() && !replica.leads() ? replica.log.logEndOffset() : replica.log.highWatermark();
     }
 
     @Override

@@ -82,7 +82,7 @@ final class TieredRestore {
                     && (history.starts.mustKeep(last) || replica.log.logStartOffset() < last.nextOffset())) {
                 throw new AssertionError("a restored log lacks " + last + ": " + replica);
             }
-            if (replica.leads() && replica.log.lastStableOffset() < replica.log.logEndOffset()) {
+            if (replica.log.lastStableOffset() < replica.log.logEndOffset()) {
                 throw new AssertionError("a restored log has an open transaction: " + replica);
             }
         }
