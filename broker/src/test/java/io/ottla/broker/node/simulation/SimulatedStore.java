@@ -120,19 +120,10 @@ record SimulatedStore(SimulatedCluster cluster, int node, LongConsumer sleep, Bo
         byte[] part = Arrays.copyOfRange(
                 whole, (int) position, (int) position + (fault == Fault.CUT ? draw(length) : length));
         if (fault == Fault.DAMAGED) {
-            damage(key, part);
+            part[draw(length)] ^= (byte) (1 << draw(Byte.SIZE));
         }
         pass(delayMs(fault));
         return Channels.newChannel(new ByteArrayInputStream(part));
-    }
-
-    /** The layout has no checksum for manifests and indexes, so no reader could notice a single flipped bit there. */
-    private void damage(String key, byte[] bytes) {
-        if (key.endsWith(".rsm-manifest") || key.endsWith(".indexes")) {
-            cluster.random().nextBytes(bytes);
-        } else {
-            bytes[draw(bytes.length)] ^= (byte) (1 << draw(Byte.SIZE));
-        }
     }
 
     /** Lists in two pages, between which the objects may change. */
