@@ -11,6 +11,7 @@ import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Settings;
 import io.ottla.controller.decide.RestoreTopic;
+import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.storage.remote.SavedState;
 import io.ottla.wire.api.ApiKey;
@@ -251,6 +252,15 @@ class RestoreTest {
                     .contains("lacks the offsets 1 to 1 of orders-0", "early is not restored: it has members");
         }
         assertThat(fresh.ownConfigs("orders")).contains("retention.ms=-1");
+    }
+
+    @Test
+    void aDroppedSegmentThatStillExistsIsNoGap() throws Exception {
+        start(settings -> settings.set("auto.create.topics.enable", "false"));
+        RemoteSegment second = fresh.segments().get(1);
+        fresh.bucket.noteDropped(second.partition(), second.id(), new RemoteCatalog(List.of(second)));
+
+        assertThat(fresh.restore().err()).isEmpty();
     }
 
     @Test
