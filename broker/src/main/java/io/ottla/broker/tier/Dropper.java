@@ -3,6 +3,7 @@ package io.ottla.broker.tier;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.decide.Ids;
 import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.Erasure;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteListing;
 import io.ottla.wire.io.Uuid;
@@ -10,7 +11,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The duty of a leader whose topic has turned tiering off: it deletes all objects of the partition.
+ * The duty of a leader whose topic has turned tiering off: it deletes the partition's objects, and leaves an {@link Erasure}.
  *
  * <p>Tiering may be on again without this broker knowing, and a deletion may arrive late. A later leader must then not
  * give up local segments for these objects. So each side first writes, and then looks: this one notes the segments as
@@ -44,6 +45,9 @@ final class Dropper implements Duty {
                 ? Optional.empty()
                 : Optional.of(bucket.noteDropped(term.name(), noteId, unnoted));
         term.listAsLatest(listing.catalog());
+        if (listing.endOffset() > 0) {
+            bucket.noteErased(term.name(), new Erasure(term.leaderEpoch(), listing.endOffset()));
+        }
         term.deleteSegments(listing.catalog().segments(), waiting);
         term.deleteSummaries(listing.summaries());
         if (note.isPresent()) {

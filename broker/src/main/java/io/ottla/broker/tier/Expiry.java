@@ -2,6 +2,7 @@ package io.ottla.broker.tier;
 
 import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.remote.Erasure;
 import io.ottla.storage.remote.Lineage;
 import io.ottla.storage.remote.RemoteListing;
 import io.ottla.storage.remote.RemoteRetention;
@@ -63,7 +64,23 @@ final class Expiry {
                     config.retention(), spans, log.tier().localStartOffset(), log.sizeBytes(), tier.turn.nowMs());
             startAt(Math.min(keptFrom, log.heldOffset()));
         }
+        skipErased(listing, Lineage.of(log));
         findGap(listing, log);
+    }
+
+    /** Gives up the remote records that were deleted while tiering was off, if this replica has missed that time. */
+    private void skipErased(RemoteListing listing, Lineage log) {
+        long offset =
+                Math.min(listing.erasedUntil(log), tier.partition.log().tier().localStartOffset());
+        if (offset > log.startOffset()) {
+            for (RemoteSpan span :
+                    listing.catalog().spansFrom(log.startOffset(), log).reversed()) {
+                if (span.toOffset() >= offset) {
+                    offset = Math.min(offset, span.fromOffset());
+                }
+            }
+            startAt(offset);
+        }
     }
 
     private void startAt(long offset) {
@@ -151,15 +168,17 @@ final class Expiry {
                 .toList();
         List<Summary> summaries =
                 listing.summaries().stream().filter(noted::supersedes).toList();
+        List<Erasure> erasures = listing.outdatedErasures(startOffset, Lineage.of(tier.partition.log()));
         long nowMs = tier.turn.nowMs();
         // An object that has lost its manifest may be the only copy of the records in a gap.
         boolean hasOrphans = !listing.abandoned(nowMs).isEmpty() && !hasGap(listing);
-        if (segments.isEmpty() && summaries.isEmpty() && !hasOrphans) {
+        if (segments.isEmpty() && summaries.isEmpty() && erasures.isEmpty() && !hasOrphans) {
             return false;
         }
         StoreJob<RemoteListing> job = waiting -> {
             term.deleteSegments(segments, waiting);
             term.deleteSummaries(summaries);
+            term.deleteErasures(erasures);
             if (hasOrphans) {
                 term.deleteOrphans(listing, nowMs);
             }

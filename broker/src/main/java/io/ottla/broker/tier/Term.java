@@ -3,6 +3,7 @@ package io.ottla.broker.tier;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.storage.object.StoredObject;
 import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.Erasure;
 import io.ottla.storage.remote.Lineage;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteListing;
@@ -111,6 +112,13 @@ record Term(Tiering tiering, RemotePartition name, int leaderEpoch, CompletableF
         for (Summary summary : summaries) {
             check();
             bucket().store().delete(bucket().keys().summary(name, summary));
+        }
+    }
+
+    void deleteErasures(List<Erasure> erasures) throws IOException {
+        for (Erasure erasure : erasures) {
+            check();
+            bucket().store().delete(bucket().keys().erasure(name, erasure));
         }
     }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.Erasure;
 import io.ottla.storage.remote.RemoteCatalog;
+import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.storage.remote.SegmentWriter;
 import io.ottla.storage.remote.Summary;
@@ -56,6 +58,16 @@ class RemoteDeletionTest {
     }
 
     @Test
+    void noSegmentIsUploadedBeforeTheBucketKnowsTheStart() throws IOException {
+        leader.store.before = WatchedStore.refusing("put .*summary");
+        leader.log().advanceLogStartOffset(2);
+
+        leader.produce(2);
+
+        assertThat(leader.uploaded()).hasSize(3);
+    }
+
+    @Test
     void aNewLeaderTakesOverTheNotedStart() throws IOException {
         leader.bucket.summarize(leader.name, new Summary(0, 2), RemoteCatalog.EMPTY);
         leader.electAgain();
@@ -96,10 +108,40 @@ class RemoteDeletionTest {
     }
 
     @Test
-    void turningTieringOffEmptiesTheBucket() throws IOException {
+    void turningTieringOffLeavesOnlyANote() throws IOException {
         turnOff();
 
-        assertThat(leader.keys()).containsExactly("p/ottla/owner");
+        assertThat(leader.keys())
+                .containsExactlyInAnyOrder(
+                        "p/ottla/owner", leader.bucket.keys().erasure(leader.name, new Erasure(0, 3)));
+    }
+
+    @Test
+    void theNoteGoesWhenTheErasedRecordsAreUploadedAgain() throws IOException {
+        turnOff();
+        leader.store.before = WatchedStore.refusing("put .*log");
+        leader.set("remote.storage.enable", true);
+        leader.pass();
+        assertThat(leader.listing().erasures()).hasSize(1);
+
+        leader.store.before = WatchedStore.NOTHING;
+        leader.pass();
+
+        assertThat(leader.listing().erasures()).isEmpty();
+        assertThat(leader.log().logStartOffset()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 2", "1, 0"})
+    void aLeaderThatHasMissedTheTimeWithoutTieringSkipsOnlyErasedRecords(long erasedEnd, long start)
+            throws IOException {
+        leader.freeDisk();
+        leader.bucket.noteErased(leader.name, new Erasure(0, erasedEnd));
+        leader.bucket.delete(leader.listing().catalog().segments().get(1));
+
+        leader.electAgain();
+
+        assertThat(leader.log().logStartOffset()).isEqualTo(start);
     }
 
     @Test
@@ -152,6 +194,18 @@ class RemoteDeletionTest {
         leader.pass();
 
         assertThat(leader.uploaded()).isEmpty();
+    }
+
+    @Test
+    void aDeletedTopicWithOnlyASummaryIsSwept() throws IOException {
+        var gone = new RemotePartition("gone", new Uuid(9, 9), 0);
+        leader.bucket.summarize(gone, new Summary(0, 0), RemoteCatalog.EMPTY);
+        leader.deletedInLog.add(gone.topicId());
+
+        leader.pass(Bucket.ABANDONED_MS);
+        leader.pass();
+
+        assertThat(leader.bucket.summaries(gone)).isEmpty();
     }
 
     @Test

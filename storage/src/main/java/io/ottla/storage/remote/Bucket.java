@@ -114,6 +114,10 @@ public record Bucket(ObjectStore store, RemoteKeys keys) {
         return key;
     }
 
+    public void noteErased(RemotePartition partition, Erasure erasure) throws IOException {
+        store.put(keys.erasure(partition, erasure), line("erased"));
+    }
+
     /** The id of the cluster that may change the bucket; empty if none has claimed it. */
     public Optional<String> owner() throws IOException {
         return store.find(keys.own(OWNER)).map(bytes -> new String(bytes, StandardCharsets.UTF_8).strip());

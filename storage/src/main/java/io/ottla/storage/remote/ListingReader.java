@@ -15,14 +15,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Makes one {@link RemoteListing}. Keys of an unknown form are left out, and so are never deleted. */
 final class ListingReader {
     private static final Pattern SEGMENT =
             Pattern.compile("(.*/\\d{20}-" + RemoteKeys.ID + ")\\.(?:log|indexes|rsm-manifest)");
-    private static final Pattern SUMMARY = Pattern.compile(".*/(\\d{1,9})-(\\d{1,18})\\.summary");
+    private static final Pattern EPOCH_AND_OFFSET = Pattern.compile(".*/(\\d{1,9})-(\\d{1,18})\\.\\w+");
 
     private final Bucket bucket;
     private final ObjectStore store;
@@ -60,7 +62,8 @@ final class ListingReader {
                 orphans.add(note);
             }
         });
-        return new RemoteListing(catalog, summaries, dropped, orphans, faults);
+        List<Erasure> erasures = parse(notes, RemoteKeys.ERASED, Erasure::new).toList();
+        return new RemoteListing(catalog, summaries, dropped, erasures, orphans, faults);
     }
 
     private void remember(RemoteSegment segment) {
@@ -68,12 +71,15 @@ final class ListingReader {
     }
 
     static List<Summary> summaries(List<StoredObject> notes) {
+        return parse(notes, RemoteKeys.SUMMARY, Summary::new).sorted().toList();
+    }
+
+    private static <T> Stream<T> parse(List<StoredObject> notes, String ending, BiFunction<Integer, Long, T> kind) {
         return notes.stream()
-                .map(note -> SUMMARY.matcher(note.key()))
+                .filter(note -> note.key().endsWith(ending))
+                .map(note -> EPOCH_AND_OFFSET.matcher(note.key()))
                 .filter(Matcher::matches)
-                .map(key -> new Summary(Integer.parseInt(key.group(1)), Long.parseLong(key.group(2))))
-                .sorted()
-                .toList();
+                .map(key -> kind.apply(Integer.parseInt(key.group(1)), Long.parseLong(key.group(2))));
     }
 
     private Map<StoredObject, List<Uuid>> drops(List<StoredObject> notes) throws IOException {

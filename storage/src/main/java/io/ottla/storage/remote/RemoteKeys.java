@@ -10,6 +10,7 @@ public record RemoteKeys(String prefix) {
     static final String MANIFEST = ".rsm-manifest";
     static final String SUMMARY = ".summary";
     static final String DROPPED = ".dropped";
+    static final String ERASED = ".erased";
 
     /** A pattern for the text of an id. */
     static final String ID = "[\\w-]{22}";
@@ -50,6 +51,10 @@ public record RemoteKeys(String prefix) {
 
     public String summary(RemotePartition partition, Summary summary) {
         return notesOf(partition) + summary.leaderEpoch() + "-" + summary.logStartOffset() + SUMMARY;
+    }
+
+    public String erasure(RemotePartition partition, Erasure erasure) {
+        return notesOf(partition) + erasure.leaderEpoch() + "-" + erasure.endOffset() + ERASED;
     }
 
     public String tombstone(Uuid topicId) {

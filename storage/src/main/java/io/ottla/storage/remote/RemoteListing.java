@@ -5,6 +5,7 @@ import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,7 @@ public record RemoteListing(
         RemoteCatalog catalog,
         List<Summary> summaries,
         Set<Uuid> dropped,
+        List<Erasure> erasures,
         List<StoredObject> orphans,
         List<String> faults) {
 
@@ -29,6 +31,33 @@ public record RemoteListing(
     public long logStartOffset(Lineage log) {
         return summaries.stream()
                 .mapToLong(summary -> Math.min(summary.logStartOffset(), log.endOf(summary.leaderEpoch())))
+                .max()
+                .orElse(0);
+    }
+
+    /** The offset below which this log's missing records were deleted on purpose; 0 while a manifest is unreadable. */
+    public long erasedUntil(Lineage log) {
+        return faults.isEmpty()
+                ? erasures.stream()
+                        .mapToLong(erasure -> erasure.endIn(log))
+                        .max()
+                        .orElse(0)
+                : 0;
+    }
+
+    /** The erasures that explain no gap from {@code startOffset} on, and never will. */
+    public List<Erasure> outdatedErasures(long startOffset, Lineage log) {
+        return erasures.stream()
+                .filter(erasure ->
+                        erasure.endIn(log) <= catalog.without(dropped).coveredUntil(startOffset, log))
+                .toList();
+    }
+
+    /** The offset after all records that are uploaded or noted as deleted. */
+    public long endOffset() {
+        return LongStream.concat(
+                        catalog.segments().stream().mapToLong(RemoteSegment::nextOffset),
+                        summaries.stream().mapToLong(Summary::logStartOffset))
                 .max()
                 .orElse(0);
     }
@@ -72,10 +101,10 @@ public record RemoteListing(
     public RemoteListing with(Summary added) {
         List<Summary> all =
                 Stream.concat(summaries.stream(), Stream.of(added)).sorted().toList();
-        return new RemoteListing(catalog, all, dropped, orphans, faults);
+        return new RemoteListing(catalog, all, dropped, erasures, orphans, faults);
     }
 
     public RemoteListing with(RemoteSegment added) {
-        return new RemoteListing(catalog.with(added), summaries, dropped, orphans, faults);
+        return new RemoteListing(catalog.with(added), summaries, dropped, erasures, orphans, faults);
     }
 }

@@ -7,6 +7,7 @@
  *                                    .rsm-manifest   written last, deleted first
  *   ottla/ID/PARTITION/EPOCH-START.summary           a leader, its log's start, and a copy of the manifests
  *   ottla/ID/PARTITION/RANDOM.dropped                segments that are being deleted, since tiering was turned off
+ *   ottla/ID/PARTITION/EPOCH-END.erased              how far those segments reached
  *   ottla/ID/PARTITION/ID.exported                   the segments that Kafka has been told of
  *   ottla/deleted/ID                                 a deleted topic
  *   ottla/owner                                      the cluster that may write
@@ -14,6 +15,6 @@
  *
  * <p>The bucket is the only record of what it holds, and needs no locks or conditional writes. A leader epoch and an
  * offset name one record for ever. So each replica can tell which segments are of its own log, and the uploads of a
- * deposed leader do no harm. A missing object never moves a log's start, since the prefix may just be wrong.
+ * deposed leader do no harm. A missing object alone never moves a log's start, since the prefix may just be wrong.
  */
 package io.ottla.storage.remote;

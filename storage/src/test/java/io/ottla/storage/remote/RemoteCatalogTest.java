@@ -64,7 +64,12 @@ class RemoteCatalogTest {
     @Test
     void aNotedStartSparesTheRecordsOfLaterLeaders() {
         var listing = new RemoteListing(
-                RemoteCatalog.EMPTY, List.of(new Summary(0, 30), new Summary(2, 5)), Set.of(), List.of(), List.of());
+                RemoteCatalog.EMPTY,
+                List.of(new Summary(0, 30), new Summary(2, 5)),
+                Set.of(),
+                List.of(),
+                List.of(),
+                List.of());
 
         assertThat(listing.logStartOffset(STRAIGHT)).isEqualTo(30);
         assertThat(listing.logStartOffset(FORKED)).isEqualTo(15);

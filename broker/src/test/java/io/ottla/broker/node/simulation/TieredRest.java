@@ -72,6 +72,10 @@ record TieredRest(TieredCluster tiered, SimulatedCluster cluster) {
         if (isOn()) {
             tiered.partitions()
                     .forEach(history -> history.leader().ifPresent(leader -> removeNeeded(keys, history, leader)));
+        } else {
+            for (TieredHistory history : tiered.partitions()) {
+                keys.removeIf(key -> key.contains(history.id.topicId().toString()) && key.endsWith(".erased"));
+            }
         }
         return keys;
     }
