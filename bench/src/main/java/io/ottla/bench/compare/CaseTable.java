@@ -50,6 +50,9 @@ final class CaseTable {
 
     private static final String SYNCED = ONE + " --topic-config=flush.messages=1";
 
+    private static final Work APPEND = Work.ofMegabyte(1, 0);
+    private static final Work SEND = Work.ofMegabyte(0, 1);
+
     private static final Row CPU_MB = Row.of(Measure.CPU_MS_PER_MB);
     private static final Row CPU_REQUEST = Row.of(Measure.CPU_US_PER_REQUEST);
     private static final Row P50 = Row.of(Measure.P50_MS, 1 / 3.0);
@@ -62,32 +65,57 @@ final class CaseTable {
     private static final Row REQUESTS = Row.of(Measure.REQUESTS_PER_S, 1);
     private static final Row WITH_ACLS = Row.of(Measure.CPU_WITH_ACLS);
     private static final Row CREATED = Row.of(Measure.CREATE_S);
-    private static final Row IDLE_MEMORY = Row.of(Measure.RESIDENT_MIB, 1 / 4.0);
+    private static final Row IDLE_MEMORY = Row.of(Measure.RESIDENT_MIB, 1 / 3.5);
     private static final Row MEMORY = Row.of(Measure.RESIDENT_MIB, 1 / 3.0);
     private static final Row PARTITION_MEMORY = Row.of(Measure.MIB_PER_1000_PARTITIONS);
-    private static final Row STARTED = Row.of(Measure.START_MS, 1 / 10.0);
+    private static final Row STARTED = Row.of(Measure.START_MS, 1 / 12.0);
     private static final Row RESTARTED = Row.of(Measure.CLEAN_RESTART_S);
     private static final Row RECOVERED_GB = Row.of(Measure.RECOVERY_S_PER_GB);
     private static final Row RECOVERED = Row.of(Measure.KILLED_RESTART_S, 1 / 5.0);
 
+    /**
+     * On two cores, the higher rate takes all CPU time that Kafka can get. Kafka then answers later and with more records at
+     * once, and its CPU time grows no further.
+     */
+    private static final Family PRODUCTION = family(
+            "Three nodes with TLS, SCRAM and ACLs, 100 partitions, Java clients",
+            3,
+            of("production, 200 records/s", BY_NAME, new ProductionStep(200), production()),
+            of("production, 2,000 records/s", BY_NAME, new ProductionStep(2_000), production()));
+
     private static final Family PRODUCE = family(
             "Produce, batches of 64 KiB",
-            2,
-            of("none, acks=all", QUICK_TOO, load(BATCHES), cpuMb(1 / 5.0), MB),
-            of("lz4, acks=all", QUICK_TOO, load(BATCHES + " --compression=lz4"), cpuMb(1 / 8.0), MB),
-            of("zstd, acks=all", ALL, load(BATCHES + " --compression=zstd"), cpuMb(1 / 8.0), MB),
-            of("gzip, acks=all", ALL, load(BATCHES + " --compression=gzip"), cpuMb(1 / 8.0), MB),
-            of("snappy, acks=all", ALL, load(BATCHES + " --compression=snappy"), cpuMb(1 / 8.0), MB),
-            of("lz4, all batches checked", ALL, checkingAll(BATCHES + " --compression=lz4"), CPU_MB, MB),
-            of("zstd, all batches checked", ALL, checkingAll(BATCHES + " --compression=zstd"), CPU_MB, MB),
-            of("none, acks=1", ALL, load(BATCHES_1), cpuMb(1 / 5.0), MB),
-            of("none, acks=0", ALL, load(BATCHES_0), cpuMb(1 / 5.0), MB),
-            of("lz4, acks=0", ALL, load(BATCHES_0 + " --compression=lz4"), cpuMb(1 / 8.0), MB, MEMORY));
+            3,
+            of("none, acks=all", QUICK_TOO, load(BATCHES), cpuMb(1 / 5.0, APPEND), MB),
+            of("lz4, acks=all", QUICK_TOO, load(BATCHES + " --compression=lz4"), cpuMb(1 / 8.0, APPEND), MB),
+            of("zstd, acks=all", ALL, load(BATCHES + " --compression=zstd"), cpuMb(1 / 8.0, APPEND), MB),
+            of("gzip, acks=all", ALL, load(BATCHES + " --compression=gzip"), cpuMb(1 / 8.0, APPEND), MB),
+            of("snappy, acks=all", ALL, load(BATCHES + " --compression=snappy"), cpuMb(1 / 8.0, APPEND), MB),
+            of(
+                    "lz4, all batches checked",
+                    ALL,
+                    checkingAll(BATCHES + " --compression=lz4"),
+                    CPU_MB.needing(APPEND),
+                    MB),
+            of(
+                    "zstd, all batches checked",
+                    ALL,
+                    checkingAll(BATCHES + " --compression=zstd"),
+                    CPU_MB.needing(APPEND),
+                    MB),
+            of("none, acks=1", ALL, load(BATCHES_1), cpuMb(1 / 5.0, APPEND), MB),
+            of("none, acks=0", ALL, load(BATCHES_0), cpuMb(1 / 5.0, APPEND), MB),
+            of("lz4, acks=0", ALL, load(BATCHES_0 + " --compression=lz4"), cpuMb(1 / 8.0, APPEND), MB, MEMORY));
 
     private static final Family SMALL = family(
             "Produce, small requests",
-            2,
-            of("one record, 64 in flight", QUICK_TOO, load(PIPELINED), cpuRequest(1 / 5.0), REQUESTS),
+            3,
+            of(
+                    "one record, 64 in flight",
+                    QUICK_TOO,
+                    load(PIPELINED),
+                    cpuRequest(1 / 5.0).needing(Work.ofRequest(64)),
+                    REQUESTS),
             of("one record, one in flight", ALL, load(ONE + " --producers=1"), CPU_REQUEST, REQUESTS, P50, P99),
             of("100 producers, 100 partitions, 10 records", ALL, load(HUNDRED_PRODUCERS), CPU_REQUEST, REQUESTS),
             of("100 partitions in turn", ALL, load(PIPELINED + " --partitions=100"), CPU_REQUEST, REQUESTS),
@@ -95,8 +123,8 @@ final class CaseTable {
 
     private static final Family FETCH = family(
             "Fetch",
-            2,
-            of("hot, 1 MiB a request", QUICK_TOO, load(HOT), cpuMb(1 / 2.0), MB),
+            3,
+            of("hot, 1 MiB a request", QUICK_TOO, load(HOT), cpuMb(1 / 2.0, SEND), MB),
             of("hot, 64 KiB a request", ALL, load(HOT + " --fetch-bytes=65536"), CPU_MB, MB),
             of("cold, 1 MiB a request", ALL, load(COLD), CPU_MB, MB),
             of("a writer at 50 MB/s, ten readers", ALL, load(BATCHES + " --rate=763 " + TEN_READERS), CPU_MB, MB),
@@ -111,34 +139,40 @@ final class CaseTable {
 
     private static final Family SYNC = family(
             "One record, with an fsync before its acknowledgement (flush.messages=1)",
-            2,
+            3,
             of("1 connection, fsync", ALL, load(SYNCED + " --producers=1"), REQUESTS, CPU_REQUEST, P50_SYNCED),
             of("32 connections, 1 partition, fsync", ALL, load(SYNCED + " --producers=32"), REQUESTS, P50_SYNCED),
             of("32 connections, 8 partitions, fsync", ALL, load(SYNCED + " --producers=32 --partitions=8"), REQUESTS));
 
     private static final Family CONNECTIONS = family(
             "Many connections",
-            2,
+            3,
             of("1,000 idle", ALL, load("--idle=1000"), Row.of(Measure.CPU_CORES), MEMORY),
             of("1,000 idle beside 64 in flight", ALL, load(PIPELINED + " --idle=1000"), cpuRequest(1 / 5.0), REQUESTS),
             of("1,000 busy", ALL, load(ONE + " --producers=1000 --partitions=100"), CPU_REQUEST, REQUESTS));
 
     private static final Family STOCK = family(
             "Kafka's own clients",
-            2,
-            of("ProducerPerformance, 1,000-byte records", ALL, StockClients.produce(1_000_000), CPU_MB, MB, P99_STOCK),
+            3,
+            of(
+                    "ProducerPerformance, 1,000-byte records",
+                    ALL,
+                    StockClients.produce(1_000_000),
+                    cpuMb(1 / 5.0, APPEND),
+                    MB,
+                    P99_STOCK),
             of("Java consumer, without a group", ALL, StockClients.consume(1_000_000), CPU_MB, MB),
             of("EndToEndLatency", ALL, StockClients.endToEnd(5_000), P50_STOCK, P99_STOCK));
 
     private static final Family TLS = family(
             "TLS 1.3",
-            2,
-            of("TLS, produce batches of 64 KiB", ALL, TlsBroker.load(BATCHES), cpuMb(1 / 2.0), MB),
-            of("TLS, fetch 1 MiB a request", ALL, TlsBroker.load(HOT), cpuMb(1 / 2.0), MB));
+            3,
+            of("TLS, produce batches of 64 KiB", ALL, TlsBroker.load(BATCHES), cpuMb(1 / 4.0, APPEND), MB),
+            of("TLS, fetch 1 MiB a request", ALL, TlsBroker.load(HOT), cpuMb(1 / 3.0, SEND), MB));
 
     private static final Family ACLS = family(
             "One record a request, 100,000 ACLs",
-            2,
+            3,
             of("ACLs, produce", ALL, new AclStep(PIPELINED), WITH_ACLS, CPU_REQUEST),
             of("ACLs, fetch", ALL, new AclStep(FETCH_ONE), WITH_ACLS, CPU_REQUEST));
 
@@ -158,10 +192,15 @@ final class CaseTable {
 
     private static final Family CLUSTER = family(
             "Three nodes, each partition on all of them, acks=all",
-            2,
-            of("cluster, batches of 64 KiB", BY_NAME, onCluster(BATCHES), cpuMb(1 / 4.0), MB),
+            3,
+            of("cluster, batches of 64 KiB", BY_NAME, onCluster(BATCHES), cpuMb(1 / 10.0, Work.ofMegabyte(3, 2)), MB),
             of("cluster, 64 in flight", BY_NAME, onCluster(PIPELINED), cpuRequest(1 / 5.0), REQUESTS),
-            of("cluster, one in flight", BY_NAME, onCluster(ONE_FOR_LONG), P50_CLUSTER, CPU_REQUEST),
+            of("cluster, one in flight", BY_NAME, onCluster(ONE_FOR_LONG), P50_CLUSTER, CPU_REQUEST));
+
+    /** One round, so that Kafka's nodes have ended when Ottla's are measured. They are busy even without load. */
+    private static final Family LARGE_CLUSTER = family(
+            "Three nodes with many partitions",
+            1,
             of("cluster, 10,000 idle", BY_NAME, IDLE, Row.of(Measure.CPU_CORES), MEMORY),
             of(
                     "cluster, 10,000 idle, 64 in flight",
@@ -195,6 +234,7 @@ final class CaseTable {
      */
     static final List<Family> FAMILIES = List.of(
             START,
+            PRODUCTION,
             PRODUCE,
             SMALL,
             FETCH,
@@ -206,17 +246,47 @@ final class CaseTable {
             ACLS,
             PARTITIONS,
             CLUSTER,
+            LARGE_CLUSTER,
             UPKEEP,
             VERY_MANY);
 
+    /** The cases of docs/performance.md. Those of a family share their brokers, which saves most of the warming up. */
+    static final List<Family> MANUAL = List.of(
+            START,
+            PRODUCTION,
+            picked(
+                    "One node",
+                    "ProducerPerformance",
+                    "none, acks=all",
+                    "lz4, acks=all",
+                    "lz4, all batches",
+                    "one record, 64",
+                    "hot, 1 MiB"),
+            TLS,
+            picked(CLUSTER.name(), "cluster, batches"));
+
     private CaseTable() {}
 
-    private static Row cpuMb(double goal) {
-        return Row.of(Measure.CPU_MS_PER_MB, goal);
+    private static Family picked(String name, String... cases) {
+        return Selection.together(name, Selection.of(FAMILIES, false, List.of(cases)), 3);
+    }
+
+    private static Row cpuMb(double goal, Work work) {
+        return Row.of(Measure.CPU_MS_PER_MB, goal).needing(work);
     }
 
     private static Row cpuRequest(double goal) {
         return Row.of(Measure.CPU_US_PER_REQUEST, goal);
+    }
+
+    private static Row[] production() {
+        return new Row[] {
+            cpuMb(1 / 5.0, Work.ofMegabyte(3, 4)),
+            Row.of(Measure.CPU_CORES),
+            Row.of(Measure.RESIDENT_MIB, 1 / 6.0),
+            P50_STOCK,
+            P99
+        };
     }
 
     private static Row[] manyPartitions() {

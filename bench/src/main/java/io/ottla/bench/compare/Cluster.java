@@ -1,16 +1,14 @@
 package io.ottla.bench.compare;
 
 import io.ottla.bench.load.BrokerClient;
-import io.ottla.compat.Installation;
+import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
-import io.ottla.compat.tool.ToolProcess;
-import io.ottla.compat.tool.ToolResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +22,6 @@ final class Cluster implements AutoCloseable {
     static final int SIZE = 3;
 
     private static final String CLUSTER_ID = "YmVuY2gtdGhyZWUtbm9kZQ";
-    private static final Duration FORMATTED_WITHIN = Duration.ofMinutes(3);
 
     private final List<Brokers.Started> nodes;
 
@@ -43,6 +40,11 @@ final class Cluster implements AutoCloseable {
 
     /** @param more further settings of each node */
     static Cluster create(TargetKind kind, Path parent, int size, Map<String, String> more) throws IOException {
+        return create(kind, parent, size, more, NodeSecurity.NONE);
+    }
+
+    static Cluster create(TargetKind kind, Path parent, int size, Map<String, String> more, NodeSecurity security)
+            throws IOException {
         List<TargetSettings> alone = new ArrayList<>();
         for (int id = 1; id <= size; id++) {
             alone.add(Brokers.settings(parent, more)
@@ -56,13 +58,13 @@ final class Cluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
         List<Brokers.Started> nodes = new ArrayList<>();
         for (TargetSettings node : alone) {
-            String client = "PLAINTEXT://" + node.host() + ":" + node.port();
-            TargetSettings settings = node.with("controller.quorum.voters", voters)
+            String client = security.protocol() + "://" + node.host() + ":" + node.port();
+            TargetSettings settings = security.secure(node)
+                    .with("advertised.listeners", client)
+                    .with("controller.quorum.voters", voters)
                     .with("listeners", client + ",CONTROLLER://" + controller(node))
                     .with("log.dirs", node.dataFolder().toString());
-            if (kind == TargetKind.OTTLA) {
-                format(settings);
-            }
+            format(kind, settings, security);
             nodes.add(new Brokers.Started(kind.create(settings), settings.workFolder()));
         }
         return new Cluster(nodes);
@@ -72,29 +74,16 @@ final class Cluster implements AutoCloseable {
         return node.host() + ":" + node.controllerPort();
     }
 
-    /** Formats the folder of an Ottla node. {@link Target#launch} formats the folder of a Kafka node. */
-    private static void format(TargetSettings settings) throws IOException {
+    private static void format(TargetKind kind, TargetSettings settings, NodeSecurity security) throws IOException {
         List<String> lines = settings.properties().entrySet().stream()
                 .map(property -> property.getKey() + "=" + property.getValue())
                 .toList();
         Path properties = Files.write(settings.workFolder().resolve("format.properties"), lines);
-        List<String> command = List.of(
-                "env",
-                "OTTLA_JAVA_HOME=" + System.getProperty("java.home"),
-                "sh",
-                Installation.ottlaHome().resolve("bin/ottla").toString(),
-                "format",
-                "--cluster-id",
-                CLUSTER_ID,
-                "--config",
-                properties.toString());
-        ToolResult result = ToolProcess.run(command, null, FORMATTED_WITHIN);
-        if (result.exitCode() != 0) {
-            throw new IOException("cannot format a data folder: " + result);
-        }
+        Founding tool = kind == TargetKind.OTTLA ? Founding.BY_OTTLA : Founding.BY_KAFKA;
+        tool.format(properties, CLUSTER_ID, security.formatOptions());
     }
 
-    /** Starts all nodes, and waits until each of them lists all brokers. */
+    /** Starts nodes without TLS and logins, and waits until each of them lists all brokers. */
     void start() throws InterruptedException {
         nodes().forEach(Target::launch);
         for (Target node : nodes()) {
@@ -110,6 +99,10 @@ final class Cluster implements AutoCloseable {
 
     List<Target> nodes() {
         return nodes.stream().map(Brokers.Started::target).toList();
+    }
+
+    List<Long> pids() {
+        return nodes().stream().map(Target::pid).toList();
     }
 
     @Override

@@ -22,8 +22,11 @@ public final class Compare implements Callable<Integer> {
     @Option(names = "--quick", description = "a few cases, two short rounds: under 5 minutes")
     private boolean quick;
 
-    @Option(names = "--all", description = "all cases: under an hour (the default)")
+    @Option(names = "--all", description = "nearly all cases: over an hour (the default)")
     private boolean all;
+
+    @Option(names = "--manual", description = "the cases of docs/performance.md: about 40 minutes")
+    private boolean manual;
 
     @Option(
             names = "--case",
@@ -50,14 +53,17 @@ public final class Compare implements Callable<Integer> {
         if (quick && all) {
             throw new IllegalArgumentException("give either --quick or --all, not both");
         }
-        List<Family> families = Selection.of(CaseTable.FAMILIES, quick, caseNames);
+        if (manual && (quick || all || !caseNames.isEmpty())) {
+            throw new IllegalArgumentException("--manual has its own cases; leave out --quick, --all and --case");
+        }
+        List<Family> families = manual ? CaseTable.MANUAL : Selection.of(CaseTable.FAMILIES, quick, caseNames);
         if (list) {
-            print(quick || !caseNames.isEmpty() ? families : CaseTable.FAMILIES);
+            print(quick || manual || !caseNames.isEmpty() ? families : CaseTable.FAMILIES);
             return 0;
         }
         Scale scale = quick ? Scale.QUICK : Scale.ALL;
         if (quick) {
-            families = List.of(Selection.together(families, scale.rounds()));
+            families = List.of(Selection.together("A few of each", families, scale.rounds()));
         }
         String name = ZonedDateTime.now(ZoneId.systemDefault())
                         .format(DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm", Locale.ROOT))

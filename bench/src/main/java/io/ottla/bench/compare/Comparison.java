@@ -22,7 +22,6 @@ import java.util.Map;
  * results are written after each family. An instance serves one run, on one thread.
  */
 final class Comparison {
-    private static final List<TargetKind> TURNS = List.of(TargetKind.REFERENCE, TargetKind.OTTLA);
 
     private final List<Family> families;
     private final Scale scale;
@@ -35,7 +34,7 @@ final class Comparison {
             .truncatedTo(ChronoUnit.MINUTES)
             .toString()
             .replace('T', ' ');
-    private String limits = "";
+    private Limits limits;
 
     /**
      * @param parent the folder for the brokers' data
@@ -52,7 +51,7 @@ final class Comparison {
     void run() throws IOException, InterruptedException {
         Preparation.run();
         try (FullMemory memory = new FullMemory(parent)) {
-            limits = Limits.measure(parent, memory).toString();
+            limits = Limits.measure(parent, memory);
             out.println(limits);
             takeAll(memory);
         }
@@ -62,48 +61,59 @@ final class Comparison {
 
     private void takeAll(FullMemory memory) throws IOException, InterruptedException {
         for (Family family : families) {
-            for (int round = 1; round <= Math.min(family.rounds(), scale.rounds()); round++) {
-                for (TargetKind kind : TURNS) {
-                    out.printf(
-                            Locale.ROOT,
-                            "%n[%s] %s: %s, round %d (load %.1f)%n",
-                            elapsed(),
-                            family.name(),
-                            kind.name().toLowerCase(Locale.ROOT),
-                            round,
-                            Machine.load());
-                    take(family, kind, round, memory);
-                }
+            try (Turn reference = new Turn(TargetKind.REFERENCE, scale, results, parent, memory);
+                    Turn ottla = new Turn(TargetKind.OTTLA, scale, results, parent, memory)) {
+                takeRounds(family, List.of(reference, ottla));
             }
             write();
         }
     }
 
-    private void take(Family family, TargetKind kind, int round, FullMemory memory)
-            throws IOException, InterruptedException {
-        try (Turn turn = new Turn(kind, scale, results, parent, memory)) {
-            for (Case oneCase : family.cases()) {
-                if (!oneCase.isFor(kind)) {
-                    out.println("  " + oneCase.name() + ": "
-                            + oneCase.step().withoutReference().orElseThrow());
-                    continue;
+    private void takeRounds(Family family, List<Turn> turns) throws IOException, InterruptedException {
+        int rounds = Math.min(family.rounds(), scale.rounds());
+        for (int round = 1; round <= rounds; round++) {
+            for (Turn turn : turns) {
+                take(family, turn, round);
+                if (round < rounds) {
+                    turn.endRound();
+                } else {
+                    turn.close();
                 }
-                try {
-                    CpuTime before = CpuTime.now();
-                    Map<Measure, Double> values = oneCase.step().measure(turn);
-                    results.add(oneCase.name(), kind, round, values);
-                    double withheld = CpuTime.now().withheldSince(before);
-                    out.printf(
-                            Locale.ROOT,
-                            "  %s: %s (%.0f %% of the CPU withheld by the host)%n",
-                            oneCase.name(),
-                            shown(oneCase, values),
-                            withheld * 100);
-                } catch (IOException | RuntimeException | AssertionError e) {
-                    // The other cases go on. The table has no row for a case that failed.
-                    out.println("  " + oneCase.name() + " FAILED: "
-                            + e.toString().lines().findFirst().orElseThrow());
-                }
+            }
+        }
+    }
+
+    private void take(Family family, Turn turn, int round) throws InterruptedException, IOException {
+        TargetKind kind = turn.kind();
+        out.printf(
+                Locale.ROOT,
+                "%n[%s] %s: %s, round %d (load %.1f)%n",
+                elapsed(),
+                family.name(),
+                kind.name().toLowerCase(Locale.ROOT),
+                round,
+                Machine.load());
+        for (Case oneCase : family.cases()) {
+            if (!oneCase.isFor(kind)) {
+                out.println("  " + oneCase.name() + ": "
+                        + oneCase.step().withoutReference().orElseThrow());
+                continue;
+            }
+            try {
+                CpuTime before = CpuTime.now();
+                Map<Measure, Double> values = oneCase.step().measure(turn);
+                results.add(oneCase.name(), kind, round, values);
+                double withheld = CpuTime.now().withheldSince(before);
+                out.printf(
+                        Locale.ROOT,
+                        "  %s: %s (%.0f %% of the CPU withheld by the host)%n",
+                        oneCase.name(),
+                        shown(oneCase, values),
+                        withheld * 100);
+            } catch (IOException | RuntimeException | AssertionError e) {
+                // The other cases go on. The table has no row for a case that failed.
+                out.println("  " + oneCase.name() + " FAILED: "
+                        + e.toString().lines().findFirst().orElseThrow());
             }
         }
     }
@@ -130,7 +140,7 @@ final class Comparison {
     }
 
     private String table() {
-        return MarkdownTable.of(families, results);
+        return MarkdownTable.of(families, results, limits);
     }
 
     private String elapsed() {

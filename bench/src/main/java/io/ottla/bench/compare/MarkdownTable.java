@@ -1,5 +1,6 @@
 package io.ottla.bench.compare;
 
+import io.ottla.bench.limit.Limits;
 import io.ottla.compat.process.TargetKind;
 import java.util.List;
 
@@ -10,24 +11,24 @@ import java.util.List;
 final class MarkdownTable {
     private MarkdownTable() {}
 
-    static String of(List<Family> families, Results results) {
+    static String of(List<Family> families, Results results, Limits limits) {
         StringBuilder table = new StringBuilder();
         for (Family family : families) {
             StringBuilder rows = new StringBuilder();
             for (Case oneCase : family.cases()) {
-                oneCase.rows().forEach(row -> append(rows, oneCase, row, results));
+                oneCase.rows().forEach(row -> append(rows, oneCase, row, results, limits));
             }
             if (!rows.isEmpty()) {
                 table.append("\n### ").append(family.name()).append("\n\n");
-                table.append("| case | measure | Kafka | Ottla | ratio (lowest – highest) | goal | |\n");
-                table.append("|---|---|---:|---:|---|---|---|\n");
+                table.append("| case | measure | Kafka | Ottla | limit | ratio (lowest – highest) | goal | |\n");
+                table.append("|---|---|---:|---:|---:|---|---|---|\n");
                 table.append(rows);
             }
         }
         return table.toString();
     }
 
-    private static void append(StringBuilder out, Case oneCase, Row row, Results results) {
+    private static void append(StringBuilder out, Case oneCase, Row row, Results results, Limits limits) {
         oneCase.step().withoutReference().ifPresent(why -> appendAlone(out, oneCase, row, results, why));
         results.ratios(oneCase.name(), row.measure())
                 .ifPresent(ratios -> out.append("| ")
@@ -37,6 +38,9 @@ final class MarkdownTable {
                                 row.measure().label(),
                                 Ratio.value(ratios.reference()),
                                 Ratio.value(ratios.ottla()),
+                                row.work()
+                                        .map(work -> Ratio.value(work.limit(row.measure(), limits)))
+                                        .orElse(""),
                                 "**" + Ratio.text(ratios.median()) + "** (" + Ratio.text(ratios.lowest()) + " – "
                                         + Ratio.text(ratios.highest()) + ")",
                                 goal(row),
@@ -49,7 +53,7 @@ final class MarkdownTable {
         if (!values.isEmpty()) {
             String value = Ratio.value(Results.median(values));
             out.append("| ")
-                    .append(String.join(" | ", oneCase.name(), row.measure().label(), why, value, "", "", ""))
+                    .append(String.join(" | ", oneCase.name(), row.measure().label(), why, value, "", "", "", ""))
                     .append(" |\n");
         }
     }

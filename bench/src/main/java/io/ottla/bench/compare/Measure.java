@@ -7,6 +7,7 @@ enum Measure {
     CPU_US_PER_RECORD("broker's CPU, µs/record", false),
     CPU_WITH_ACLS("broker's CPU, ratio to that without ACLs", false),
     CPU_CORES("broker's CPU, cores", false),
+    COMPILER_CORES("JIT compilers' CPU, cores", false),
     MB_PER_S("throughput, MB/s", true),
     REQUESTS_PER_S("throughput, requests/s", true),
     RECORDS_PER_S("throughput, records/s", true),

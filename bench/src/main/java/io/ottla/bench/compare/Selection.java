@@ -31,9 +31,9 @@ final class Selection {
      * Makes one family of all cases. The brokers start again for each family, so a single family saves time in a short
      * run. But earlier cases warm up the broker for the later cases.
      */
-    static Family together(List<Family> families, int rounds) {
+    static Family together(String name, List<Family> families, int rounds) {
         return new Family(
-                "A few of each",
+                name,
                 rounds,
                 families.stream().flatMap(family -> family.cases().stream()).toList());
     }

@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Runs one round of a {@link Family} of benchmark cases on one kind of broker. The broker that the cases share is
- * started when the first case needs it. For use by one thread.
+ * Runs the rounds of a {@link Family} of benchmark cases on one kind of broker. A broker that the cases share is started
+ * when the first case needs it. It stays for all rounds, since its JIT compilers need minutes. For use by one thread.
  */
 final class Turn implements AutoCloseable {
     /**
@@ -42,6 +42,7 @@ final class Turn implements AutoCloseable {
     private final Map<Setup, Target> prepared = new HashMap<>();
     private Target shared;
     private Cluster cluster;
+    private ProductionCluster production;
 
     /** Starts a broker with settings or metadata of its own. */
     interface Setup {
@@ -97,7 +98,15 @@ final class Turn implements AutoCloseable {
         return cluster;
     }
 
-    /** A separate broker for one case, with an empty folder. It is not started yet, and is removed after the turn. */
+    ProductionCluster production() throws IOException, InterruptedException {
+        if (production == null) {
+            production = new ProductionCluster(kind, parent);
+            production.start();
+        }
+        return production;
+    }
+
+    /** A separate broker for one case, with an empty folder. It is not started yet, and is removed after the round. */
     Target fresh() throws IOException {
         return fresh(Map.of());
     }
@@ -179,13 +188,29 @@ final class Turn implements AutoCloseable {
         return LoadRun.of(LoadOptions.parse(words.toArray(String[]::new)));
     }
 
+    /** Removes the brokers that single cases have started. */
+    void endRound() throws IOException {
+        for (Brokers.Started broker : List.copyOf(started)) {
+            if (broker.target() != shared && !prepared.containsValue(broker.target())) {
+                started.remove(broker);
+                broker.close();
+            }
+        }
+    }
+
+    /** Removes all brokers. A second call does nothing. */
     @Override
     public void close() throws IOException {
+        shared = null;
+        prepared.clear();
+        endRound();
         if (cluster != null) {
             cluster.close();
+            cluster = null;
         }
-        for (Brokers.Started broker : started) {
-            broker.close();
+        if (production != null) {
+            production.close();
+            production = null;
         }
     }
 }

@@ -2,6 +2,8 @@ package io.ottla.bench.limit;
 
 import io.ottla.bench.proc.FullMemory;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
@@ -11,9 +13,10 @@ import org.HdrHistogram.Histogram;
  *
  * @param appendMsPerMb CPU time to receive a megabyte and append it to a file
  * @param sendMsPerMb CPU time to send a megabyte out of the page cache
+ * @param requestUs CPU time to wait for a small request, to read it and to answer it
  * @param roundTripNanos the time of a small request and its answer, without any work between them
  */
-public record Limits(double appendMsPerMb, double sendMsPerMb, Histogram roundTripNanos) {
+public record Limits(double appendMsPerMb, double sendMsPerMb, double requestUs, Histogram roundTripNanos) {
     private static final long BYTES = 2L << 30;
     private static final int ROUND_TRIPS = 50_000;
     private static final double NANOS_PER_MS = 1e6;
@@ -38,7 +41,13 @@ public record Limits(double appendMsPerMb, double sendMsPerMb, Histogram roundTr
         double append = Transfers.append(folder, BYTES);
         Transfers.send(folder, BYTES);
         double send = Transfers.send(folder, BYTES);
-        return new Limits(append, send, RoundTrips.take(ROUND_TRIPS, ROUND_TRIPS));
+        RoundTrips.take(ROUND_TRIPS);
+        // Both ends of a round trip make the same system calls.
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long startNanos = threads.getCurrentThreadCpuTime();
+        Histogram roundTrips = RoundTrips.take(ROUND_TRIPS);
+        return new Limits(
+                append, send, (threads.getCurrentThreadCpuTime() - startNanos) / 1e3 / ROUND_TRIPS, roundTrips);
     }
 
     @Override
@@ -46,10 +55,11 @@ public record Limits(double appendMsPerMb, double sendMsPerMb, Histogram roundTr
         return String.format(
                 Locale.ROOT,
                 "The system calls alone take %.2f ms of CPU to receive and append a megabyte, %.2f to send one from"
-                        + " the page cache. A small request and its answer take %.3f ms (p50) and %.3f ms (p99).",
+                        + " the page cache. A small request and its answer take %.3f ms (p50) and %.3f ms (p99), and %.1f µs of CPU.",
                 appendMsPerMb,
                 sendMsPerMb,
                 roundTripNanos.getValueAtPercentile(50) / NANOS_PER_MS,
-                roundTripNanos.getValueAtPercentile(99) / NANOS_PER_MS);
+                roundTripNanos.getValueAtPercentile(99) / NANOS_PER_MS,
+                requestUs);
     }
 }

@@ -22,20 +22,18 @@ final class RoundTrips {
 
     private RoundTrips() {}
 
-    /** Makes {@code warmUp} round trips, then {@code measured} more. Returns the times of the latter in ns. */
-    static Histogram take(int warmUp, int measured) throws IOException {
+    static Histogram take(int count) throws IOException {
         Histogram nanos = new Histogram(3);
         try (ServerSocketChannel server =
                 ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             Thread.ofPlatform().daemon().start(() -> answerAll(server));
             try (End client = new End(SocketChannel.open(server.getLocalAddress()))) {
-                for (int i = 0; i < warmUp + measured; i++) {
+                for (int i = 0; i < count; i++) {
                     long startNanos = System.nanoTime();
                     client.send(REQUEST_BYTES);
                     client.receive(ANSWER_BYTES);
-                    if (i >= warmUp) {
-                        nanos.recordValue(System.nanoTime() - startNanos);
-                    }
+
+                    nanos.recordValue(System.nanoTime() - startNanos);
                 }
             }
         }

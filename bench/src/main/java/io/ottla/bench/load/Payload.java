@@ -4,13 +4,15 @@ import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * Makes record batches to send. The records look like JSON with words and numbers, so that they compress like those of
  * an application. The texts are the same in every run.
  */
-final class Payload {
+public final class Payload {
     private static final long SEED = 20_260_101;
     private static final int WORDS = 2_000;
     /** The number of attempts to approach the wanted size of a compressed batch. */
@@ -20,6 +22,15 @@ final class Payload {
 
     /** A batch, and the count of its records. */
     record Batch(ByteBuffer bytes, int records) {}
+
+    /** The values of {@code count} records, for a client that makes its own batches. */
+    public static List<byte[]> values(int count, int recordBytes) {
+        Random random = new Random(SEED);
+        String[] words = words(random);
+        return Stream.generate(() -> text(random, words, recordBytes))
+                .limit(count)
+                .toList();
+    }
 
     /** A batch of {@code records} records of {@code recordBytes} bytes each. */
     static Batch ofRecords(int records, int recordBytes, Compression compression) {

@@ -3,9 +3,10 @@ package io.ottla.bench.proc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -20,15 +21,11 @@ public final class CompilerUsage {
 
     /** The CPU time of the compiler threads of process {@code pid} so far, without threads that have ended. */
     public static long cpuMs(long pid) {
-        long sum = 0;
-        try (Stream<Path> tasks = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
-            for (Path task : (Iterable<Path>) tasks::iterator) {
-                sum += cpuMsIfCompiler(task);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the threads of process " + pid, e);
-        }
-        return sum;
+        return compilers(pid).stream()
+                .map(thread -> read(thread, "stat"))
+                .flatMap(Optional::stream)
+                .mapToLong(ProcessUsage::cpuMs)
+                .sum();
     }
 
     /** The CPU time of the compiler threads of all these processes together. */
@@ -36,13 +33,36 @@ public final class CompilerUsage {
         return pids.stream().mapToLong(CompilerUsage::cpuMs).sum();
     }
 
-    private static long cpuMsIfCompiler(Path task) throws IOException {
+    /**
+     * Gives the compilers a high priority, or the usual one again. Among many busy threads, they otherwise need more
+     * than twice as long. Has no effect for a user who may not raise priorities.
+     */
+    public static void prefer(List<Long> pids, boolean isPreferred) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("renice", "--priority", isPreferred ? "-10" : "0", "-p"));
+        pids.forEach(pid -> compilers(pid)
+                .forEach(thread -> command.add(thread.getFileName().toString())));
+        new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
+    }
+
+    private static List<Path> compilers(long pid) {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+            return threads.filter(thread -> NAMES.contains(read(thread, "comm").orElse("")))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the threads of process " + pid, e);
+        }
+    }
+
+    /** Empty if the thread has just ended. */
+    private static Optional<String> read(Path thread, String file) {
         try {
-            String name = Files.readString(task.resolve("comm")).strip();
-            return NAMES.contains(name) ? ProcessUsage.cpuMs(Files.readString(task.resolve("stat"))) : 0;
-        } catch (NoSuchFileException e) {
-            // The thread has just ended.
-            return 0;
+            return Optional.of(Files.readString(thread.resolve(file)).strip());
+        } catch (IOException e) {
+            return Optional.empty();
         }
     }
 }

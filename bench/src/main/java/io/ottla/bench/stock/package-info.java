@@ -1,5 +1,2 @@
-/**
- * Programs that use Kafka's Java client, for measurements that Kafka's tools do not offer. They run in their own
- * process, with Kafka's class path.
- */
+/** Loads that use Kafka's Java client, for measurements that Kafka's tools do not offer. */
 package io.ottla.bench.stock;

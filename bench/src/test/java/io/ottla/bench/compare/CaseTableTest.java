@@ -23,7 +23,7 @@ class CaseTableTest {
 
     @Test
     void theQuickRunMeasuresTheStartFirst() {
-        Family quick = Selection.together(Selection.of(CaseTable.FAMILIES, true, List.of()), 2);
+        Family quick = Selection.together("all", Selection.of(CaseTable.FAMILIES, true, List.of()), 2);
         assertThat(quick.cases()).containsExactlyElementsOf(cases(Selection.of(CaseTable.FAMILIES, true, List.of())));
         assertThat(quick.cases().getFirst().step()).isInstanceOf(StartUpStep.class);
     }

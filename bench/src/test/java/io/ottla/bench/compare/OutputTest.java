@@ -2,11 +2,13 @@ package io.ottla.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.bench.limit.Limits;
 import io.ottla.compat.process.TargetKind;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
@@ -23,7 +25,9 @@ class OutputTest {
                             "cheap & fast",
                             Case.When.ALL,
                             turn -> Map.of(),
-                            List.of(Row.of(Measure.CPU_MS_PER_MB, 0.2), Row.of(Measure.MB_PER_S, 1))),
+                            List.of(
+                                    Row.of(Measure.CPU_MS_PER_MB, 0.2).needing(Work.ofMegabyte(3, 2)),
+                                    Row.of(Measure.MB_PER_S, 1))),
                     new Case("not measured", Case.When.ALL, turn -> Map.of(), List.of(Row.of(Measure.P50_MS))))));
 
     @BeforeEach
@@ -36,14 +40,15 @@ class OutputTest {
 
     @Test
     void theTableShowsRatiosAndGoals() {
-        assertThat(MarkdownTable.of(families, results)).isEqualTo("""
+        assertThat(MarkdownTable.of(families, results, new Limits(0.5, 0.1, 10, new Histogram(3))))
+                .isEqualTo("""
 
             ### Some <family>
 
-            | case | measure | Kafka | Ottla | ratio (lowest – highest) | goal | |
-            |---|---|---:|---:|---|---|---|
-            | cheap & fast | broker's CPU, ms/MB | 9.00 | 2.00 | **1/4.5** (1/9.0 – 1/3.0) | ≤ 1/5.0 | missed by ×1.11 |
-            | cheap & fast | throughput, MB/s | 100 | 650 | **6.5** (5.0 – 8.0) | ≥ 1.0 | reached |
+            | case | measure | Kafka | Ottla | limit | ratio (lowest – highest) | goal | |
+            |---|---|---:|---:|---:|---|---|---|
+            | cheap & fast | broker's CPU, ms/MB | 9.00 | 2.00 | 1.70 | **1/4.5** (1/9.0 – 1/3.0) | ≤ 1/5.0 | missed by ×1.11 |
+            | cheap & fast | throughput, MB/s | 100 | 650 |  | **6.5** (5.0 – 8.0) | ≥ 1.0 | reached |
             """);
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which round trips over a connection are counted. */
 class RoundTripsTest {
     @Test
-    void warmUpRoundTripsAreNotCounted() throws IOException {
-        assertThat(RoundTrips.take(5, 20).getTotalCount()).isEqualTo(20);
+    void eachRoundTripIsCounted() throws IOException {
+        assertThat(RoundTrips.take(20).getTotalCount()).isEqualTo(20);
     }
 }

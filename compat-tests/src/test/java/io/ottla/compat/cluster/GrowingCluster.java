@@ -2,6 +2,7 @@ package io.ottla.compat.cluster;
 
 import io.ottla.compat.TemporaryFolder;
 import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;

@@ -4,6 +4,7 @@ import io.ottla.compat.Await;
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import java.nio.file.Path;

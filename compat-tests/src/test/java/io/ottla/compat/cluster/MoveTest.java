@@ -9,6 +9,7 @@ import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ReferenceJvm;

@@ -1,8 +1,5 @@
-package io.ottla.compat.cluster;
+package io.ottla.compat.process;
 
-import io.ottla.compat.process.Founding;
-import io.ottla.compat.process.TargetKind;
-import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
 import java.nio.file.Path;
@@ -20,10 +17,10 @@ import java.util.Map;
  * @param ofClients the settings of a client, apart from the addresses
  * @param formatOptions options of the tool that formats the nodes' folders
  */
-record NodeSecurity(
+public record NodeSecurity(
         String protocol, Map<String, String> ofNodes, Map<String, Object> ofClients, List<String> formatOptions) {
     /** Nodes without TLS and logins. */
-    static final NodeSecurity NONE = new NodeSecurity("PLAINTEXT", Map.of(), Map.of(), List.of());
+    public static final NodeSecurity NONE = new NodeSecurity("PLAINTEXT", Map.of(), Map.of(), List.of());
 
     private static final String TLS_AND_LOGIN = "SASL_SSL";
     private static final String SCRAM = "SCRAM-SHA-512";
@@ -47,7 +44,7 @@ record NodeSecurity(
      *
      * @param folder the folder for the certificates
      */
-    static NodeSecurity strictest(Path folder, List<TargetKind> kinds) {
+    public static NodeSecurity strictest(Path folder, List<TargetKind> kinds) {
         Path authority = folder.resolve("ca.pem");
         makeCertificates(folder);
         String ofControllers = kinds.contains(TargetKind.REFERENCE) ? PLAIN : SCRAM;
@@ -88,7 +85,7 @@ record NodeSecurity(
     }
 
     /** The same with an authorizer. The user of the nodes and of {@link #client} may do everything. */
-    NodeSecurity withAcls() {
+    public NodeSecurity withAcls() {
         Map<String, String> more = new HashMap<>(ofNodes);
         more.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         more.put("super.users", "User:" + USER);
@@ -113,7 +110,7 @@ record NodeSecurity(
     }
 
     /** Adds the settings of this security to those of a node. */
-    TargetSettings secure(TargetSettings node) {
+    public TargetSettings secure(TargetSettings node) {
         TargetSettings secured = node;
         for (Map.Entry<String, String> setting : ofNodes.entrySet()) {
             secured = secured.with(setting.getKey(), setting.getValue());
@@ -122,7 +119,7 @@ record NodeSecurity(
     }
 
     /** The settings by which a client connects to these addresses. */
-    Map<String, Object> client(String bootstrap) {
+    public Map<String, Object> client(String bootstrap) {
         Map<String, Object> settings = new HashMap<>(ofClients);
         settings.put("bootstrap.servers", bootstrap);
         return settings;
