@@ -35,6 +35,7 @@ final class LogReader {
             LogSegment segment = log.segments.get(index);
             Optional<BatchPlace> first = segment.find(startOffset);
             if (first.isPresent()) {
+                log.segments.active().expectReaders();
                 return slice(segment, index, first.get(), maxBytes, atLeast, bound);
             }
             // Compaction or a truncation has removed the rest of this segment's records.

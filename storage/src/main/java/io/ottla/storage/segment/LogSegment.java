@@ -30,6 +30,9 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     private int sizeBytes;
     private long firstTimestamp = UNKNOWN;
 
+    /** Null unless the segment has had a reader while it was active. */
+    private LastBatches last;
+
     /**
      * Opens a segment without touching its files. {@code facts} holds the sizes of the files.
      *
@@ -129,6 +132,9 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
             firstTimestamp = batch.maxTimestamp();
         }
         indexes.noteAppended(batch, sizeBytes, indexIntervalBytes);
+        if (last != null) {
+            last.add(batch, sizeBytes);
+        }
         sizeBytes += batch.sizeInBytes();
     }
 
@@ -177,6 +183,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
 
     /** Completes the index files. Nothing is appended afterwards. */
     public void finish() throws IOException {
+        last = null;
         indexes.finish();
     }
 
@@ -220,7 +227,15 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
 
     /** The first batch whose last offset is {@code offset} or higher; empty when the segment has none. */
     public Optional<BatchPlace> find(long offset) throws IOException {
-        return find(offset, Long.MIN_VALUE);
+        Optional<BatchPlace> known = last == null ? Optional.empty() : last.find(offset);
+        return known.isPresent() ? known : find(offset, Long.MIN_VALUE);
+    }
+
+    /** Keeps the places of the last batches in memory from now on, until the segment is finished, cut or closed. */
+    public void expectReaders() {
+        if (last == null) {
+            last = new LastBatches(baseOffset);
+        }
     }
 
     /**
@@ -395,6 +410,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
 
     /** Removes all batches that have an offset of {@code offset} or higher. */
     public void truncateTo(long offset) throws IOException {
+        last = null;
         int newSize = positionOf(offset);
         indexes.truncateTo(offset, newSize);
         if (newSize < sizeBytes) {
@@ -446,6 +462,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
 
     /** Closes all files. The next use opens them again. */
     public void close() {
+        last = null;
         log.close();
         indexes.close();
     }
