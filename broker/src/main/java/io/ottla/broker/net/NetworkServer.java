@@ -1,6 +1,7 @@
 package io.ottla.broker.net;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PoolArenaMetric;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -159,6 +160,11 @@ public final class NetworkServer implements AutoCloseable {
     /** One of the I/O loops, for connections to other nodes. It ends with this server. */
     public EventLoop loop() {
         return group.next();
+    }
+
+    /** The pool of the I/O loops. */
+    public ByteBufAllocator buffers() {
+        return allocator;
     }
 
     /** The open listeners, in the order of the settings. */

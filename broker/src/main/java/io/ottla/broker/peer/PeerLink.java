@@ -1,9 +1,7 @@
 package io.ottla.broker.peer;
 
-import io.netty.channel.EventLoop;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -22,7 +20,7 @@ final class PeerLink implements PeerSocket.Events {
 
     private final PeerAddress node;
     private final PeerConnection connection;
-    private final EventLoop loop;
+    private final SocketLoop loop;
     private final PeerSocket.HostNames names;
     private final PeerSettings settings;
     private PeerSocket socket;
@@ -40,7 +38,7 @@ final class PeerLink implements PeerSocket.Events {
     PeerLink(
             PeerAddress node,
             PeerConnection connection,
-            EventLoop loop,
+            SocketLoop loop,
             PeerSocket.HostNames names,
             PeerSettings settings) {
         this.node = node;
@@ -115,15 +113,12 @@ final class PeerLink implements PeerSocket.Events {
 
     private void startTimer(long deadlineMs, long nowMs) {
         timerMs = deadlineMs;
-        Future<?> unused = loop.schedule(
-                () -> {
-                    if (timerMs == deadlineMs) {
-                        timerMs = Long.MAX_VALUE;
-                        step(connection::tick);
-                    }
-                },
-                Math.max(0, deadlineMs - nowMs),
-                TimeUnit.MILLISECONDS);
+        loop.after(Math.max(0, deadlineMs - nowMs), () -> {
+            if (timerMs == deadlineMs) {
+                timerMs = Long.MAX_VALUE;
+                step(connection::tick);
+            }
+        });
     }
 
     private void tell(PendingCall.Finished<?> finished) {

@@ -3,6 +3,7 @@ package io.ottla.broker.peer;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
@@ -10,7 +11,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
-import io.netty.channel.EventLoop;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.security.sasl.ClientLogin;
@@ -32,7 +33,11 @@ import java.util.concurrent.RejectedExecutionException;
  * long.
  */
 final class PeerSocket extends ChannelInboundHandlerAdapter {
-    private final EventLoop loop;
+    /** Lets a follower read its leader's records with few system calls. Netty's own limit is 64 KiB. */
+    private static final RecvByteBufAllocator READ_SIZES =
+            new AdaptiveRecvByteBufAllocator(64, 2 << 10, 512 << 10).maxMessagesPerRead(16);
+
+    private final SocketLoop loop;
     private final Events events;
     private final Optional<TlsEndpoint> tls;
     private final Optional<ClientLogin> login;
@@ -74,7 +79,7 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
      * @param login this node's login, if it needs one. The socket only prepares it, before it connects. The
      *     {@link PeerConnection} logs in
      */
-    PeerSocket(EventLoop loop, Events events, Optional<TlsEndpoint> tls, Optional<ClientLogin> login) {
+    PeerSocket(SocketLoop loop, Events events, Optional<TlsEndpoint> tls, Optional<ClientLogin> login) {
         this.loop = loop;
         this.events = events;
         this.tls = tls;
@@ -142,7 +147,8 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
             return;
         }
         ChannelFuture attempt = new Bootstrap()
-                .group(loop)
+                .group(loop.loop())
+                .option(ChannelOption.ALLOCATOR, loop.buffers())
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, eachMs)
                 .option(ChannelOption.TCP_NODELAY, true)
@@ -216,6 +222,7 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
+        context.channel().config().setRecvByteBufAllocator(READ_SIZES);
         if (tls.isEmpty()) {
             connected();
         }

@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
  * <p>A failed request is never sent again here. The node may have processed it already, so the caller decides.
  */
 public final class Peers implements PeerCalls {
-    private final EventLoop loop;
+    private final SocketLoop loop;
     private final PeerSettings settings;
     private final RandomGenerator random;
     private final PeerSocket.HostNames names;
@@ -30,10 +30,10 @@ public final class Peers implements PeerCalls {
 
     /** @param loop does all the work. It must run NIO channels, and is not ended by {@link #close} */
     public Peers(EventLoop loop, PeerSettings settings, RandomGenerator random) {
-        this(loop, settings, random, InetAddress::getAllByName);
+        this(new SocketLoop(loop), settings, random, InetAddress::getAllByName);
     }
 
-    Peers(EventLoop loop, PeerSettings settings, RandomGenerator random, PeerSocket.HostNames names) {
+    Peers(SocketLoop loop, PeerSettings settings, RandomGenerator random, PeerSocket.HostNames names) {
         this.loop = loop;
         this.settings = settings;
         this.random = random;

@@ -73,7 +73,7 @@ final class PortWatch implements WatchedPort {
 
     private void connect() {
         if (!isClosed) {
-            socket = new PeerSocket(loop, new Events(), Optional.empty(), Optional.empty());
+            socket = new PeerSocket(new SocketLoop(loop), new Events(), Optional.empty(), Optional.empty());
             socket.connect(node, names, CONNECT_MS);
         }
     }

@@ -1,5 +1,6 @@
 package io.ottla.broker.peer;
 
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.EventLoop;
 import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
@@ -7,7 +8,11 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** A loop of Netty, with real sockets and the system's clock. */
-public record SocketLoop(EventLoop loop) implements PeerLoop {
+public record SocketLoop(EventLoop loop, ByteBufAllocator buffers) implements PeerLoop {
+    public SocketLoop(EventLoop loop) {
+        this(loop, ByteBufAllocator.DEFAULT);
+    }
+
     @Override
     public void execute(Runnable task) {
         loop.execute(task);
@@ -25,7 +30,7 @@ public record SocketLoop(EventLoop loop) implements PeerLoop {
 
     @Override
     public PeerCalls connections(PeerSettings settings, RandomGenerator random) {
-        return new Peers(loop, settings, random);
+        return new Peers(this, settings, random, InetAddress::getAllByName);
     }
 
     @Override

@@ -42,7 +42,7 @@ class PeersTest {
 
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final List<String> lookUps = Collections.synchronizedList(new ArrayList<>());
-    private final Peers peers = new Peers(loops.next(), SETTINGS, new Random(1), this::lookUp);
+    private final Peers peers = new Peers(new SocketLoop(loops.next()), SETTINGS, new Random(1), this::lookUp);
 
     /** Stands in for DNS. The host {@code second} has two addresses, and nothing listens at the first. */
     private InetAddress[] lookUp(String host) throws UnknownHostException {

@@ -38,7 +38,8 @@ class SwappedAddressesTest {
 
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private volatile InetAddress[] found;
-    private final Peers peers = new Peers(loops.next(), PeerSettings.defaults("test"), new Random(1), host -> found);
+    private final Peers peers =
+            new Peers(new SocketLoop(loops.next()), PeerSettings.defaults("test"), new Random(1), host -> found);
 
     @BeforeAll
     static void startNodes() {

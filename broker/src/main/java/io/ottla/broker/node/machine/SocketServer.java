@@ -73,7 +73,7 @@ final class SocketServer implements Server, RequestHandler {
 
     @Override
     public PeerLoop loop() {
-        return new SocketLoop(server.loop());
+        return new SocketLoop(server.loop(), server.buffers());
     }
 
     @Override
