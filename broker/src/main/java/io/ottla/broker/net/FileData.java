@@ -52,7 +52,7 @@ final class FileData {
         }
     }
 
-    private static void release(List<WireWriter.External> externals) {
+    static void release(List<WireWriter.External> externals) {
         externals.forEach(external -> ((LogSlice) external.records()).release());
     }
 }

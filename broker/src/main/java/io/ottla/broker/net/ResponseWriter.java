@@ -7,6 +7,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelProgressiveFuture;
+import io.netty.channel.ChannelProgressiveFutureListener;
+import io.netty.channel.ChannelProgressivePromise;
+import io.netty.channel.ChannelPromise;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.net.frame.FrameAssembler;
 import io.ottla.storage.log.LogSlice;
@@ -20,7 +24,7 @@ import java.util.function.IntFunction;
 
 /**
  * Encodes and sends the responses of one connection, in the given order, with as few buffers and system calls as
- * possible. Small responses share buffers until {@link #flush}. Record data of more than {@link #COPIED_BYTES_MAX} goes
+ * possible. Small responses share buffers until {@link #flush}. Slices of more than {@link #COPIED_BYTES_MAX} go
  * from the page cache to the socket, unless the connection is encrypted. Owned by the connection's I/O loop.
  *
  * <p>Most small responses find the socket ready, and no earlier response waiting. They go straight from the loop's own
@@ -101,11 +105,11 @@ final class ResponseWriter {
      */
     void write(ResponseBody body) throws IOException {
         int externalSize = body.externalSize();
-        if (externalSize > COPIED_BYTES_MAX) {
-            writeGathered();
-            writeParts(body);
-        } else {
+        if (externalSize <= COPIED_BYTES_MAX) {
             gather(body, externalSize);
+        } else {
+            writeGathered();
+            writeLarge(body, externalSize);
         }
         flushNeeded = true;
     }
@@ -202,23 +206,49 @@ final class ResponseWriter {
         }
     }
 
-    private void writeParts(ResponseBody body) {
+    private void writeLarge(ResponseBody body, int externalSize) throws IOException {
         MemoryPart memory = new MemoryPart(channel.alloc());
         EncodedMessage message = encode(body, memory);
-        List<EncodedMessage.Part> parts = message.parts();
         unsentResponses++;
+        bytesOut.add(message.totalSize());
+        boolean hasSmallSlices = externalSize / message.externals().size() <= COPIED_BYTES_MAX;
+        if (socket == null) {
+            writePieces(
+                    new ResponsePieces(message, memory::release),
+                    message.bytes().remaining());
+        } else if (hasSmallSlices && message.totalSize() <= ResponsePieces.PIECE_BYTES) {
+            try (ResponsePieces whole = new ResponsePieces(message, memory::release)) {
+                writePart(whole.readChunk(channel.alloc()), message.totalSize(), 1);
+            }
+        } else {
+            writeParts(message.parts(), memory);
+        }
+    }
+
+    private void writePieces(ResponsePieces pieces, int memoryBytes) {
+        ChannelProgressivePromise sent = channel.newProgressivePromise();
+        sent.addListener(new ChannelProgressiveFutureListener() {
+            @Override
+            public void operationProgressed(ChannelProgressiveFuture future, long progress, long total) {
+                partsSent++;
+            }
+
+            @Override
+            public void operationComplete(ChannelProgressiveFuture future) {
+                // A closed channel has no handlers left that would close the pieces.
+                pieces.close();
+            }
+        });
+        writePart(pieces, memoryBytes, 1, sent);
+    }
+
+    private void writeParts(List<EncodedMessage.Part> parts, MemoryPart memory) {
         for (int index = 0; index < parts.size(); index++) {
             int responses = index == parts.size() - 1 ? 1 : 0;
             switch (parts.get(index)) {
-                case EncodedMessage.BytesPart part -> {
-                    int count = part.bytes().remaining();
-                    bytesOut.add(count);
-                    writePart(memory.next(count), count, responses);
-                }
-                case EncodedMessage.ExternalPart part -> {
-                    bytesOut.add(part.records().sizeInBytes());
+                case EncodedMessage.BytesPart part -> writePart(memory.next(part.size()), part.size(), responses);
+                case EncodedMessage.ExternalPart part ->
                     writePart(new SliceRegion((LogSlice) part.records()), 0, responses);
-                }
             }
         }
         memory.release();
@@ -231,9 +261,13 @@ final class ResponseWriter {
      * @param responses the number of responses that end with this part
      */
     private void writePart(Object part, int memoryBytes, int responses) {
+        writePart(part, memoryBytes, responses, channel.newPromise());
+    }
+
+    private void writePart(Object part, int memoryBytes, int responses, ChannelPromise sent) {
         unsentBytes += memoryBytes;
         backpressure.addUnread(memoryBytes);
-        channel.write(part).addListener(done -> {
+        channel.write(part, sent).addListener(done -> {
             if (!done.isSuccess()) {
                 // The response may be incomplete. The client could not tell where the next response begins.
                 closeNow();

@@ -7,8 +7,7 @@ import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 
 /**
- * A slice of a segment file, as a part of a response. The kernel sends it from the page cache. For an encrypted
- * connection, {@link SlicePieces} reads it instead. The file is released when the slice is sent or the connection is
+ * A slice of a segment file, as a part of a response. The kernel sends it from the page cache. The file is released when the slice is sent or the connection is
  * closed. Used on the connection's I/O loop.
  */
 public final class SliceRegion extends AbstractReferenceCounted implements FileRegion {
@@ -17,10 +16,6 @@ public final class SliceRegion extends AbstractReferenceCounted implements FileR
 
     public SliceRegion(LogSlice slice) {
         this.slice = slice;
-    }
-
-    LogSlice slice() {
-        return slice;
     }
 
     @Override

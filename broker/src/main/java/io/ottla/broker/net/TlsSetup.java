@@ -2,6 +2,7 @@ package io.ottla.broker.net;
 
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.stream.ChunkedWriteHandler;
 import io.ottla.broker.net.frame.FrameReader;
 import io.ottla.broker.net.tls.TlsEndpoint;
 
@@ -15,6 +16,6 @@ final class TlsSetup {
     /** Adds the handlers for TLS. The connection's {@link FrameReader} comes after them and gets decrypted bytes. */
     static void encrypt(ChannelPipeline pipeline, TlsEndpoint tls, Connection connection) {
         SslHandler encryption = tls.forClient();
-        pipeline.addLast(encryption, new HandshakeGate(tls, encryption, connection), new SlicePieces());
+        pipeline.addLast(encryption, new HandshakeGate(tls, encryption, connection), new ChunkedWriteHandler());
     }
 }

@@ -20,13 +20,25 @@ import java.util.List;
 public record EncodedMessage(ByteBuffer bytes, List<WireWriter.External> externals, int totalSize) {
 
     /** A part of the message to send. */
-    public sealed interface Part {}
+    public sealed interface Part {
+        int size();
+    }
 
     /** Bytes in memory. */
-    public record BytesPart(ByteBuffer bytes) implements Part {}
+    public record BytesPart(ByteBuffer bytes) implements Part {
+        @Override
+        public int size() {
+            return bytes.remaining();
+        }
+    }
 
     /** Record data that is not in memory. */
-    public record ExternalPart(Records records) implements Part {}
+    public record ExternalPart(Records records) implements Part {
+        @Override
+        public int size() {
+            return records.sizeInBytes();
+        }
+    }
 
     public EncodedMessage {
         externals = List.copyOf(externals);
