@@ -23,6 +23,37 @@
       <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-classes</artifactId>
+      <!-- Only the program needs it, and not an embedded broker. -->
+      <optional>true</optional>
+    </dependency>
+    <!-- BoringSSL's native code. The distribution gets it unpacked, and this scope keeps the jars out of lib. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <classifier>linux-aarch_64</classifier>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.jctools</groupId>
       <artifactId>jctools-core</artifactId>
     </dependency>
@@ -215,7 +246,7 @@
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
-          <!-- Unpacks the native code of zstd and snappy to native/PLATFORM. bin/launcher/options tells why. -->
+          <!-- Unpacks the native code of zstd, snappy and BoringSSL to native/PLATFORM. bin/launcher/options tells why. -->
           <execution>
             <id>collect-native-code</id>
             <phase>package</phase>
@@ -223,9 +254,17 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>zstd-jni,snappy-java</includeArtifactIds>
-              <includes>linux/amd64/*.so,linux/aarch64/*.so,**/Linux/x86_64*/*.so,**/Linux/aarch64/*.so</includes>
+              <includeArtifactIds>zstd-jni,snappy-java,netty-tcnative-boringssl-static</includeArtifactIds>
+              <includes>linux/amd64/*.so,linux/aarch64/*.so,**/Linux/x86_64*/*.so,**/Linux/aarch64/*.so,META-INF/native/*.so</includes>
               <fileMappers>
+                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
+                  <pattern>.*tcnative_linux_(\w+)</pattern>
+                  <replacement>native/$1/libnetty_tcnative</replacement>
+                </fileMapper>
+                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
+                  <pattern>aarch_64</pattern>
+                  <replacement>aarch64</replacement>
+                </fileMapper>
                 <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
                   <pattern>.*[Ll]inux/</pattern>
                   <replacement>native/</replacement>

@@ -38,7 +38,7 @@ public record TrialStart(List<Refused> refusals, List<String> warnings) {
                             file.ofBitnami()))
                     .build();
             try {
-                TlsEndpoints.open(settings.tls(settings.configs())).close();
+                TlsEndpoints.tryOut(settings.tls(settings.configs()));
             } catch (TlsException e) {
                 throw new SettingsException(e.getMessage());
             }

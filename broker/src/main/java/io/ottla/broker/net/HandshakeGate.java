@@ -4,9 +4,9 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.ottla.broker.net.session.Session;
+import io.ottla.broker.net.tls.AcceptedTls;
 import io.ottla.broker.net.tls.HandshakeFailure;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import java.util.Optional;
@@ -22,11 +22,11 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(HandshakeGate.class);
 
     private final TlsEndpoint tls;
-    private final SslHandler encryption;
+    private final AcceptedTls encryption;
     private final Connection connection;
     private boolean isOver;
 
-    HandshakeGate(TlsEndpoint tls, SslHandler encryption, Connection connection) {
+    HandshakeGate(TlsEndpoint tls, AcceptedTls encryption, Connection connection) {
         this.tls = tls;
         this.encryption = encryption;
         this.connection = connection;
@@ -46,12 +46,12 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
 
     private void begin() {
         // A principal builder reads the certificates from there.
-        connection.info().attachments().get(SSLSession.class, encryption.engine()::getSession);
+        connection.info().attachments().get(SSLSession.class, encryption::session);
         if (connection.mustLogIn()) {
             // The login names the client, whatever its certificate says.
             return;
         }
-        Optional<Session> session = tls.sessionOf(encryption);
+        Optional<Session> session = tls.sessionOf(encryption.session());
         if (session.isPresent()) {
             connection.begin(session.get());
         } else {

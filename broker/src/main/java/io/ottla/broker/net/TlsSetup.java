@@ -1,9 +1,9 @@
 package io.ottla.broker.net;
 
 import io.netty.channel.ChannelPipeline;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.stream.ChunkedWriteHandler;
 import io.ottla.broker.net.frame.FrameReader;
+import io.ottla.broker.net.tls.AcceptedTls;
 import io.ottla.broker.net.tls.TlsEndpoint;
 
 /**
@@ -15,7 +15,7 @@ final class TlsSetup {
 
     /** Adds the handlers for TLS. The connection's {@link FrameReader} comes after them and gets decrypted bytes. */
     static void encrypt(ChannelPipeline pipeline, TlsEndpoint tls, Connection connection) {
-        SslHandler encryption = tls.forClient();
+        AcceptedTls encryption = new AcceptedTls(tls);
         pipeline.addLast(encryption, new HandshakeGate(tls, encryption, connection), new ChunkedWriteHandler());
     }
 }

@@ -28,7 +28,7 @@ final class TlsInitializer extends ChannelInitializer<Channel> {
     @Override
     protected void initChannel(Channel channel) {
         // The host name is for the check of the node's certificate.
-        channel.pipeline().addLast(tls.toNode(node.host(), node.port()), new Handshake(), socket);
+        channel.pipeline().addLast(tls.toNode(channel.alloc(), node.host(), node.port()), new Handshake(), socket);
     }
 
     private final class Handshake extends ChannelInboundHandlerAdapter {

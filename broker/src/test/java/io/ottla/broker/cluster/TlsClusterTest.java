@@ -3,7 +3,9 @@ package io.ottla.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.net.LogLines;
 import io.ottla.broker.net.tls.TestStores;
+import io.ottla.broker.net.tls.TlsLibrary;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests three nodes with TLS on all listeners. Nodes and clients need a certificate to connect. */
+/** Tests three nodes with TLS on all listeners. */
 @Timeout(120)
 @Tag("full")
 class TlsClusterTest {
@@ -41,16 +43,7 @@ class TlsClusterTest {
         Path keys = stores.keys("node");
         Map<String, String> tls = tls(keys, stores.certificate(keys));
         try (ThreeNodes cluster = new ThreeNodes(folder)) {
-            cluster.more.putAll(tls);
-            cluster.more.putAll(Map.of(
-                    "ssl.client.auth", "required",
-                    "listener.security.protocol.map", "INSIDE:SSL,CONTROLLER:SSL",
-                    "inter.broker.listener.name", "INSIDE"));
-            cluster.start(ThreeNodes.Voters.DYNAMIC, "broker,controller", "INSIDE://localhost:0");
-
-            Map<String, Object> client = new HashMap<>(tls);
-            client.put("bootstrap.servers", cluster.nodes.getFirst().bootstrapServers());
-            client.put("security.protocol", "SSL");
+            Map<String, Object> client = start(cluster, tls, "required");
             produceAndRead(client);
 
             client.keySet().removeIf(key -> key.startsWith("ssl.keystore"));
@@ -61,6 +54,37 @@ class TlsClusterTest {
                         .hasCauseInstanceOf(SslAuthenticationException.class);
             }
         }
+    }
+
+    @Test
+    void recordsAreReplicatedAndReadWithBoringSsl() throws Exception {
+        TestStores stores = new TestStores(folder);
+        Path keys = stores.keys("node");
+        TlsLibrary.BORING_SSL.choose();
+        try (LogLines log = new LogLines("io.ottla.broker.net.tls");
+                ThreeNodes cluster = new ThreeNodes(folder)) {
+            produceAndRead(start(cluster, tls(keys, stores.certificate(keys)), "none"));
+            // The first node finds the others down, which is no reason to change to Java.
+            assertThat(log.everything()).contains("uses BoringSSL").doesNotContain("Java's TLS");
+        } finally {
+            TlsLibrary.JAVA.choose();
+        }
+    }
+
+    /** Returns the settings for a client. */
+    private static Map<String, Object> start(ThreeNodes cluster, Map<String, String> tls, String clientAuth)
+            throws Exception {
+        cluster.more.putAll(tls);
+        cluster.more.putAll(Map.of(
+                "ssl.client.auth", clientAuth,
+                "listener.security.protocol.map", "INSIDE:SSL,CONTROLLER:SSL",
+                "inter.broker.listener.name", "INSIDE"));
+        cluster.start(ThreeNodes.Voters.DYNAMIC, "broker,controller", "INSIDE://localhost:0");
+
+        Map<String, Object> client = new HashMap<>(tls);
+        client.put("bootstrap.servers", cluster.nodes.getFirst().bootstrapServers());
+        client.put("security.protocol", "SSL");
+        return client;
     }
 
     private static Map<String, String> tls(Path keys, Path trusted) {

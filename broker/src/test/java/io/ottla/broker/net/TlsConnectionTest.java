@@ -3,7 +3,9 @@ package io.ottla.broker.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.net.tls.TestStores;
+import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsEndpoints;
+import io.ottla.broker.net.tls.TlsLibrary;
 import io.ottla.broker.net.tls.TlsSettings.ClientAuth;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.log.LogSlice;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests requests and responses over TLS. */
 @Timeout(120)
@@ -30,6 +34,7 @@ class TlsConnectionTest {
     static Path stores;
 
     private static TlsEndpoints tls;
+    private static TlsEndpoints boringSsl;
 
     @TempDir
     Path folder;
@@ -38,18 +43,28 @@ class TlsConnectionTest {
     static void makeCertificates() throws Exception {
         TestStores made = new TestStores(stores);
         Path keys = made.keys("broker");
-        tls = TlsEndpoints.open(List.of(TestStores.settings(keys, made.certificate(keys), ClientAuth.REQUESTED)));
+        Path trusted = made.certificate(keys);
+        tls = TlsEndpoints.open(List.of(TestStores.settings(keys, trusted, ClientAuth.REQUESTED)));
+        TlsLibrary.BORING_SSL.choose();
+        boringSsl = TlsEndpoints.open(List.of(TestStores.settings(keys, trusted, ClientAuth.NONE)));
     }
 
     @AfterAll
     static void close() {
+        TlsLibrary.JAVA.choose();
         tls.close();
+        boringSsl.close();
+    }
+
+    private static TlsEndpoint listener(TlsLibrary library) {
+        return (library == TlsLibrary.JAVA ? tls : boringSsl).of("SSL").orElseThrow();
     }
 
     /** One I/O loop serves both clients. It gets one byte of a TLS record from each client in turn. */
-    @Test
-    void clientsOfOneLoopGetTheirOwnBytesWhereverRecordsAreCut() throws Exception {
-        try (TestServer server = new TestServer(tls.of("SSL").orElseThrow());
+    @ParameterizedTest
+    @EnumSource
+    void clientsOfOneLoopGetTheirOwnBytesWhereverRecordsAreCut(TlsLibrary library) throws Exception {
+        try (TestServer server = new TestServer(listener(library));
                 TlsClient one = new TlsClient(server.address(), tls.of("SSL").orElseThrow());
                 TlsClient other = new TlsClient(server.address(), tls.of("SSL").orElseThrow())) {
             ByteBuffer first = ByteBuffer.wrap(one.encrypt(frame("echo " + "1".repeat(700))));
@@ -63,9 +78,10 @@ class TlsConnectionTest {
         }
     }
 
-    @Test
-    void manyRecordsInOneReadKeepTheirOrderWhileReadingIsPaused() throws Exception {
-        try (TestServer server = new TestServer(tls.of("SSL").orElseThrow());
+    @ParameterizedTest
+    @EnumSource
+    void manyRecordsInOneReadKeepTheirOrderWhileReadingIsPaused(TlsLibrary library) throws Exception {
+        try (TestServer server = new TestServer(listener(library));
                 TlsClient client = new TlsClient(server.address(), tls.of("SSL").orElseThrow())) {
             ByteArrayOutputStream records = new ByteArrayOutputStream();
             int requests = 2 * InFlightLimits.CONNECTION_REQUESTS_MAX;
@@ -83,14 +99,15 @@ class TlsConnectionTest {
     }
 
     /** Without a limit, the encrypted copy of all responses would be in memory. */
-    @Test
-    void aClientThatDoesNotReadHoldsFewPiecesOfRecordsInMemory() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void aClientThatDoesNotReadHoldsFewPiecesOfRecordsInMemory(TlsLibrary library) throws Exception {
         StoredRecords stored = new StoredRecords(new FileDisk(), folder.resolve("t-0"));
         long offset = stored.append(20_000_000, new Random(1));
         LogSlice expected = stored.slice(offset);
         byte[] bytes = StoredRecords.bytes(expected);
         expected.release();
-        try (TestServer server = new TestServer(tls.of("SSL").orElseThrow());
+        try (TestServer server = new TestServer(listener(library));
                 TlsClient client = new TlsClient(server.address(), tls.of("SSL").orElseThrow());
                 TlsClient other = new TlsClient(server.address(), tls.of("SSL").orElseThrow())) {
             List<Exchange> fetches = new ArrayList<>();
@@ -144,9 +161,10 @@ class TlsConnectionTest {
         }
     }
 
-    @Test
-    void plainBytesAreRefusedWithTheirCause() throws Exception {
-        try (TestServer server = new TestServer(tls.of("SSL").orElseThrow());
+    @ParameterizedTest
+    @EnumSource
+    void plainBytesAreRefusedWithTheirCause(TlsLibrary library) throws Exception {
+        try (TestServer server = new TestServer(listener(library));
                 LogLines log = new LogLines(HandshakeGate.class);
                 FrameClient client = server.connect()) {
             client.send("a request in plain text");

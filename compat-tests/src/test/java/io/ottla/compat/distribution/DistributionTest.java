@@ -25,6 +25,7 @@ class DistributionTest {
     private static final List<String> NAMED = List.of(
             "ottla-(wire|storage|controller|plugin-bridge|broker)",
             "netty-(handler|transport|transport-native-unix-common|buffer|common|codec-base|resolver)",
+            "netty-tcnative-classes",
             "jctools-core",
             "pcollections",
             "protobuf-javalite",
@@ -85,6 +86,14 @@ class DistributionTest {
     void everyProgramHasAllCodecs() throws IOException {
         for (String folder : List.of("lib", "demo", "tools")) {
             assertThat(jars(folder).toString()).contains(CODECS);
+        }
+    }
+
+    @Test
+    void boringSslIsUnpackedForBothPlatforms() {
+        for (String platform : List.of("x86_64", "aarch64")) {
+            assertThat(Installation.ottlaHome().resolve(Path.of("native", platform, "libnetty_tcnative.so")))
+                    .isNotEmptyFile();
         }
     }
 

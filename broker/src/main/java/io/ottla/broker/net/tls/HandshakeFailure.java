@@ -6,13 +6,14 @@ import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Explains the failure of a TLS connection in a few words, for log lines and refusals. */
 public final class HandshakeFailure {
-    /** The alerts by which the other side refuses a certificate (RFC 8446). */
-    private static final Pattern REFUSED_CERTIFICATE = Pattern.compile("Received fatal alert: "
+    /** The alerts by which the other side refuses a certificate (RFC 8446), as Java and BoringSSL report them. */
+    private static final Pattern REFUSED_CERTIFICATE = Pattern.compile("(?i)(?:Received fatal alert: |_ALERT_)"
             + "(bad_certificate|unsupported_certificate|certificate_expired|certificate_unknown|unknown_ca)");
 
     private HandshakeFailure() {}
@@ -43,7 +44,7 @@ public final class HandshakeFailure {
     private static String describe(String message) {
         Matcher alert = REFUSED_CERTIFICATE.matcher(message);
         if (alert.find()) {
-            return "it refused the certificate of this node (" + alert.group(1)
+            return "it refused the certificate of this node (" + alert.group(1).toLowerCase(Locale.ROOT)
                     + "); check the certificate's host names, dates and authority";
         }
         // A client sends no certificate if it has none from an authority that the listener trusts.

@@ -3,6 +3,7 @@ package io.ottla.broker.net.tls;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.MessageDigest;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
@@ -20,6 +21,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 
 /** Encrypts connections with the keys and certificates that the store files had at one moment. Immutable. */
@@ -31,6 +33,7 @@ final class TlsContext {
     private final SSLContext context;
     private final Optional<KeyStore> keys;
     private final Optional<KeyStore> trusted;
+    private final KeyManager[] keyManagers;
     private final TrustManager[] judges;
 
     private TlsContext(
@@ -38,9 +41,11 @@ final class TlsContext {
             SSLContext context,
             Optional<KeyStore> keys,
             Optional<KeyStore> trusted,
+            KeyManager[] keyManagers,
             TrustManager... judges) {
         this.settings = settings;
         this.trusted = trusted;
+        this.keyManagers = keyManagers;
         this.judges = judges;
         this.context = context;
         this.keys = keys;
@@ -75,12 +80,13 @@ final class TlsContext {
             SSLContext context = create(algorithms);
             TrustManagerFactory trust = TrustManagerFactory.getInstance(algorithms.trustManager());
             trust.init(trusted);
+            KeyManager[] own = keys.isPresent() ? keyManagers(settings, keys.get()) : null;
             context.init(
-                    keys.isPresent() ? keyManagers(settings, keys.get()) : null,
+                    own,
                     trust.getTrustManagers(),
                     algorithms.secureRandom().isEmpty() ? null : SecureRandom.getInstance(algorithms.secureRandom()));
-            TlsContext opened =
-                    new TlsContext(settings, context, keys, Optional.ofNullable(trusted), trust.getTrustManagers());
+            TlsContext opened = new TlsContext(
+                    settings, context, keys, Optional.ofNullable(trusted), own, trust.getTrustManagers());
             opened.checkAlgorithms();
             return opened;
         } catch (GeneralSecurityException e) {
@@ -186,6 +192,18 @@ final class TlsContext {
     /** The certificate of this node; empty if it has none. */
     Optional<X509Certificate> ownCertificate() {
         return ownChains().stream().findFirst().map(chain -> chain[0]);
+    }
+
+    /** The private key of this node. Called only if it has exactly one, and Java's own key manager. */
+    PrivateKey ownKey() {
+        X509KeyManager manager = (X509KeyManager) keyManagers[0];
+        String kind = ownCertificate().orElseThrow().getPublicKey().getAlgorithm();
+        return manager.getPrivateKey(manager.chooseServerAlias(kind, null, null));
+    }
+
+    /** Decides which certificates of others are accepted. */
+    TrustManager judge() {
+        return judges[0];
     }
 
     /** True if this node shows the certificate to its clients. A key store may have several of them. */

@@ -1,5 +1,7 @@
 package io.ottla.broker.net.tls;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.net.session.Session;
@@ -12,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +29,7 @@ public final class TlsEndpoint {
     private static final Logger LOG = LoggerFactory.getLogger(TlsEndpoint.class);
 
     /** The time limit for a handshake. */
-    private static final long HANDSHAKE_MS = 10_000;
+    static final long HANDSHAKE_MS = 10_000;
 
     /**
      * The highest number of bytes that Java encrypts in one record of TLS 1.3. If Netty offered more, it would have to
@@ -36,6 +39,12 @@ public final class TlsEndpoint {
 
     private final Executor handshakes;
     private volatile TlsContext context;
+
+    /** Empty if all connections use Java. */
+    private volatile Optional<BoringSsl> boringSsl = Optional.empty();
+
+    /** The library in use as the log has named it, so that only a change is logged again. */
+    private String library = "";
 
     /** The settings at one moment, and the digest of the files that they name. */
     private record Look(TlsSettings settings, String digest) {}
@@ -60,6 +69,12 @@ public final class TlsEndpoint {
     }
 
     static TlsEndpoint open(TlsSettings settings, Executor handshakes) throws TlsException {
+        TlsEndpoint opened = openWithJava(settings, handshakes);
+        opened.chooseLibrary();
+        return opened;
+    }
+
+    static TlsEndpoint openWithJava(TlsSettings settings, Executor handshakes) throws TlsException {
         try {
             TlsContext.Files files = TlsContext.Files.read(settings);
             TlsContext context = TlsContext.of(settings, files);
@@ -70,12 +85,41 @@ public final class TlsEndpoint {
         }
     }
 
-    /** The first handler of a connection that this node has accepted. */
+    private void chooseLibrary() {
+        String before = library;
+        try {
+            boringSsl = Optional.of(BoringSsl.of(context));
+            library = "BoringSSL for TLS 1.3";
+        } catch (TlsException obstacle) {
+            boringSsl = Optional.empty();
+            library = "Java's TLS, since " + obstacle.getMessage();
+        }
+        if (!library.equals(before)) {
+            LOG.info("Listener {} uses {}", context.settings().listener(), library);
+        }
+    }
+
+    /** The fastest handler that can serve a client with this first record. */
+    SslHandler forClient(ByteBufAllocator buffers, ByteBuf hello) {
+        return boringSsl
+                .filter(fast -> ClientHello.fitsBoringSsl(hello))
+                .map(fast -> fast.forClient(buffers, handshakes))
+                .orElseGet(this::forClient);
+    }
+
+    /** Java's handler for a connection that this node has accepted. */
     public SslHandler forClient() {
         return handler(context.forClient());
     }
 
     /** The first handler of a connection to another node. */
+    public SslHandler toNode(ByteBufAllocator buffers, String host, int port) {
+        return boringSsl
+                .flatMap(fast -> fast.toNode(buffers, host, port, handshakes))
+                .orElseGet(() -> toNode(host, port));
+    }
+
+    /** Java's handler for a connection to another node. */
     public SslHandler toNode(String host, int port) {
         return handler(context.toNode(host, port));
     }
@@ -89,9 +133,9 @@ public final class TlsEndpoint {
     }
 
     /** The session of a client after its handshake; empty if no rule makes a name from its certificate. */
-    public Optional<Session> sessionOf(SslHandler client) {
+    public Optional<Session> sessionOf(SSLSession client) {
         try {
-            String name = client.engine().getSession().getPeerPrincipal().getName();
+            String name = client.getPeerPrincipal().getName();
             return context.settings()
                     .principalRules()
                     .apply(name)
@@ -151,6 +195,7 @@ public final class TlsEndpoint {
     private void replace(TlsContext successor, Instant now) throws TlsException {
         List<Flaw> flaws = OwnCertificates.checkChange(context, successor, now);
         context = successor;
+        chooseLibrary();
         complaint = "";
         LOG.info(
                 "Listener {} uses its new keys and certificates for new connections",

@@ -65,6 +65,13 @@ public final class TlsEndpoints implements AutoCloseable {
         return opened;
     }
 
+    /** Refuses the same settings as {@link #open}, but starts no thread and loads no native code. */
+    public static void tryOut(Collection<TlsSettings> settings) throws TlsException {
+        for (TlsSettings each : settings) {
+            TlsEndpoint.openWithJava(each, Runnable::run);
+        }
+    }
+
     /** The TLS of the listener with this name; empty if it uses none. */
     public Optional<TlsEndpoint> of(String listener) {
         return Optional.ofNullable(byListener.get(listener));

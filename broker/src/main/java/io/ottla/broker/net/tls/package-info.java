@@ -8,6 +8,9 @@
  *   files ───────────────┘                   └── swapped whole when a file or setting changes
  * </pre>
  *
+ * <p>Java's TLS can serve every connection. {@code BoringSsl} needs less CPU, and takes those for which it does the
+ * same: {@code BoringSslLimits} decides for a listener, and {@code ClientHello} for each of its clients.
+ *
  * <p>If no listener uses TLS, none of these classes is loaded.
  */
 package io.ottla.broker.net.tls;
