@@ -204,6 +204,9 @@ public final class LogRecovery {
         boolean flushed = index < firstUnflushed;
         boolean last = index == segments.count() - 1;
         int indexEntries = segment.offsetEntries();
+        if (flushed) {
+            segment.emptyIndexes();
+        }
         SegmentEnd end = segment.recover(
                 flushedOffset(flushed, last),
                 losses.keptAllWrites() ? Long.MAX_VALUE : flushedOffset(flushed, last),

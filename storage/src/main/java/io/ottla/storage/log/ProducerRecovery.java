@@ -14,8 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Recovers a log's producer state, and writes its missing snapshots. Owned by one {@link LogRecovery}, which goes
@@ -23,6 +21,8 @@ import java.util.TreeSet;
  * and then {@link #apply} for each batch. At the end, it calls {@link #settle}.
  */
 final class ProducerRecovery {
+    private static final long NONE = -1;
+
     private final RecoveryRequest request;
     private final ProducerSnapshotFiles snapshots;
     private final ProducerStateTable producers;
@@ -32,6 +32,9 @@ final class ProducerRecovery {
     private boolean compacted;
     /** True if the disk lost the end of an unflushed segment but kept the next segment. */
     private boolean endLost;
+
+    /** The offset of a snapshot within the last segment that has yet to be compared with the batches. */
+    private long unconfirmedOffset = NONE;
 
     ProducerRecovery(Disk disk, RecoveryRequest request, Collection<Long> snapshotOffsets) {
         this.request = request;
@@ -50,15 +53,18 @@ final class ProducerRecovery {
     /**
      * Deletes the snapshots that are not at the start of a segment. They may list records that are gone. For example, a
      * truncation deletes snapshots, and a power failure can bring them back. After a clean stop, the newest snapshot
-     * stays, because it has the state at the end of the log.
+     * stays, because it has the state at the end of the log. After a kill, it stays if the batches before it lead to
+     * the same state. The comparison is much cheaper than the deletion of a file.
      */
     void deleteStraySnapshots(Segments segments) throws IOException {
-        Set<Long> good = new TreeSet<>();
-        segments.all().forEach(segment -> good.add(segment.baseOffset()));
-        if (request.cleanShutdown() && !snapshots.offsets().isEmpty()) {
-            good.add(snapshots.offsets().getLast());
+        long newest = snapshots.newestOffset().orElse(NONE);
+        if (!request.cleanShutdown()
+                && segments.count() > 0
+                && newest > segments.active().baseOffset()) {
+            unconfirmedOffset = newest;
         }
-        snapshots.deleteWhere(offset -> !good.contains(offset));
+        long kept = request.cleanShutdown() ? newest : unconfirmedOffset;
+        snapshots.deleteWhere(offset -> offset != kept && !segments.hasOneAt(offset));
     }
 
     /**
@@ -134,11 +140,14 @@ final class ProducerRecovery {
             segment.noteAborted(ProducerAppends.aborted(completed.get()));
         }
         producers.advanceTo(batch.nextOffset());
+        if (batch.nextOffset() == unconfirmedOffset && snapshots.holds(unconfirmedOffset, producers.snapshot())) {
+            unconfirmedOffset = NONE;
+        }
     }
 
     /** Brings the state to the end of the log. */
     void settle(Segments segments, long firstOffset, long logEndOffset) throws IOException {
-        snapshots.deleteWhere(offset -> offset > logEndOffset);
+        snapshots.deleteWhere(offset -> offset > logEndOffset || offset == unconfirmedOffset);
         if (!upToDate) {
             new ProducerReplay(producers, snapshots)
                     .rebuild(segments.all(), firstOffset, logEndOffset, request.nowMs());

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
@@ -47,6 +48,15 @@ final class ProducerSnapshotFiles {
 
     boolean has(long offset) {
         return Arrays.binarySearch(offsets, offset) >= 0;
+    }
+
+    OptionalLong newestOffset() {
+        return offsets.length == 0 ? OptionalLong.empty() : OptionalLong.of(offsets[offsets.length - 1]);
+    }
+
+    /** True if the file at {@code offset} has exactly this state. */
+    boolean holds(long offset, ProducerSnapshot state) throws IOException {
+        return AtomicFile.read(disk, path(offset)).equals(Optional.of(state.encode()));
     }
 
     Path path(long offset) {

@@ -59,6 +59,12 @@ final class Segments {
         return low;
     }
 
+    /** True if a segment has this base offset. */
+    boolean hasOneAt(long baseOffset) {
+        int index = floor(baseOffset);
+        return index >= 0 && list.get(index).baseOffset() == baseOffset;
+    }
+
     /** Replaces {@code count} segments, from {@code index} on, with their compacted {@code replacement}. */
     void replace(int index, int count, LogSegment replacement) {
         List<LogSegment> replaced = list.subList(index, index + count);

@@ -394,6 +394,11 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         return new SegmentRecovery(this, log, indexes).run(bounds, indexIntervalBytes, block, visitor);
     }
 
+    /** Empties the index files before {@link #recover}, so that the next start notices an interrupted rebuild. */
+    public void emptyIndexes() throws IOException {
+        indexes.emptyFiles();
+    }
+
     /** Reads the whole transaction index. Returns what is wrong with the index; empty when it is undamaged. */
     public Optional<String> transactionIndexDefect() throws IOException {
         return indexes.transactionDefect();
@@ -438,7 +443,8 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     /** Gives the segment an empty {@code .log} file, after the former one was renamed. */
     public void beginAnew() throws IOException {
         close();
-        indexes.clear();
+        indexes.rewind();
+        indexes.finish();
         log.create();
         sizeBytes = 0;
         firstTimestamp = UNKNOWN;

@@ -213,10 +213,19 @@ final class SegmentIndexes {
         return offsets.entries() == 0 ? 0 : sizeBytes;
     }
 
-    /** Removes all entries; returns the aborted transactions that could be read. */
-    List<AbortedTransaction> clear() throws IOException {
+    /** Empties the files of the offset index and the time index. */
+    void emptyFiles() throws IOException {
         offsets.clear();
         times.clear();
+    }
+
+    /**
+     * Removes all entries; returns the aborted transactions that could be read. The files may have old entries until
+     * {@link #finish}.
+     */
+    List<AbortedTransaction> rewind() throws IOException {
+        offsets.rewind();
+        times.rewind();
         List<AbortedTransaction> aborted = transactions == null ? List.of() : transactions.readable();
         new TransactionIndex(transactionFile(), 0, 0).clear();
         transactions = null;

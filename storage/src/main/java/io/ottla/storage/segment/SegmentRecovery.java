@@ -24,7 +24,7 @@ final class SegmentRecovery {
 
     SegmentEnd run(BatchScan.Bounds bounds, int indexIntervalBytes, ByteBuffer block, BatchVisitor visitor)
             throws IOException {
-        List<AbortedTransaction> formerlyAborted = indexes.clear();
+        List<AbortedTransaction> formerlyAborted = indexes.rewind();
         BatchScan scan = new BatchScan(block);
         scan.start(log, segment.sizeBytes(), bounds);
         int goodBytes = 0;

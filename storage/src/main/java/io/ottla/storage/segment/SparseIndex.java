@@ -128,13 +128,23 @@ final class SparseIndex {
         unforced = true;
     }
 
-    /** Removes all entries. Creates the file if it is missing. */
-    void clear() throws IOException {
+    /**
+     * Removes all entries, and creates the file if it is missing. The file keeps its bytes until new entries overwrite
+     * them, or {@link #finish} cuts them off. That is much cheaper than to free its blocks and allocate new ones.
+     */
+    void rewind() throws IOException {
         if (!file.exists()) {
             file.create();
         }
-        truncateTo(0);
+        entries = 0;
+        written = 0;
+        release();
         noteChanged();
+    }
+
+    /** Empties the file at once. Creates it if it is missing. */
+    void clear() throws IOException {
+        rewind();
         finish();
     }
 
@@ -192,8 +202,8 @@ final class SparseIndex {
         }
         int first = Math.max(0, entries - WINDOW / 2);
         ByteBuffer block = readEntries(first, entries - first);
-        keys = new long[WINDOW];
-        values = new int[WINDOW];
+        keys = new long[entries - first];
+        values = new int[entries - first];
         for (int i = 0; i < entries - first; i++) {
             keys[i] = layout.key(block, i * layout.entrySize());
             values[i] = layout.value(block, i * layout.entrySize());

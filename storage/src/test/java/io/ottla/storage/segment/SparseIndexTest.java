@@ -3,9 +3,11 @@ package io.ottla.storage.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,24 @@ class SparseIndexTest {
                 lookUp(random, index, entries);
             }
         }
+    }
+
+    /** A broker with 100,000 partitions has twice as many indexes that grow after a restart. */
+    @Test
+    void aSmallIndexTakesLittleMemoryWhenItIsReopened() throws IOException {
+        SparseIndex first = create(IndexLayout.OFFSET);
+        first.append(1, 1);
+        first.finish();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        int indexes = 1_000;
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < indexes; i++) {
+            new SparseIndex(file, IndexLayout.OFFSET, 1).append(2, 2);
+        }
+
+        assertThat((threads.getCurrentThreadAllocatedBytes() - before) / indexes)
+                .isLessThan(2_000);
     }
 
     private SparseIndex change(Random random, IndexLayout layout, SparseIndex index, List<Entry> entries)
