@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,31 +36,57 @@ record FolderContent(
     /** Kafka keeps this folder beside partitions when it uses remote storage. */
     private static final String REMOTE_INDEX_CACHE = "remote-log-index-cache";
 
+    private static final int LOGS_PER_TASK = 256;
+
     /**
-     * Reads the folder, except for the log of {@code metadataTopic}.
+     * Reads the folder, except for the metadata log.
      *
      * @throws StorageFailure when a read fails, except for a log that the broker has no permission to read
      */
-    static FolderContent read(Disk disk, LogDir dir, String metadataTopic) {
-        Map<TopicPartition, Optional<Uuid>> topicIds = new LinkedHashMap<>();
-        // The partitions of a topic share one string for its name.
-        Map<String, String> topics = new HashMap<>();
-        for (PartitionFolder folder : logs(disk, dir)) {
-            String topic = topics.computeIfAbsent(folder.partition().topic(), name -> name);
-            if (!topic.equals(metadataTopic)) {
-                TopicPartition partition =
-                        new TopicPartition(topic, folder.partition().partition());
-                Optional<Uuid> topicId = topicIdOf(disk, dir, partition);
-                if (topicId.isPresent() || !isEmpty(disk, dir, partition)) {
-                    topicIds.put(partition, topicId);
-                }
-            }
+    static FolderContent read(Disk disk, LogDir dir, LogDirs.Search search) {
+        List<TopicPartition> partitions = partitions(disk, dir, search.metadataTopic());
+        List<CompletableFuture<Map<TopicPartition, Optional<Uuid>>>> reads = new ArrayList<>();
+        for (int i = 0; i < partitions.size(); i += LOGS_PER_TASK) {
+            List<TopicPartition> some = partitions.subList(i, Math.min(i + LOGS_PER_TASK, partitions.size()));
+            reads.add(CompletableFuture.supplyAsync(() -> topicIdsOf(disk, dir, some), search.readers()));
         }
         Map<OffsetCheckpoint, SortedMap<TopicPartition, Long>> offsets = new EnumMap<>(OffsetCheckpoint.class);
         for (OffsetCheckpoint checkpoint : OffsetCheckpoint.values()) {
             offsets.put(checkpoint, dir.read(checkpoint));
         }
+        Map<TopicPartition, Optional<Uuid>> topicIds = LinkedHashMap.newLinkedHashMap(partitions.size());
+        try {
+            reads.forEach(read -> topicIds.putAll(read.join()));
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof StorageFailure failure ? failure : failed;
+        }
         return new FolderContent(dir, topicIds, offsets);
+    }
+
+    private static List<TopicPartition> partitions(Disk disk, LogDir dir, String metadataTopic) {
+        List<TopicPartition> partitions = new ArrayList<>();
+        // The partitions of a topic share one string for its name.
+        Map<String, String> topics = new HashMap<>();
+        for (PartitionFolder folder : logs(disk, dir)) {
+            String topic = topics.computeIfAbsent(folder.partition().topic(), name -> name);
+            if (!topic.equals(metadataTopic)) {
+                partitions.add(new TopicPartition(topic, folder.partition().partition()));
+            }
+        }
+        return partitions;
+    }
+
+    /** Reads the topic ids, and leaves out the partitions whose folders are empty. Runs on any thread. */
+    private static Map<TopicPartition, Optional<Uuid>> topicIdsOf(
+            Disk disk, LogDir dir, List<TopicPartition> partitions) {
+        Map<TopicPartition, Optional<Uuid>> topicIds = new LinkedHashMap<>();
+        for (TopicPartition partition : partitions) {
+            Optional<Uuid> topicId = topicIdOf(disk, dir, partition);
+            if (topicId.isPresent() || !isEmpty(disk, dir, partition)) {
+                topicIds.put(partition, topicId);
+            }
+        }
+        return topicIds;
     }
 
     private static List<PartitionFolder> logs(Disk disk, LogDir dir) {

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -144,9 +145,13 @@ public final class LogDirs implements AutoCloseable {
      * @param metadataTopic the topic of the metadata log, which is left out
      * @param isOfCluster whether the cluster expects this log on this broker
      * @param onFailure is told of each folder that cannot be read; the search goes on in the other folders
+     * @param readers the threads that read the topic ids
      */
     public record Search(
-            String metadataTopic, Predicate<FoundPartition> isOfCluster, Consumer<StorageFailure> onFailure) {}
+            String metadataTopic,
+            Predicate<FoundPartition> isOfCluster,
+            Consumer<StorageFailure> onFailure,
+            Executor readers) {}
 
     /**
      * Finds the logs in the data folders at a start, and registers the logs that the cluster expects. The caller
@@ -164,7 +169,7 @@ public final class LogDirs implements AutoCloseable {
         DuplicateLogs duplicates = new DuplicateLogs();
         for (LogDir dir : List.copyOf(online)) {
             try {
-                FolderContent content = FolderContent.read(disk, dir, search.metadataTopic());
+                FolderContent content = FolderContent.read(disk, dir, search);
                 List<FoundPartition> found = content.found();
                 found.stream().filter(search.isOfCluster()).forEach(log -> place(log, duplicates));
                 content.offsets()

@@ -7,8 +7,12 @@ public final class FoundLogs {
     private FoundLogs() {}
 
     public static List<FoundPartition> in(LogDirs dirs) throws DataFolderException {
-        return dirs.findPartitions(new LogDirs.Search("__cluster_metadata", any -> true, failure -> {
-            throw failure;
-        }));
+        return dirs.findPartitions(new LogDirs.Search(
+                "__cluster_metadata",
+                any -> true,
+                failure -> {
+                    throw failure;
+                },
+                Runnable::run));
     }
 }

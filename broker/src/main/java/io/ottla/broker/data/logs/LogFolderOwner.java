@@ -51,6 +51,7 @@ final class LogFolderOwner {
     private final ClusterViews views;
     private final Partitions partitions;
     private final KeeperThread keeper;
+    private final Executor recoverers;
     private final OfflineDirs offlineDirs;
     private final ReplicaDirs replicaDirs;
     private final CheckpointWriter checkpoints;
@@ -87,6 +88,7 @@ final class LogFolderOwner {
         this.views = views;
         this.partitions = partitions;
         this.keeper = keeper;
+        this.recoverers = recoverers;
         this.offlineDirs = offlineDirs;
         this.replicaDirs = new ReplicaDirs(dirs);
         this.checkpoints = new CheckpointWriter(dirs, keeper, this::failed);
@@ -170,8 +172,8 @@ final class LogFolderOwner {
 
     private List<FoundPartition> find(ClusterView view) {
         try {
-            return dirs.findPartitions(
-                    new LogDirs.Search(TopicNames.METADATA_LOG, found -> isOfCluster(found, view), this::takeOffline));
+            return dirs.findPartitions(new LogDirs.Search(
+                    TopicNames.METADATA_LOG, found -> isOfCluster(found, view), this::takeOffline, recoverers));
         } catch (DataFolderException unusable) {
             throw new IllegalStateException(unusable.getMessage(), unusable);
         }

@@ -138,7 +138,7 @@ final class StartupRecovery {
                 recoveries.add(CompletableFuture.supplyAsync(() -> recoverFor(table, some, view), recoverers));
             }
         });
-        // The keeper's thread waits for other threads only here, since its next tasks need the recovered logs.
+        // The keeper's thread waits for other threads only at the start, since its next tasks need the recovered logs.
         CompletableFuture.allOf(recoveries.toArray(CompletableFuture[]::new)).join();
         recoveries.forEach(done -> done.join().unopened().forEach(this::notOpened));
         install(recoveries.stream()
