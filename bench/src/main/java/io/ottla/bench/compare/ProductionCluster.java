@@ -29,6 +29,7 @@ final class ProductionCluster implements AutoCloseable {
     ProductionCluster(TargetKind kind, Path parent) throws IOException {
         folder = Files.createTempDirectory(parent, "ottla-bench");
         NodeSecurity security = NodeSecurity.strictest(folder.resolve("certificates"), List.of(kind))
+                .withoutClientCertificates()
                 .withAcls();
         cluster = Cluster.create(kind, folder, Cluster.SIZE, Map.of("offsets.topic.replication.factor", "3"), security);
         applications =

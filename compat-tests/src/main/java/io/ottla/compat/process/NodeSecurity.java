@@ -92,6 +92,13 @@ public record NodeSecurity(
         return new NodeSecurity(protocol, more, ofClients, formatOptions);
     }
 
+    /** A copy in which controllers prove themselves by their logins alone. */
+    public NodeSecurity withoutClientCertificates() {
+        Map<String, String> fewer = new HashMap<>(ofNodes);
+        fewer.keySet().removeIf(key -> key.endsWith("ssl.client.auth"));
+        return new NodeSecurity(protocol, fewer, ofClients, formatOptions);
+    }
+
     private static Map<String, String> logins(String listener, String mechanism) {
         String prefix = "listener.name." + listener + ".";
         return Map.of(
