@@ -11,6 +11,12 @@ final class LastBatches {
     /** A reader that is further behind gets so many batches that one search in the file hardly counts. */
     static final int KEPT = 8;
 
+    /**
+     * The most searches that are answered between two appends. A reader that keeps asking may be unable to get its
+     * batch, and only a search in the file reports the damage or the failed disk.
+     */
+    private static final int SEARCHES_MAX = 32;
+
     private static final int POSITION = 0;
     private static final int END_POSITION = 1;
     private static final int FIRST_OFFSET = 2;
@@ -23,12 +29,14 @@ final class LastBatches {
     private final int[] ring = new int[KEPT * FIELDS];
 
     private int added;
+    private int searchesLeft;
 
     LastBatches(long baseOffset) {
         this.baseOffset = baseOffset;
     }
 
     void add(RecordBatch batch, int position) {
+        searchesLeft = SEARCHES_MAX;
         int at = added++ % KEPT * FIELDS;
         ring[at + POSITION] = position;
         ring[at + END_POSITION] = position + batch.sizeInBytes();
@@ -36,8 +44,12 @@ final class LastBatches {
         ring[at + LAST_OFFSET] = (int) (batch.lastOffset() - baseOffset);
     }
 
-    /** The batch that includes {@code offset}, if it is one of these. */
+    /** The batch that includes {@code offset}, or empty if the caller has to search the file. */
     Optional<BatchPlace> find(long offset) {
+        if (searchesLeft == 0) {
+            return Optional.empty();
+        }
+        searchesLeft--;
         for (int at = 0; at < Math.min(added, KEPT) * FIELDS; at += FIELDS) {
             long first = baseOffset + ring[at + FIRST_OFFSET];
             long last = baseOffset + ring[at + LAST_OFFSET];
