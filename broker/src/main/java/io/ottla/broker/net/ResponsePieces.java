@@ -35,6 +35,11 @@ final class ResponsePieces implements ChunkedInput<ByteBuf>, AutoCloseable {
         this.freeMemory = freeMemory;
     }
 
+    /** The memory that the response holds while a client does not read: the message's bytes, and one piece. */
+    int memoryBytes() {
+        return message.bytes().remaining() + Math.min(PIECE_BYTES, message.totalSize());
+    }
+
     @Override
     public ByteBuf readChunk(ByteBufAllocator allocator) throws IOException {
         int count = Math.min(PIECE_BYTES, message.totalSize() - copied);

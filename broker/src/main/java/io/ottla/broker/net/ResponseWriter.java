@@ -47,7 +47,7 @@ final class ResponseWriter {
 
     private ByteBuf gathered;
     private int gatheredResponses;
-    private int unsentResponses;
+    private int queuedResponses;
     private long unsentBytes;
     private boolean flushNeeded;
     private long partsSent;
@@ -75,7 +75,7 @@ final class ResponseWriter {
 
     /** The number of responses that were written here but not yet taken by the socket. */
     int unsentResponses() {
-        return unsentResponses;
+        return gatheredResponses + queuedResponses;
     }
 
     /**
@@ -120,10 +120,9 @@ final class ResponseWriter {
             return;
         }
         flushNeeded = false;
-        boolean noneIsAhead = gathered != null && unsentResponses == gatheredResponses;
+        boolean noneIsAhead = gathered != null && queuedResponses == 0;
         if (socket != null && noneIsAhead && writeToSocket()) {
             releaseGathered();
-            unsentResponses = 0;
             responsesSent.run();
         } else {
             writeGathered();
@@ -171,7 +170,6 @@ final class ResponseWriter {
         FileData.readInto(message);
         gathered.writerIndex(gathered.writerIndex() + message.totalSize());
         gatheredResponses++;
-        unsentResponses++;
     }
 
     /** Encodes the response. If memory runs out, the response's files are released. */
@@ -209,13 +207,9 @@ final class ResponseWriter {
     private void writeLarge(ResponseBody body, int externalSize) throws IOException {
         MemoryPart memory = new MemoryPart(channel.alloc());
         EncodedMessage message = encode(body, memory);
-        unsentResponses++;
-        bytesOut.add(message.totalSize());
         boolean hasSmallSlices = externalSize / message.externals().size() <= COPIED_BYTES_MAX;
         if (socket == null) {
-            writePieces(
-                    new ResponsePieces(message, memory::release),
-                    message.bytes().remaining());
+            writePieces(new ResponsePieces(message, memory::release));
         } else if (hasSmallSlices && message.totalSize() <= ResponsePieces.PIECE_BYTES) {
             try (ResponsePieces whole = new ResponsePieces(message, memory::release)) {
                 writePart(whole.readChunk(channel.alloc()), message.totalSize(), 1);
@@ -223,9 +217,10 @@ final class ResponseWriter {
         } else {
             writeParts(message.parts(), memory);
         }
+        bytesOut.add(message.totalSize());
     }
 
-    private void writePieces(ResponsePieces pieces, int memoryBytes) {
+    private void writePieces(ResponsePieces pieces) {
         ChannelProgressivePromise sent = channel.newProgressivePromise();
         sent.addListener(new ChannelProgressiveFutureListener() {
             @Override
@@ -239,7 +234,7 @@ final class ResponseWriter {
                 pieces.close();
             }
         });
-        writePart(pieces, memoryBytes, 1, sent);
+        writePart(pieces, pieces.memoryBytes(), 1, sent);
     }
 
     private void writeParts(List<EncodedMessage.Part> parts, MemoryPart memory) {
@@ -265,6 +260,7 @@ final class ResponseWriter {
     }
 
     private void writePart(Object part, int memoryBytes, int responses, ChannelPromise sent) {
+        queuedResponses += responses;
         unsentBytes += memoryBytes;
         backpressure.addUnread(memoryBytes);
         channel.write(part, sent).addListener(done -> {
@@ -275,7 +271,7 @@ final class ResponseWriter {
             partsSent++;
             unsentBytes -= memoryBytes;
             backpressure.addUnread(-memoryBytes);
-            unsentResponses -= responses;
+            queuedResponses -= responses;
             if (responses > 0) {
                 responsesSent.run();
             }
