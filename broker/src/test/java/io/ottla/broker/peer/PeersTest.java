@@ -2,6 +2,8 @@ package io.ottla.broker.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.PoolArenaMetric;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -42,7 +44,8 @@ class PeersTest {
 
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final List<String> lookUps = Collections.synchronizedList(new ArrayList<>());
-    private final Peers peers = new Peers(new SocketLoop(loops.next()), SETTINGS, new Random(1), this::lookUp);
+    private final PooledByteBufAllocator buffers = new PooledByteBufAllocator(true, 0, 1, 8192, 4, 0, 0, false);
+    private final Peers peers = new Peers(new SocketLoop(loops.next(), buffers), SETTINGS, new Random(1), this::lookUp);
 
     /** Stands in for DNS. The host {@code second} has two addresses, and nothing listens at the first. */
     private InetAddress[] lookUp(String host) throws UnknownHostException {
@@ -85,7 +88,7 @@ class PeersTest {
     }
 
     @Test
-    void aBrokerAnswers() throws Exception {
+    void aBrokerAnswersIntoBuffersOfThePool() throws Exception {
         try (Ottla broker = Ottla.start()) {
             Endpoint endpoint = broker.endpoints().getFirst();
             for (int call = 0; call < 3; call++) {
@@ -98,6 +101,9 @@ class PeersTest {
                 });
             }
             assertThat(lookUps).containsExactly("second");
+            PoolArenaMetric pool = buffers.metric().directArenas().getFirst();
+            assertThat(loops.submit(pool::numActiveAllocations).get()).isZero();
+            assertThat(pool.numAllocations()).isPositive();
         }
     }
 
