@@ -15,6 +15,7 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardOverloadedException;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,10 +56,9 @@ final class Fetch {
     private final FetchTerms terms;
     private final Reply reply;
     private final long startMs;
-    private final List<Wanted> wanted = new ArrayList<>();
-
-    /** The partitions that need no read, and are only watched. */
-    private final List<Wanted> idle = new ArrayList<>();
+    private final List<FetchPartition> wanted = new ArrayList<>();
+    /** The names of the {@code wanted} partitions, in the same order. */
+    private final List<TopicPartition> names = new ArrayList<>();
     /** The errors of partitions that cannot be read. */
     private final List<FetchedRecords> unknown = new ArrayList<>();
 
@@ -102,7 +102,7 @@ final class Fetch {
 
     void start() {
         choose();
-        if (wanted.isEmpty() && idle.isEmpty() && !readsNewsOnly) {
+        if (wanted.isEmpty() && !readsNewsOnly) {
             answer(List.of());
         } else {
             read();
@@ -113,31 +113,21 @@ final class Fetch {
     private void choose() {
         ClusterView view = views.current();
         wanted.clear();
-        idle.clear();
+        names.clear();
         unknown.clear();
-        // A fetch that will not wait reads all partitions. Another shard may be about to note a change.
-        boolean skipsIdle = !timeIsUp && terms.minBytes() > 0 && home.turn().steadyMs() < deadlineMs;
-        String permitted = null;
         for (FetchPartition asked : context.partitions()) {
             String topic = asked.topicName();
+            int partition = asked.target().partition();
             if (topic == null) {
                 unknown.add(FetchedRecords.failed(asked.target(), ErrorCode.UNKNOWN_TOPIC_ID));
-            } else if (topic.equals(permitted) || terms.mayRead(topic)) {
-                permitted = topic;
-                choose(Wanted.of(asked, partitions), view, skipsIdle);
-            } else {
+            } else if (!terms.mayRead(topic)) {
                 unknown.add(FetchedRecords.failed(asked.target(), ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+            } else if (!view.has(topic, partition)) {
+                unknown.add(FetchedRecords.failed(asked.target(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
+            } else {
+                wanted.add(asked);
+                names.add(new TopicPartition(topic, partition));
             }
-        }
-    }
-
-    private void choose(Wanted one, ClusterView view, boolean skipsIdle) {
-        if (skipsIdle && context.isIdle(one.asked(), one.version())) {
-            idle.add(one);
-        } else if (view.has(one.name().topic(), one.name().partition())) {
-            wanted.add(one);
-        } else {
-            unknown.add(FetchedRecords.failed(one.asked().target(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
         }
     }
 
@@ -165,16 +155,16 @@ final class Fetch {
     private void readWanted() {
         Gather.startAt(
                 home,
-                wanted,
-                Wanted::owner,
+                names,
+                partitions::ownerOf,
                 (turn, part) -> {
                     PartitionTable table = partitions.tableOf(part.shard());
                     ShardFetch reader = new ShardFetch(table.sources(), terms, news(table, turn));
                     for (int i = 0; i < part.size(); i++) {
                         int place = part.place(i);
-                        FetchPartition asked = wanted.get(place).asked();
+                        FetchPartition asked = wanted.get(place);
                         table.read(
-                                wanted.get(place).name(),
+                                names.get(place),
                                 asked.fetchOffset(),
                                 reader.wantedBytes(asked),
                                 turn,
@@ -197,7 +187,7 @@ final class Fetch {
     }
 
     private FetchedRecords brokenDown(int place) {
-        return FetchedRecords.failed(wanted.get(place).asked().target(), ErrorCode.UNKNOWN_SERVER_ERROR);
+        return FetchedRecords.failed(wanted.get(place).target(), ErrorCode.UNKNOWN_SERVER_ERROR);
     }
 
     private void evaluate(List<FetchedRecords> fetched) {
@@ -205,9 +195,7 @@ final class Fetch {
         int partitionsFound = 0;
         boolean urgent = timeIsUp;
         boolean isAnyPending = false;
-        for (int place = 0; place < fetched.size(); place++) {
-            FetchedRecords partition = fetched.get(place);
-            context.noteIfIdle(wanted.get(place).asked(), wanted.get(place).version(), partition);
+        for (FetchedRecords partition : fetched) {
             bytes += partition.recordsSizeInBytes();
             partitionsFound += partition.recordsSizeInBytes() > 0 ? 1 : 0;
             urgent |= partition.exhausted();
@@ -240,10 +228,10 @@ final class Fetch {
 
     private void watch(List<FetchedRecords> fetched, long missingBytes) {
         for (int place = 0; place < wanted.size(); place++) {
-            Wanted one = wanted.get(place);
-            watchOf(one.owner()).add(one, fetched.get(place).recordsSizeInBytes());
+            Shard owner = partitions.ownerOf(names.get(place));
+            watchOf(owner)
+                    .add(names.get(place), wanted.get(place), fetched.get(place).recordsSizeInBytes());
         }
-        idle.forEach(one -> watchOf(one.owner()).add(one, 0));
         List<FetchWatch> all = List.copyOf(watches);
         long share = Math.ceilDiv(missingBytes, all.size());
         long timeOfDayMs = deadlineByTimeOfDay();
@@ -251,7 +239,7 @@ final class Fetch {
         for (FetchWatch watch : all) {
             // A watch that finds enough at once begins the next round.
             if (round == current) {
-                watch.begin(share, timeOfDayMs, home);
+                watch.begin(share, timeOfDayMs, home, reading);
             }
         }
     }
@@ -295,8 +283,8 @@ final class Fetch {
         if (readsNewsOnly) {
             context = context.afterChange(views.current()::nameOf, changes);
             choose();
-        } else {
-            // The client may have lost a topic or its rights while it waited.
+        } else if (!terms.access().isUnlimited()) {
+            // The client may have lost its rights while it waited.
             int refusedBefore = unknown.size();
             choose();
             timeIsUp |= unknown.size() > refusedBefore;
@@ -376,7 +364,7 @@ final class Fetch {
         TrafficProbe probe = partitions.probe();
         for (int place = 0; place < fetched.size(); place++) {
             int bytes = fetched.get(place).recordsSizeInBytes();
-            String topic = wanted.get(place).name().topic();
+            String topic = names.get(place).topic();
             probe.fetched(topic, fetched.get(place).error(), bytes, terms.fromFollower());
             if (fetched.get(place).throttling() == Throttling.REMOTE) {
                 remote().charge(bytes);

@@ -8,7 +8,6 @@ import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -22,7 +21,7 @@ final class FetchWatch implements ProgressWaits.Waiter {
     private final FetchTerms terms;
     private final Fired fired;
     private final List<TopicPartition> names = new ArrayList<>();
-    private final List<Watched> watched = new ArrayList<>();
+    private final List<FetchPartition> asked = new ArrayList<>();
     private long bytesBefore;
     private long bytesNeeded;
     private Shard home;
@@ -51,9 +50,9 @@ final class FetchWatch implements ProgressWaits.Waiter {
         return table.shard();
     }
 
-    void add(Wanted partition, int bytesFound) {
-        names.add(partition.name());
-        watched.add(new Watched(partition, bytesFound));
+    void add(TopicPartition name, FetchPartition partition, int bytesFound) {
+        names.add(name);
+        asked.add(partition);
         bytesBefore += bytesFound;
     }
 
@@ -61,12 +60,16 @@ final class FetchWatch implements ProgressWaits.Waiter {
      * Starts to wait until the partitions have {@code share} more bytes than the fetch has found in them.
      *
      * @param share the bytes that the fetch still lacks, divided by the number of its watches
+     * @param justRead true if the home shard has read its own partitions in this turn. They cannot have changed since,
+     *     so the watch does not read them again
      */
-    void begin(long share, long deadlineMs, Gather.Home from) {
+    void begin(long share, long deadlineMs, Gather.Home from, boolean justRead) {
         bytesNeeded = bytesBefore + share;
         home = from.shard();
         if (home != shard()) {
             shard().send(turn -> parkUnlessEnough(deadlineMs, turn));
+        } else if (justRead) {
+            table.waits().park(this, names, deadlineMs, from.turn());
         } else {
             parkUnlessEnough(deadlineMs, from.turn());
         }
@@ -133,53 +136,29 @@ final class FetchWatch implements ProgressWaits.Waiter {
         table.waits().release(this);
     }
 
-    /** Reads the partitions that have changed since they were last read. */
+    /** Reads in the same way as the fetch itself, so that both agree on what is enough. */
     private boolean isEnough(ShardTurn turn) {
         ShardFetch reader = new ShardFetch(table.sources(), terms, ShardFetch.FollowerNews.NONE);
         long bytes = 0;
-        for (int i = 0; i < watched.size() && bytes < bytesNeeded; i++) {
-            Watched one = watched.get(i);
-            long version = table.waits().recent().versionOf(one.partition.name());
-            if (version != one.version) {
-                FetchedRecords found = read(reader, one.partition, turn);
-                found.release();
-                if (found.exhausted()) {
-                    return true;
-                }
-                one.version = version;
-                one.bytes = found.recordsSizeInBytes();
+        for (int i = 0; i < names.size() && bytes < bytesNeeded; i++) {
+            Partition partition = table.online(names.get(i));
+            if (partition == null) {
+                return true;
             }
-            bytes += one.bytes;
+            FetchPartition wanted = asked.get(i);
+            FetchedRecords found = table.failures()
+                    .guardedRead(
+                            partition,
+                            turn,
+                            () -> reader.read(
+                                    partition, wanted, wanted.fetchOffset(), reader.wantedBytes(wanted), turn.nowMs()),
+                            error -> FetchedRecords.failed(wanted.target(), error));
+            found.release();
+            if (found.exhausted()) {
+                return true;
+            }
+            bytes += found.recordsSizeInBytes();
         }
         return bytes >= bytesNeeded;
-    }
-
-    /** Reads in the same way as the fetch itself, so that both agree on what is enough. */
-    private FetchedRecords read(ShardFetch reader, Wanted wanted, ShardTurn turn) {
-        FetchPartition asked = wanted.asked();
-        Partition partition = table.online(wanted.name());
-        if (partition == null) {
-            return FetchedRecords.failed(asked.target(), ErrorCode.NOT_LEADER_OR_FOLLOWER);
-        }
-        return table.failures()
-                .guardedRead(
-                        partition,
-                        turn,
-                        () -> reader.read(
-                                partition, asked, asked.fetchOffset(), reader.wantedBytes(asked), turn.nowMs()),
-                        error -> FetchedRecords.failed(asked.target(), error));
-    }
-
-    /** A partition, with its version and its bytes at the last read. */
-    private static final class Watched {
-        private final Wanted partition;
-        private long version;
-        private int bytes;
-
-        private Watched(Wanted partition, int bytes) {
-            this.partition = partition;
-            this.version = partition.version();
-            this.bytes = bytes;
-        }
     }
 }

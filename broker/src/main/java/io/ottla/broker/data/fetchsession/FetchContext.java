@@ -14,7 +14,7 @@ import java.util.function.Function;
  *   Sessionless  all partitions of the request are read and sent
  *   Opening      all partitions of the request are read and sent, and a session is opened if the cache has room
  *   Incremental  the partitions of the session are read, and those with new records, offsets or errors are sent.
- *                A fetch usually reads only the partitions that have changed
+ *                A follower's fetch usually reads only the partitions that have changed
  * </pre>
  */
 public sealed interface FetchContext {
@@ -30,15 +30,7 @@ public sealed interface FetchContext {
     /** Returns the answer to a throttled client, without records. The session continues as if nothing had been read. */
     <P extends FetchedPartition> FetchAnswer<P> answerWithNothing();
 
-    /** True if a consumer knows all that a read of this version of the partition would tell it. */
-    default boolean isIdle(FetchPartition asked, long version) {
-        return false;
-    }
-
-    /** Notes the result of a read for {@link #isIdle}. {@code version} must be from before the read. */
-    default void noteIfIdle(FetchPartition asked, long version, FetchedPartition found) {}
-
-    /** True if a follower's session has chosen only the changed partitions. If not, do not call the three methods below. */
+    /** True if the fetch skips unchanged partitions. If not, do not call the three methods below. */
     default boolean readsNewsOnly() {
         return false;
     }
@@ -106,16 +98,6 @@ public sealed interface FetchContext {
     /** @param isFirst false if the fetch has waited for changes, and now reads again */
     record Incremental(FetchSession session, int expectedEpoch, boolean isFirst, List<FetchPartition> partitions)
             implements FetchContext {
-        @Override
-        public boolean isIdle(FetchPartition asked, long version) {
-            return session.isIdle(asked, version);
-        }
-
-        @Override
-        public void noteIfIdle(FetchPartition asked, long version, FetchedPartition found) {
-            session.noteIfIdle(asked, version, found);
-        }
-
         @Override
         public boolean readsNewsOnly() {
             return session.readsNewsOnly();

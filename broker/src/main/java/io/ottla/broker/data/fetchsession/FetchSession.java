@@ -25,8 +25,6 @@ final class FetchSession {
      */
     private final FollowerReads reads;
 
-    private final IdlePartitions idle = new IdlePartitions();
-
     /** The epoch the next request must carry. */
     private int nextEpoch = FetchSessionRequest.epochAfter(FetchSessionRequest.INITIAL_EPOCH);
 
@@ -100,15 +98,11 @@ final class FetchSession {
             if (privileged && tracked.asked != null && startsOver(tracked.asked, partition)) {
                 tracked.highWatermark = -1;
             }
-            idle.remove(tracked.asked);
             tracked.asked = known == null ? partition : partition.named(known);
             noteDue(tracked.asked, changes);
         }
         for (FetchTarget target : forgotten) {
-            Tracked gone = partitions.remove(target);
-            if (gone != null) {
-                idle.remove(gone.asked);
-            }
+            partitions.remove(target);
             if (reads != null) {
                 reads.forget(target);
             }
@@ -151,7 +145,6 @@ final class FetchSession {
 
     /** The partitions that a new fetch reads. */
     List<FetchPartition> toRead(Function<Uuid, String> topicNames, HomeChanges changes, long nowMs) {
-        idle.expire(nowMs);
         return asked(reads == null ? Optional.empty() : reads.first(changes, nowMs), topicNames, changes);
     }
 
@@ -224,20 +217,6 @@ final class FetchSession {
                     partition.target(),
                     hasRecords || partition.isWithheld() || partition.failed() || partition.redirects(),
                     isFirst);
-        }
-    }
-
-    boolean isIdle(FetchPartition asked, long version) {
-        return idle.has(asked, version);
-    }
-
-    void noteIfIdle(FetchPartition asked, long version, FetchedPartition found) {
-        // A leader learns from each read that its follower is alive.
-        if (!privileged && asked.fetchOffset() == found.highWatermark()) {
-            Tracked tracked = partitions.get(asked.target());
-            if (tracked != null && tracked.asked == asked && !isNews(tracked, found)) {
-                idle.add(asked, version);
-            }
         }
     }
 

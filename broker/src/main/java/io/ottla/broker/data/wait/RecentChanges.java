@@ -4,7 +4,6 @@ import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * Lists the partitions that have changed last, for example by new records. The list covers one shard, which owns some
@@ -13,28 +12,13 @@ import java.util.concurrent.atomic.AtomicLongArray;
  */
 public final class RecentChanges {
     private static final int KEPT = 1 << 10;
-    private static final int VERSIONS = 1 << 12;
 
     private final TopicPartition[] names = new TopicPartition[KEPT];
-    private final AtomicLongArray versions = new AtomicLongArray(VERSIONS);
     private long end;
 
     public void note(TopicPartition changed) {
         names[(int) (end % KEPT)] = changed;
         end++;
-        versions.setRelease(slotOf(changed), end);
-    }
-
-    /**
-     * A number that is different after each change of the partition. Some partitions share their number. Called from any
-     * thread.
-     */
-    public long versionOf(TopicPartition name) {
-        return versions.getAcquire(slotOf(name));
-    }
-
-    private static int slotOf(TopicPartition name) {
-        return name.hashCode() & (VERSIONS - 1);
     }
 
     /** The position after the last change. */
