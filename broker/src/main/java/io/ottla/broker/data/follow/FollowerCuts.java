@@ -110,20 +110,21 @@ final class FollowerCuts {
         kept.added(partition, task, turn);
     }
 
-    /** Changes a log at once, and keeps nothing. If this moves the recovery point, stores it before it goes on. */
+    /** Changes a log at once, and keeps nothing. If this moves the recovery point or lowers the start, stores both first. */
     void change(Partition partition, ShardTurn turn, Runnable work, Ended then) {
         if (!isAvailable(partition)) {
             then.ended(OUTDATED);
             return;
         }
         long recoveryPoint = partition.log().recoveryPoint();
+        long logStartOffset = partition.log().logStartOffset();
         table.failures().guarded(partition, turn, work);
         if (!isAvailable(partition)) {
             then.ended(LOG_FAILED);
             return;
         }
         table.touch(partition, turn);
-        if (partition.log().recoveryPoint() == recoveryPoint) {
+        if (partition.log().recoveryPoint() == recoveryPoint && partition.log().logStartOffset() >= logStartOffset) {
             then.ended(DONE);
             return;
         }

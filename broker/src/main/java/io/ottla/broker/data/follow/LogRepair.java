@@ -53,6 +53,7 @@ final class LogRepair {
     /**
      * Called when the end of this log is outside the leader's log. If the leader's log begins later, this log drops all
      * of its records and continues at that beginning. If the leader's log ends earlier, this log is cut off there.
+     * If it even ends before this log begins, all of it is copied.
      */
     void offsetOutOfRange(CopiedPartition one, ShardTurn turn, Ended then) {
         Partition partition = one.partition();
@@ -61,7 +62,11 @@ final class LogRepair {
                 cuts.change(partition, turn, () -> restartAt(partition, start, turn.nowMs()), then);
             } else {
 
-                ask(one, Leaders.End.LATEST, then, end -> cutAt(one, end, turn, then));
+                ask(
+                        one,
+                        Leaders.End.LATEST,
+                        then,
+                        end -> cutAt(one, end < partition.log().logStartOffset() ? start : end, turn, then));
             }
         });
     }

@@ -4,7 +4,8 @@ import io.ottla.broker.data.partition.Partition;
 
 /**
  * Stores recovery points: the offsets up to which logs are on disk. Used after a follower has truncated a log. The old
- * recovery point may then be too high, and cover new records that are not on disk yet.
+ * recovery point may then be too high, and cover new records that are not on disk yet. The log's start is stored
+ * with it, since a recovery deletes the records below a start that is too high.
  */
 @FunctionalInterface
 public interface RecoveryPoints {

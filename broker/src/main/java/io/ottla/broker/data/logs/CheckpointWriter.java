@@ -51,10 +51,14 @@ final class CheckpointWriter {
         }
     }
 
-    /** Stores a changed offset, if necessary after several attempts. Then calls {@code stored}. */
-    void store(OffsetCheckpoint checkpoint, TopicPartition partition, long offset, Runnable stored) {
-        dirs.note(checkpoint, Map.of(partition, offset));
-        writeFor(partition, checkpoint, stored);
+    /** Stores the offsets of a truncated log, if necessary after several attempts. Then calls {@code stored}. */
+    void store(TopicPartition partition, long logStartOffset, long recoveryPoint, Runnable stored) {
+        dirs.note(OffsetCheckpoint.LOG_START_OFFSET, Map.of(partition, logStartOffset));
+        dirs.note(OffsetCheckpoint.RECOVERY_POINT, Map.of(partition, recoveryPoint));
+        writeFor(
+                partition,
+                OffsetCheckpoint.LOG_START_OFFSET,
+                () -> writeFor(partition, OffsetCheckpoint.RECOVERY_POINT, stored));
     }
 
     /**

@@ -17,7 +17,6 @@ import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.dirs.LogDir;
-import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -218,15 +217,15 @@ public final class PartitionService {
     }
 
     /**
-     * Stores the partition's recovery point, up to which its log is on disk. Then calls {@code stored} on the
-     * partition's shard. Called on that shard, after the log was truncated.
+     * Stores the partition's recovery point, up to which its log is on disk, and its start. Then calls {@code stored}
+     * on the partition's shard. Called on that shard, after the log was truncated.
      */
     public void storeRecoveryPoint(Partition partition, Runnable stored) {
         Shard shard = store.partitions().tableOf(partition.name()).shard();
         long offset = partition.log().recoveryPoint();
+        long logStartOffset = partition.log().logStartOffset();
         Runnable told = () -> shard.sendEvenIfFull(turn -> stored.run());
-        keeper.execute(() ->
-                store.logs().checkpoints().store(OffsetCheckpoint.RECOVERY_POINT, partition.name(), offset, told));
+        keeper.execute(() -> store.logs().checkpoints().store(partition.name(), logStartOffset, offset, told));
     }
 
     /**

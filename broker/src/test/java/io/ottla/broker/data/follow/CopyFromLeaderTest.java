@@ -299,6 +299,21 @@ class CopyFromLeaderTest {
     }
 
     @Test
+    void aFollowerThatBeginsAfterTheLeadersEndCopiesAllAndStoresItsStart() {
+        answer(ScriptedLeader.records(0, 1, "a", "b", "c", "d").highWatermark(4).logStartOffset(3));
+        broker.advance(61_000);
+        leader.earliest = 1;
+        leader.latest = 2;
+
+        answer(new PartitionData().errorCode(ErrorCode.OFFSET_OUT_OF_RANGE.code()));
+
+        long askedOffset = leader.asked().fetchOffset();
+        SimulatedBroker again = broker.startAgain(broker.disk.afterKill());
+        assertThat(List.of(askedOffset, again.partition("topic", 0).log().logStartOffset()))
+                .containsExactly(1L, 1L);
+    }
+
+    @Test
     void aRefusalMakesTheFollowerLookForTheLeaderAgain() {
         answer(new PartitionData().errorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code()));
 
