@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the objects of deleted topics. Each broker that sees a deletion writes a tombstone, and the caretaker sweeps.
+ * All brokers also survey the bucket, since the caretaker's metadata log may begin after a deletion.
  * A tombstone stays for a day, since uploads may still arrive. Owned by a shard, and has one job at a time.
  *
  * <p>Only a deletion in the metadata log counts. A topic also leaves the image when the controllers lose their data, and
@@ -79,7 +80,7 @@ final class Sweeper implements ImageListener {
         } else if (tiering.mayWrite() && attempts.isDue(turn)) {
             if (!deleted.isEmpty()) {
                 beginTombstones(turn);
-            } else if (tiering.isCaretaker()) {
+            } else {
                 takeCare(turn);
             }
         }
@@ -144,7 +145,7 @@ final class Sweeper implements ImageListener {
     private void takeCare(ShardTurn turn) {
         long abandonedMs = turn.nowMs() - Bucket.ABANDONED_MS;
         long soonMs = turn.steadyMs() + tiering.settings().intervalMs();
-        if (sweepMs <= Math.min(surveyMs, turn.steadyMs())) {
+        if (tiering.isCaretaker() && sweepMs <= Math.min(surveyMs, turn.steadyMs())) {
             sweepMs = soonMs;
             run(
                     waiting -> sweep(abandonedMs),
@@ -196,7 +197,9 @@ final class Sweeper implements ImageListener {
         topics.keySet().removeIf(this::exists);
         topics.keySet().removeAll(bucket.tombstones().keySet());
         try {
-            bucket.dropUnfinished(abandonedMs);
+            if (tiering.isCaretaker()) {
+                bucket.dropUnfinished(abandonedMs);
+            }
         } catch (IOException refused) {
             // S3 has separate rights for this, and all else works without them.
             tiering.warn("Tiered storage cannot remove unfinished uploads: " + Attempts.reason(refused));

@@ -11,6 +11,7 @@ import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.storage.remote.SegmentWriter;
 import io.ottla.storage.remote.Summary;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.record.metadata.RegisterBrokerRecord;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -206,6 +207,21 @@ class RemoteDeletionTest {
         leader.pass();
 
         assertThat(leader.bucket.summaries(gone)).isEmpty();
+    }
+
+    /** The caretaker's own metadata log may begin after the deletion. */
+    @Test
+    void aBrokerThatIsNotTheCaretakerNotesADeletionFromBeforeItsStart() throws IOException {
+        leader.broker.apply(new RegisterBrokerRecord().brokerId(0).fenced(false));
+        leader.broker.publishWithoutSettling();
+        var gone = new RemotePartition("gone", new Uuid(9, 9), 0);
+        leader.bucket.summarize(gone, new Summary(0, 0), RemoteCatalog.EMPTY);
+        leader.deletedInLog.add(gone.topicId());
+
+        leader.pass(Bucket.ABANDONED_MS);
+
+        assertThat(leader.tiering.isCaretaker()).isFalse();
+        assertThat(leader.bucket.tombstones()).containsKey(gone.topicId());
     }
 
     @Test
