@@ -1,6 +1,7 @@
 package io.ottla.broker.tier.follow;
 
 import io.ottla.broker.coordinator.runtime.TransactionEnd;
+import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.LeadGate;
 import io.ottla.broker.data.partition.Leadership;
@@ -8,6 +9,7 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionWatcher;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.LogPast;
 import io.ottla.storage.log.PartitionLog;
@@ -108,9 +110,23 @@ final class EmptyLeaders implements LeadGate, PartitionWatcher {
         }
 
         void begin() {
-            if (isCurrent()) {
-                bucket.list(partition, this::listed, this::failed);
+            if (!isCurrent()) {
+                return;
             }
+            if (isElectedSinceStart()) {
+                bucket.list(partition, this::listed, this::failed);
+            } else {
+                bucket.retry(1, turn, this::begin);
+            }
+        }
+
+        /** A sole replica begins in the epoch of its lost log. New records in it would pass for the lost ones. */
+        private boolean isElectedSinceStart() {
+            ClusterView view = views.current();
+            PartitionRegistration now = view.image()
+                    .topics()
+                    .partition(partition.topicId(), partition.name().partition());
+            return view.isRegistered() && now != null && now.leaderEpoch() == leaderEpoch;
         }
 
         private void listed(RemoteListing listing) {

@@ -21,10 +21,12 @@ import java.util.function.Consumer;
  *   <li>The bucket lists the segments that reach that far.
  *   <li>The leader confirms the epoch of a segment's last record. Other segments are from before an unclean election.
  *   <li>The segment gives the epochs and the producers.
+ *   <li>The leader tells its start again. The segment may be newer than the first answer, and lack the epochs from there.
  * </ol>
  */
 final class PastSearch {
     private static final String SILENT_LEADER = "the leader did not tell which records it has";
+    private static final String NOTHING_TO_SKIP = "the leader has no records to skip";
 
     private final ShardBucket bucket;
     private final LeaderQuestions leader;
@@ -78,7 +80,7 @@ final class PastSearch {
 
     private void listUpTo(long offset) {
         if (offset <= Math.max(logStartOffset, partition.log().logEndOffset())) {
-            failed.accept("the leader has no records to skip");
+            failed.accept(NOTHING_TO_SKIP);
             return;
         }
         bucket.list(
@@ -108,11 +110,22 @@ final class PastSearch {
                 failed.accept(SILENT_LEADER);
             } else if (first.epochs().isEmpty()
                     || (end.get().epoch() == epoch && end.get().endOffset() >= first.nextOffset())) {
-                bucket.readPast(first, partition.leadership().epoch(), this::finish, failed);
+                bucket.readPast(first, partition.leadership().epoch(), this::renewStart, failed);
             } else {
                 choose(candidates.stream()
                         .filter(other -> other.lastEpoch() != epoch)
                         .toList());
+            }
+        });
+    }
+
+    private void renewStart(LogPast past) {
+        require(Place.LOG_START, start -> {
+            logStartOffset = Math.max(logStartOffset, start);
+            if (logStartOffset < past.endOffset()) {
+                finish(past);
+            } else {
+                failed.accept(NOTHING_TO_SKIP);
             }
         });
     }

@@ -2,16 +2,20 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.api.Records;
 import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.TransactionMarker;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -131,6 +135,43 @@ class TieredFollowersTest {
     }
 
     @Test
+    void aNewReplicaNoticesThatTheStartHasMovedDuringItsSearch() {
+        begin(1, 2);
+        writeAndFree(1, 2);
+        partition.cluster.bucketDisk.inject((operation, path) -> {
+            if (path.toString().endsWith(".indexes")) {
+                partition.log(1).advanceLogStartOffset(5);
+            }
+            return Optional.empty();
+        });
+        Set<Long> starts = new HashSet<>();
+        partition.cluster.checks().alsoSee(node -> {
+            if (node.id == 3 && node.partition(partition.id()) != null && localStart(3) == 9) {
+                starts.add(partition.log(3).logStartOffset());
+            }
+        });
+
+        addReplicas(1, 2, 3);
+
+        assertThat(starts).containsExactly(5L);
+    }
+
+    @Test
+    void aLeaderWithoutItsLogWritesNothingInItsFormerEpoch() {
+        begin(1);
+        writeAndFree(1);
+        Path folder = partition.log(1).folder();
+        int formerEpoch = partition.state().leaderEpoch();
+        partition.cluster.hosts().forEach(SimulatedHost::kill);
+        partition.files(1).delete(folder);
+
+        partition.cluster.hosts().forEach(SimulatedHost::start);
+        partition.fill(1);
+
+        assertThat(partition.log(1).epochs().at(9).orElseThrow()).isGreaterThan(formerEpoch);
+    }
+
+    @Test
     void aFollowerWithAnotherPrefixKeepsItsSegments() {
         begin(List.of(1, 2, 3), node -> node == 3 ? "rsm.config.key.prefix=other/" : "");
         writeAndFree(1, 2);
@@ -166,6 +207,24 @@ class TieredFollowersTest {
                 .containsExactly(new AbortedTransaction(PRODUCER, 1, 9, 10));
         partition.fill(3);
         partition.await("uploads go on", () -> localStart(1) > 9);
+    }
+
+    @Test
+    void consumersPassASegmentThatASoleReplicaHasLostBeforeItsUpload() {
+        begin(1);
+        takeBucketDown();
+        partition.fill(10);
+        partition.cluster.host(1).kill();
+        partition.files(1).write(partition.segments(1).get(1), new byte[0]);
+        partition.cluster.bucketDisk.heal();
+        partition.start(1);
+        partition.configure("local.retention.bytes", "1");
+        partition.await("the disk is freed", () -> localStart(1) == 9);
+        restart(1, () -> {});
+
+        assertThat(Records.batches(partition.read(1, 3).records()))
+                .extracting(RecordBatch::baseOffset)
+                .startsWith(6L);
     }
 
     @Test
