@@ -36,6 +36,11 @@ final class AllowedStarts {
         requested.add(offset);
     }
 
+    void allowAll() {
+        starts.clear();
+        starts.put(Integer.MAX_VALUE, Long.MAX_VALUE);
+    }
+
     void see(ClusterImage image) {
         if (!TieredPlan.isOn(image)) {
             offAt = Math.max(offAt, image.applied().offset());

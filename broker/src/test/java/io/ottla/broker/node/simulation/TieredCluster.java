@@ -63,6 +63,10 @@ final class TieredCluster implements AutoCloseable {
         return live;
     }
 
+    List<TieredHistory> deleted() {
+        return histories.values().stream().filter(TieredHistory::isDeleted).toList();
+    }
+
     TieredHistory historyOf(PartitionId id) {
         return histories.computeIfAbsent(
                 id, first -> new TieredHistory(cluster, id, new BatchTree(), new AllowedStarts(plan)));

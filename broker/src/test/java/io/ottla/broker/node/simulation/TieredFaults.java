@@ -1,6 +1,9 @@
 package io.ottla.broker.node.simulation;
 
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.segment.SegmentFileName;
+import io.ottla.wire.batch.RecordBatch;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -30,7 +33,7 @@ final class TieredFaults {
         faults.add(1, this::cutOffBucket);
         faults.add(1, this::deleteRecords);
         faults.add(2, () -> destroy(this::emptyDisk));
-        faults.add(2, () -> destroy(SimulatedHost::losePower));
+        faults.add(2, () -> destroy(this::losePower));
         switch (random.nextInt(3)) {
             case 0 -> faults.add(1, this::createAgain);
             case 1 -> faults.add(4, this::turnOffOrOn);
@@ -76,6 +79,35 @@ final class TieredFaults {
             SimulatedHost host = cluster.anyOf(cluster.hosts());
             fault.accept(host);
             host.start();
+        }
+    }
+
+    /** A sole replica would keep the segments after a hole, as in Kafka. An {@link UntieredLog} cannot have holes. */
+    private void losePower(SimulatedHost host) {
+        host.losePower();
+        for (PartitionId id : cluster.metadata().partitions()) {
+            if (cluster.metadata().of(id).replicas().size() == 1) {
+                cluster.plan().logDirs().forEach(dir -> cutAtHole(host.files(), dir.resolve(id.folderName())));
+            }
+        }
+    }
+
+    private static void cutAtHole(StoredFiles files, Path folder) {
+        List<Path> segments = files.segmentsIn(folder);
+        for (int next = 1; next < segments.size(); next++) {
+            Path segment = segments.get(next - 1);
+            List<RecordBatch> batches = files.batches(segment);
+            if (batches.stream().mapToInt(RecordBatch::sizeInBytes).sum()
+                    < files.content(segment).limit()) {
+                // The recovery itself ends the log at a torn batch.
+                return;
+            }
+            if (batches.isEmpty()
+                    || !segments.get(next)
+                            .endsWith(SegmentFileName.of(batches.getLast().nextOffset(), SegmentFileName.Kind.LOG))) {
+                segments.subList(next, segments.size()).forEach(files::delete);
+                return;
+            }
         }
     }
 

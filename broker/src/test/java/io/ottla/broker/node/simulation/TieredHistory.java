@@ -44,6 +44,10 @@ final class TieredHistory {
         mayLoseRecords = true;
     }
 
+    boolean isDeleted() {
+        return cluster.metadata().of(id) == null;
+    }
+
     long committedEnd() {
         return committed.isEmpty() ? 0 : committed.getLast().nextOffset();
     }

@@ -177,13 +177,18 @@ final class TieredQuestion {
                 .mapToLong(RecordBatch::maxTimestamp)
                 .max()
                 .orElse(0);
+        // As in Kafka, deleted records count while their segment is on the disk.
+        if (offset != NOTHING && offset < start && start == localStart) {
+            return replica.at(offset).stream().allMatch(batch -> batch.maxTimestamp() >= newestMs);
+        }
         return isRight(newestMs, offset);
     }
 
-    /** A leader may not know yet that tiering was turned off, and its uploads deleted. */
+    /** A leader may not know yet that tiering was turned off or its topic deleted, and that its uploads are gone. */
     private boolean isUploadedBelow(long offset) {
         return offset >= localStart
-                && (history.starts.mayGiveUpRemote(replica.node.host)
+                && (history.isDeleted()
+                        || history.starts.mayGiveUpRemote(replica.node.host)
                         || replica.from(start).stream()
                                 .filter(batch ->
                                         Math.max(start, batch.baseOffset()) < offset && history.starts.mustKeep(batch))

@@ -1,6 +1,8 @@
 package io.ottla.broker.node.simulation;
 
 import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.RemoteKeys;
+import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,30 +17,62 @@ record TieredRest(TieredCluster tiered, SimulatedCluster cluster) {
             .map(name -> TieredPlan.PREFIX + "ottla/" + name)
             .toList();
 
-    /** The nodes stand still for most of the time, since their heartbeats would take longer than the rest of the run. */
     void check() {
         tiered.await(
                 "the disks are within their limits",
                 () -> tiered.partitions().stream().allMatch(this::areDisksFreed));
-        for (SimulatedProcess node : cluster.running()) {
-            node.pause(REST_MS);
-            node.threads().overlookPause(REST_MS);
+        List<String> forgotten = forgottenTopics();
+        rest();
+        if (!areCachesEmpty()) {
+            // A fetch was still open, and has used its piece after the rest.
+            cluster.run(Pace.HURRIED.requestTimeoutMs);
+            rest();
         }
-        cluster.network().advance(REST_MS - 1);
-        cluster.bucket().age(Bucket.ABANDONED_MS);
-        tiered.await(
-                "the caches are empty",
-                () -> cluster.running().stream().allMatch(node -> node.remoteCacheBytes() == 0));
+        tiered.await("the caches are empty", this::areCachesEmpty);
         tiered.await(
                 "old records have expired",
                 () -> tiered.partitions().stream()
                         .allMatch(history ->
                                 history.leader().filter(this::isWithinRetention).isPresent()));
         try {
-            tiered.await("no orphan is left", () -> orphans().isEmpty());
+            tiered.await(
+                    "no orphan is left",
+                    () -> orphans().stream().allMatch(key -> forgotten.stream().anyMatch(key::contains)));
         } catch (AssertionError failed) {
             throw new AssertionError(failed.getMessage() + "\n" + orphans(), failed);
         }
+    }
+
+    /** The nodes stand still, since their heartbeats would take longer than all else in the run. */
+    private void rest() {
+        for (SimulatedProcess node : cluster.running()) {
+            node.pause(REST_MS);
+            node.threads().overlookPause(REST_MS);
+        }
+        cluster.network().advance(REST_MS - 1);
+        cluster.bucket().age(Bucket.ABANDONED_MS);
+        cluster.run(Pace.HURRIED.stepMs);
+    }
+
+    private boolean areCachesEmpty() {
+        return cluster.running().stream().allMatch(node -> node.remoteCacheBytes() == 0);
+    }
+
+    /** The ids of deleted topics for which no proof is left. Their objects must stay, like those of a lost cluster. */
+    private List<String> forgottenTopics() {
+        return tiered.deleted().stream()
+                .map(history -> history.id.topicId())
+                .filter(id -> cluster.bucket()
+                        .find(new RemoteKeys(TieredPlan.PREFIX).tombstone(id))
+                        .isEmpty())
+                .filter(id -> cluster.running().stream()
+                        .noneMatch(node -> node.threads()
+                                .controller()
+                                .orElseThrow()
+                                .deletedTopics()
+                                .contains(id)))
+                .map(Uuid::toString)
+                .toList();
     }
 
     private boolean isOn() {

@@ -8,10 +8,13 @@ import io.ottla.broker.cli.restore.Target;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteKeys;
 import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The bucket at one moment. A new cluster that restores it must get a prefix of each log, with all that was uploaded. */
@@ -27,6 +30,8 @@ final class TieredRestore {
         this.former = former;
         former.cluster.log().trace("the bucket is copied");
         objects = new TreeMap<>(former.cluster.bucket().below(""));
+        // No check follows a deleted topic, but an outdated leader may have moved its start.
+        former.deleted().forEach(history -> history.starts.allowAll());
         wasEverOff = former.partitions().stream().anyMatch(history -> history.starts.wasEverOff());
         for (TieredHistory history : former.partitions()) {
             if (!wasEverOff) {
@@ -53,23 +58,37 @@ final class TieredRestore {
                 // The objects were half deleted, and the command says so.
                 return;
             }
+            if (newest.isEmpty() && problems.contains("neither its settings nor a complete segment")) {
+                return;
+            }
             assertThat(problems).as("the problems of the restore").isEqualTo("[]");
             newest.forEach((id, batch) -> checkEnd(next, next.historyOf(id), batch));
             next.checkService();
         }
     }
 
-    private static String restore(SimulatedCluster cluster) {
+    private String restore(SimulatedCluster cluster) {
         return new SimulatedCommand(cluster, (command, out) -> {
                     var bucket = new Bucket(
                             new SimulatedStore(cluster, 0, command::sleep, () -> false),
                             new RemoteKeys(TieredPlan.PREFIX));
                     var target = new Target(command, SimulatedCommand.BOOTSTRAP, command);
                     out.accept(new Restore(bucket, target, cluster.random(), cluster.log()::trace)
-                            .run(List.of(), true)
+                            .run(choice(bucket), true)
                             .toString());
                 })
                 .result();
+    }
+
+    /** A deleted topic may lack its tombstone, and have the latest upload. The operator then names the living one. */
+    private List<String> choice(Bucket bucket) throws IOException {
+        Set<Uuid> ids = bucket.topics().keySet();
+        ids.removeAll(bucket.tombstones().keySet());
+        return ids.size() < 2
+                ? List.of()
+                : newest.keySet().stream()
+                        .map(id -> id.topic() + "-" + id.topicId())
+                        .toList();
     }
 
     private static void checkEnd(TieredCluster next, TieredHistory history, RecordBatch last) {
