@@ -10,11 +10,15 @@ import java.util.Map;
  */
 public record ServerSettings(int ioThreads, Sockets sockets, Connections connections, Requests requests) {
     private static final int STOCK_RECEIVE_BUFFER_BYTES = 102_400;
+    private static final int STOCK_THREADS = 3;
 
     /** @param given the keys that were set explicitly */
     public static ServerSettings of(ConfigValues values, Map<String, String> given, Connections connections) {
         return new ServerSettings(
-                ioThreads(values, given),
+                ioThreads(
+                        values.intValue("num.network.threads"),
+                        given.containsKey("num.network.threads"),
+                        Runtime.getRuntime().availableProcessors()),
                 new Sockets(
                         values.intValue("socket.send.buffer.bytes"),
                         receiveBufferBytes(values),
@@ -24,11 +28,13 @@ public record ServerSettings(int ioThreads, Sockets sockets, Connections connect
                         values.intValue("socket.request.max.bytes"), values.longValue("queued.max.request.bytes")));
     }
 
-    /** The configured number of threads. By default three, as in Kafka, but at most one for each core. */
-    private static int ioThreads(ConfigValues values, Map<String, String> given) {
-        int threads = values.intValue("num.network.threads");
-        boolean isGiven = given.containsKey("num.network.threads");
-        return isGiven ? threads : Math.min(threads, Runtime.getRuntime().availableProcessors());
+    /**
+     * Kafka's default counts as unset, because every stock server.properties repeats it. The loops then leave one core
+     * to other threads. They wake each other for most answers: on two cores, one loop needs a third less CPU time than
+     * three.
+     */
+    static int ioThreads(int configured, boolean isGiven, int cores) {
+        return isGiven && configured != STOCK_THREADS ? configured : Math.clamp(cores - 1L, 1, STOCK_THREADS);
     }
 
     /**

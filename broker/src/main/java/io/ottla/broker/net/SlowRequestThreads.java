@@ -16,7 +16,9 @@ final class SlowRequestThreads {
 
     private SlowRequestThreads() {}
 
-    static ExecutorService start(int threads) {
+    static ExecutorService start(int loops) {
+        // A single slow request must not hold up all others.
+        int threads = Math.max(2, loops);
         AtomicInteger count = new AtomicInteger();
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
                 threads,

@@ -115,7 +115,10 @@ final class Nodes implements AutoCloseable {
     }
 
     private static TargetSettings settings(Path folder, int id) {
-        return TargetSettings.in(folder.resolve("node-" + id)).with("node.id", Integer.toString(id));
+        // Several I/O loops, also on a small machine.
+        return TargetSettings.in(folder.resolve("node-" + id))
+                .with("num.network.threads", "2")
+                .with("node.id", Integer.toString(id));
     }
 
     /** @param plain the settings of each node, without addresses and security */
