@@ -19,7 +19,8 @@ import java.util.function.IntFunction;
  * (ISR). Immutable. An instance serves one change. The rules:
  *
  * <ol>
- *   <li>A reassignment ends when enough of its replicas are in the ISR ({@link Reassignment#isrWhenFinished}).
+ *   <li>A reassignment ends when enough of its replicas are in the ISR ({@link Reassignment#isrWhenFinished}),
+ *       unless a replica that it removes is elected.
  *   <li>While the ISR is smaller than {@code min.insync.replicas}, replicas that leave the ISR join the ELR. They have
  *       all committed records. When the ISR is large enough again, the ELR becomes empty.
  *   <li>The {@link LeaderChoice} names the leader. Unless it comes from the ISR, it begins as the only in-sync replica.
@@ -77,9 +78,9 @@ public record PartitionChange(
         PartitionChangeRecord record = target.replicas()
                 .isrWhenFinished(target.isr())
                 .map(isr -> new Target(isr, target.replicas().finished(), target.recovery(), target.directories()))
-                .map(end -> new PartitionChange(partition, end, doubted, choice, rules))
-                .orElse(this)
-                .settle();
+                .map(end -> new PartitionChange(partition, end, doubted, choice, rules).settle())
+                .filter(ending -> !target.replicas().removing().contains(ending.leader()))
+                .orElseGet(this::settle);
         return isNothing(record) ? Optional.empty() : Optional.of(record);
     }
 

@@ -2,6 +2,7 @@ package io.ottla.controller.decide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.decide.election.Elected;
 import io.ottla.controller.decide.election.Election;
 import io.ottla.controller.decide.election.LeaderChoice;
 import io.ottla.controller.image.LeaderRecoveryState;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.controller.PartitionChangeBuilder;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Test;
 
 /**
  * Compares {@link PartitionChange} with Kafka on random partitions and changes. Both must lead to the same partition.
@@ -38,6 +40,34 @@ final class PartitionChangeTest {
                     .as("seed %d, round %d: %s", seed, round, scenario)
                     .isEqualTo(after(scenario.partition(), scenario.reference()));
         }
+    }
+
+    @Test
+    void aReassignmentGoesOnIfTheBestLogIsOnAReplicaThatItRemoves() {
+        ReplicaList added = ReplicaList.of(3);
+        var before = new PartitionRegistration(
+                ReplicaList.from(List.of(3, 2)),
+                List.of(Uuid.ZERO, Uuid.ZERO),
+                added,
+                ReplicaList.of(2),
+                added,
+                ReplicaList.EMPTY,
+                ReplicaList.EMPTY,
+                -1,
+                LeaderRecoveryState.RECOVERED,
+                7,
+                9);
+        var change = new PartitionChange(
+                before,
+                PartitionChange.Target.of(before),
+                ReplicaList.EMPTY,
+                LeaderChoice.byLogs(new Elected(2, Elected.Proof.NONE)),
+                new PartitionChange.Rules(MetadataVersion.LATEST, false, 1));
+
+        PartitionRegistration after = before.merge(change.record().orElseThrow());
+
+        assertThat(after.leader()).isEqualTo(2);
+        assertThat(after.replicas()).isEqualTo(before.replicas());
     }
 
     private static String after(PartitionRegistration before, Optional<PartitionChangeRecord> change) {
