@@ -2,12 +2,14 @@ package io.ottla.storage.log;
 
 import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.segment.BatchPlace;
 import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,18 +86,18 @@ public final class LogCuts {
     }
 
     /**
-     * Lowers a cut that falls into a gap before a batch. The batch's offset may be damaged, and the follower would never
-     * fetch the records of the gap.
+     * Lowers a cut that falls into a batch, or into a gap before a batch whose offset may be damaged. The log would end
+     * with offsets that have no records, and the follower might never fetch them.
      */
     private long startOfGap(long offset) throws IOException {
         LogSegment segment = log.segments.get(Math.max(0, log.segments.floor(offset)));
         long floor = Math.max(segment.baseOffset(), log.logStartOffset);
-        if (isCompacted()
-                || offset <= floor
-                || segment.find(offset - 1)
-                        .filter(next -> next.baseOffset() >= offset)
-                        .isEmpty()) {
+        Optional<BatchPlace> next = isCompacted() || offset <= floor ? Optional.empty() : segment.find(offset - 1);
+        if (next.isEmpty() || next.get().lastOffset() < offset) {
             return offset;
+        }
+        if (next.get().baseOffset() < offset) {
+            return Math.max(floor, next.get().baseOffset());
         }
         long[] end = {floor};
         segment.forEachBatch(floor, offset, (in, batch, position) -> end[0] = batch.nextOffset());

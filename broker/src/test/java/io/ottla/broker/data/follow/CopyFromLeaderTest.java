@@ -199,6 +199,17 @@ class CopyFromLeaderTest {
     }
 
     @Test
+    void aCutWithinABatchLeavesNoGap() {
+        answer(ScriptedLeader.records(0, 1, "a"));
+        answer(ScriptedLeader.batch(1, 1, "b", "c"));
+        followInALaterEpoch();
+
+        answer(new PartitionData().divergingEpoch(new EpochEndOffset().epoch(2).endOffset(2)));
+
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
+    }
+
+    @Test
     void aRecoveryPointThatWasLoweredIsStored() {
         answer(ScriptedLeader.records(0, 1, "a", "b", "c"));
         partition.log().flush();

@@ -64,9 +64,6 @@ final class UntieredLog {
             } else if (log.read(end, 1 << 20, AtLeast.ONE_BATCH, log.logEndOffset()) instanceof LogSlice slice
                     && slice.sizeInBytes() > 0) {
                 Records.batches(slice).forEach(batch -> append(tree.add(batch)));
-            } else if (end >= log.highWatermark() && !leads()) {
-                // The first of two truncations may fall within a batch, and leave no records at the log's end.
-                return;
             } else {
                 throw new AssertionError("a replica cannot read its offset " + end + ": " + this);
             }
