@@ -132,12 +132,22 @@ final class LogState {
                 health);
     }
 
+    /** A log that has failed within a truncation may have no segment. */
     long localStartOffset() {
-        return Math.max(logStartOffset, segments.first().baseOffset());
+        return segments.count() == 0
+                ? logStartOffset
+                : Math.max(logStartOffset, segments.first().baseOffset());
     }
 
     boolean hasRemotePart() {
-        return logStartOffset < segments.first().baseOffset();
+        return logStartOffset < localStartOffset();
+    }
+
+    /** Leaves the snapshot after the remote records alone. A crash could tear it, and no batch on disk could rebuild it. */
+    void writeSnapshotAtEnd() throws IOException {
+        if (!(hasRemotePart() && localStartOffset() == logEndOffset && snapshots.has(logEndOffset))) {
+            snapshots.write(logEndOffset, producers.snapshot());
+        }
     }
 
     /** All offsets of the segment at {@code index} are lower than the result. */

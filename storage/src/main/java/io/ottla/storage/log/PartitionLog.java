@@ -462,7 +462,7 @@ public final class PartitionLog {
             }
             log.segments.active().finish();
             SegmentList.complete(log);
-            log.snapshots.write(log.logEndOffset, log.producers.snapshot());
+            log.writeSnapshotAtEnd();
             if (!log.producers.isEmpty()) {
                 // An empty snapshot is not flushed. Losing it does no harm.
                 flusher.noteSnapshot(log.snapshots.path(log.logEndOffset));

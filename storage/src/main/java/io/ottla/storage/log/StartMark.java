@@ -48,7 +48,9 @@ final class StartMark {
             log.markedStartOffset = log.logStartOffset;
         } catch (ShortageException | NoSuchFileException fullOrDeleted) {
             // A mark that is too high would delete records.
-            disk.delete(former);
+            if (log.markedStartOffset > log.logStartOffset) {
+                disk.delete(former);
+            }
         }
     }
 }

@@ -7,6 +7,7 @@ import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.sim.SimulatedCrash;
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.AbortedTransaction;
@@ -97,6 +98,45 @@ class TieredLogTest {
         freeDiskUpTo(3);
         startAfterKill();
         assertStarts(1, 3);
+    }
+
+    @Test
+    void aFullDiskLeavesTheEarlierStartMarked() {
+        bed.log.advanceLogStartOffset(1);
+        freeDiskUpTo(3);
+        bed.simulatedDisk().fillUp();
+        bed.log.advanceLogStartOffset(2);
+        bed.log.write();
+        bed.simulatedDisk().limitSpace(Long.MAX_VALUE);
+        startAfterKill();
+        assertStarts(1, 3);
+    }
+
+    @Test
+    void aStopDoesNotOverwriteTheOnlySnapshot() {
+        bed.log.roll(bed.nowMs);
+        bed.flush();
+        bed.log.configure(bed.with("local.retention.bytes", 0).config());
+        freeDiskUpTo(5);
+        assertStarts(0, 5);
+        failOn(SimulatedDisk.Operation.WRITE, ".snapshot");
+        bed.restart();
+        assertThat(bed.log.producers().snapshot().entries()).hasSize(1);
+    }
+
+    @Test
+    void aLogThatHasFailedWithoutSegmentsStillTellsItsStarts() {
+        failOn(SimulatedDisk.Operation.CREATE, ".log");
+        assertThatThrownBy(() -> bed.log.truncateFullyAndStartAt(9, bed.nowMs)).isInstanceOf(StorageFailure.class);
+        assertStarts(9, 9);
+    }
+
+    private void failOn(SimulatedDisk.Operation failing, String ending) {
+        bed.simulatedDisk()
+                .inject((operation, path) ->
+                        operation == failing && path.toString().endsWith(ending)
+                                ? Optional.of(new IOException("the disk has failed"))
+                                : Optional.empty());
     }
 
     @Test
