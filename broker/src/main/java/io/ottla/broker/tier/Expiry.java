@@ -62,6 +62,10 @@ final class Expiry {
             List<RemoteSpan> spans = listing.catalog().spansFrom(log.logStartOffset(), Lineage.of(log));
             long keptFrom = RemoteRetention.startOffset(
                     config.retention(), spans, log.tier().localStartOffset(), log.sizeBytes(), tier.turn.nowMs());
+            if (!listing.faults().isEmpty()) {
+                // A segment whose manifest is unreadable for now may be younger than the next one.
+                keptFrom = Math.min(keptFrom, listing.catalog().coveredUntil(log.logStartOffset(), Lineage.of(log)));
+            }
             startAt(Math.min(keptFrom, log.heldOffset()));
         }
         skipErased(listing, Lineage.of(log));

@@ -50,6 +50,19 @@ class RemoteDeletionTest {
     }
 
     @Test
+    void retentionStopsAtAnUnreadableManifest() throws IOException {
+        leader.freeDisk();
+        RemoteSegment second = leader.listing().catalog().segments().get(1);
+        leader.bucket.store().put(leader.bucket.keys().manifest(second), ObjectBody.of(new byte[1]));
+        leader.electAgain();
+
+        leader.set("retention.ms", 1);
+        leader.pass();
+
+        assertThat(leader.log().logStartOffset()).isEqualTo(1);
+    }
+
+    @Test
     void noSegmentGoesBeforeTheBucketKnowsTheStart() throws IOException {
         leader.store.before = WatchedStore.refusing("put .*summary");
         leader.log().advanceLogStartOffset(2);
