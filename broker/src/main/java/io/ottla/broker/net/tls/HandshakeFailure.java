@@ -13,8 +13,10 @@ import java.util.regex.Pattern;
 /** Explains the failure of a TLS connection in a few words, for log lines and refusals. */
 public final class HandshakeFailure {
     /** The alerts by which the other side refuses a certificate (RFC 8446), as Java and BoringSSL report them. */
-    private static final Pattern REFUSED_CERTIFICATE = Pattern.compile("(?i)(?:Received fatal alert: |_ALERT_)"
+    private static final Pattern REFUSED_CERTIFICATE = Pattern.compile("(?i)(?:alert: |_ALERT_)"
             + "(bad_certificate|unsupported_certificate|certificate_expired|certificate_unknown|unknown_ca)");
+
+    private static final String ADVICE = "; check the certificate's host names, dates and authority";
 
     private HandshakeFailure() {}
 
@@ -44,8 +46,11 @@ public final class HandshakeFailure {
     private static String describe(String message) {
         Matcher alert = REFUSED_CERTIFICATE.matcher(message);
         if (alert.find()) {
-            return "it refused the certificate of this node (" + alert.group(1).toLowerCase(Locale.ROOT)
-                    + "); check the certificate's host names, dates and authority";
+            return "it refused the certificate of this node (" + alert.group(1).toLowerCase(Locale.ROOT) + ")" + ADVICE;
+        }
+        // OpenSSL sends this alert without encryption, so BoringSSL sees only a record that is too short.
+        if (message.contains("BAD_PACKET_LENGTH")) {
+            return "it probably refused the certificate of this node" + ADVICE;
         }
         // A client sends no certificate if it has none from an authority that the listener trusts.
         return message.contains("Empty client certificate chain")

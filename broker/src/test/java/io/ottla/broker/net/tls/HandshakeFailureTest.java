@@ -20,6 +20,14 @@ class HandshakeFailureTest {
     }
 
     @Test
+    void theUnencryptedAlertOfOpenSslIsExplained() {
+        assertThat(describe("Unexpected plaintext alert received: Level: fatal; Alert: unknown_ca"))
+                .startsWith("it refused the certificate of this node (unknown_ca)");
+        assertThat(describe("error:10000070:SSL routines:OPENSSL_internal:BAD_PACKET_LENGTH"))
+                .startsWith("it probably refused the certificate of this node");
+    }
+
+    @Test
     void anyOtherFailureKeepsItsMessage() {
         assertThat(describe("(handshake_failure) no cipher suites in common"))
                 .isEqualTo("TLS failed: (handshake_failure) no cipher suites in common");
