@@ -254,16 +254,15 @@ final class CaseTable {
     static final List<Family> MANUAL = List.of(
             START,
             PRODUCTION,
+            TLS,
+            picked(CLUSTER.name(), "cluster, batches"),
             picked(
                     "One node",
                     "ProducerPerformance",
-                    "none, acks=all",
                     "lz4, acks=all",
                     "lz4, all batches",
                     "one record, 64",
-                    "hot, 1 MiB"),
-            TLS,
-            picked(CLUSTER.name(), "cluster, batches"));
+                    "hot, 1 MiB"));
 
     private CaseTable() {}
 
