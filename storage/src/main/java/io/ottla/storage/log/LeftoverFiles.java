@@ -46,9 +46,10 @@ final class LeftoverFiles {
     /** Cleans up a folder that has these files; returns the names of the remaining segment files. */
     List<SegmentFileName> clear(List<String> all) throws IOException {
         List<String> names = new ArrayList<>();
+        List<String> deleted = new ArrayList<>();
         for (String name : all) {
             if (name.endsWith(".deleted") && !name.endsWith(QUORUM_SNAPSHOT_DELETED)) {
-                disk.delete(folder.resolve(name));
+                deleted.add(name);
             } else if (name.contains(CutRecords.MARK)) {
                 CutFile.parse(name).ifPresent(cutFiles::add);
             } else {
@@ -60,7 +61,12 @@ final class LeftoverFiles {
             clearReplacements(found);
             found = list();
         }
-        return withoutOrphans(found, all);
+        List<SegmentFileName> kept = withoutOrphans(found, all);
+        // These go last. After another crash, index files without them would tell of a lost segment.
+        for (String name : deleted) {
+            disk.delete(folder.resolve(name));
+        }
+        return kept;
     }
 
     /** The base offsets of the index files whose segment is gone, although no broker was deleting it. */
@@ -93,7 +99,9 @@ final class LeftoverFiles {
     }
 
     private List<SegmentFileName> list() throws IOException {
-        return parse(disk.list(folder));
+        return parse(disk.list(folder)).stream()
+                .filter(name -> name.stage() != Stage.DELETED)
+                .toList();
     }
 
     private static List<SegmentFileName> parse(List<String> names) {

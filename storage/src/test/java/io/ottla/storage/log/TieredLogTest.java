@@ -19,6 +19,7 @@ import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -313,5 +314,20 @@ class TieredLogTest {
                 }
             }
         });
+    }
+
+    @Test
+    void aDeletionThatIsInterruptedTwiceIsNoLoss() throws IOException {
+        bed.log.abandon();
+        Path first = bed.folder.resolve(SegmentFileName.of(0, SegmentFileName.Kind.LOG));
+        bed.disk.rename(first, first.resolveSibling(first.getFileName() + ".deleted"));
+        failOn(SimulatedDisk.Operation.DELETE, "index");
+        assertThatThrownBy(() -> bed.open(0, 0, false)).isInstanceOf(StorageFailure.class);
+        bed.simulatedDisk().heal();
+
+        LeftoverFiles leftovers = new LeftoverFiles(bed.disk, bed.folder);
+        leftovers.clear(bed.disk.list(bed.folder));
+
+        assertThat(leftovers.vanishedSegments()).isEmpty();
     }
 }
