@@ -82,13 +82,22 @@ final class AllowedStarts {
         long allowed = startFor(
                 now.at(start - 1).map(RecordBatch::partitionLeaderEpoch).orElse(0));
         if (start > allowed
-                && !requested.contains(start)
+                && !isRequested(now, !all.contains(now))
                 && all.stream().noneMatch(replica -> hasExpired(replica, allowed, start))) {
             throw new AssertionError("the log's start has moved past " + allowed + " without a reason: " + now);
         }
         if (start > allowed || now.leads()) {
             allow(now, start);
         }
+    }
+
+    /** After a crash within DeleteRecords, a log may have given up only its remote records. */
+    private boolean isRequested(UntieredLog replica, boolean isReopened) {
+        long start = replica.log.logStartOffset();
+        return requested.contains(start)
+                || (isReopened
+                        && start == replica.localStart()
+                        && requested.stream().anyMatch(offset -> offset > start));
     }
 
     private void allow(UntieredLog replica, long start) {
