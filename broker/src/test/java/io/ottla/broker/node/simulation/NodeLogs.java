@@ -54,9 +54,7 @@ final class NodeLogs extends AppenderBase<ILoggingEvent> implements AutoCloseabl
         if (source != null && !source.hasEnded()) {
             IThrowableProxy cause = event.getThrowableProxy();
             trace("  [" + source.id + "] " + event.getLevel() + " " + event.getFormattedMessage());
-            boolean isFinding =
-                    cause == null || event.getFormattedMessage().contains("is damaged and will not be compacted");
-            if (event.getLevel() == Level.ERROR && !(isFinding && expectsFindings)) {
+            if (event.getLevel() == Level.ERROR && (cause != null || !expectsFindings)) {
                 note(event.getFormattedMessage(), cause);
             }
         }
