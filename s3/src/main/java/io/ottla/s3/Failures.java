@@ -7,6 +7,7 @@ import static io.ottla.s3.S3Settings.PATH_STYLE;
 import static io.ottla.s3.S3Settings.PREFIX;
 import static io.ottla.s3.S3Settings.REGION;
 import static io.ottla.s3.S3Settings.SECRET_KEY;
+import static io.ottla.s3.S3Settings.SESSION_TOKEN;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -36,7 +37,8 @@ record Failures(S3Settings settings) {
             case "InvalidBucketName" -> "the name is not allowed; " + check(BUCKET);
             case "InvalidAccessKeyId" -> "the access key is unknown at " + place() + "; " + checkLogin(ACCESS_KEY);
             case "SignatureDoesNotMatch" -> "the secret key does not match the access key; " + checkLogin(SECRET_KEY);
-            case "ExpiredToken", "InvalidToken" -> "the session token is not valid any more; renew the credentials";
+            case "ExpiredToken", "InvalidToken" ->
+                "the session token is wrong or has expired; " + checkLogin(SESSION_TOKEN) + quoted(details);
             case "AccessDenied" -> "access is denied; grant " + rights + " for this bucket" + quoted(details);
             case "PermanentRedirect", "AuthorizationHeaderMalformed", "IllegalLocationConstraintException" ->
                 "the region seems wrong; " + check(REGION) + quoted(details);
@@ -114,7 +116,8 @@ record Failures(S3Settings settings) {
         if (details.errorMessage() == null) {
             return "";
         }
-        return ". The store says: \"" + harmless(without(ACCESS_KEY, without(SECRET_KEY, details.errorMessage())))
+        return ". The store says: \""
+                + harmless(without(ACCESS_KEY, without(SECRET_KEY, without(SESSION_TOKEN, details.errorMessage()))))
                 + "\"";
     }
 

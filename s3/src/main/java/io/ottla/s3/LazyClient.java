@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -74,8 +75,12 @@ final class LazyClient implements AutoCloseable {
     private AwsCredentialsProvider credentials() throws IOException {
         Optional<String> accessKey = settings.text(S3Settings.ACCESS_KEY);
         if (accessKey.isPresent()) {
-            return StaticCredentialsProvider.create(AwsBasicCredentials.create(
-                    accessKey.get(), settings.text(S3Settings.SECRET_KEY).orElseThrow()));
+            String secretKey = settings.text(S3Settings.SECRET_KEY).orElseThrow();
+            Optional<String> token = settings.text(S3Settings.SESSION_TOKEN);
+            return StaticCredentialsProvider.create(
+                    token.isPresent()
+                            ? AwsSessionCredentials.create(accessKey.get(), secretKey, token.get())
+                            : AwsBasicCredentials.create(accessKey.get(), secretKey));
         }
         Optional<String> named = settings.text(S3Settings.PROVIDER);
         return new FoundCredentials(

@@ -14,6 +14,7 @@ record S3Settings(StoreSettings.S3 given) {
     static final String PATH_STYLE = "s3.path.style.access.enabled";
     static final String ACCESS_KEY = "aws.access.key.id";
     static final String SECRET_KEY = "aws.secret.access.key";
+    static final String SESSION_TOKEN = "aws.session.token";
     static final String PROVIDER = "aws.credentials.provider.class";
 
     private static final long PART_BYTES = 25 << 20;

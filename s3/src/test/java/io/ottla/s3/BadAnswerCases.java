@@ -89,6 +89,20 @@ class BadAnswerCases {
     }
 
     @Test
+    void aSessionTokenGoesWithEachRequestAndIntoNoMessage() {
+        handler = exchange -> {
+            String token = exchange.getRequestHeaders().getFirst("X-Amz-Security-Token");
+            answer(exchange, 400, "<Error><Code>InvalidToken</Code><Message>" + token + " is old</Message></Error>");
+        };
+
+        try (ObjectStore temporary = Stores.open(Map.of("aws.session.token", "hush"))) {
+            assertThatThrownBy(() -> temporary.list(""))
+                    .hasMessageContainingAll("[hidden] is old", "rsm.config.storage.aws.session.token")
+                    .hasMessageNotContaining("hush");
+        }
+    }
+
+    @Test
     void aMissingKeyIsNoFailure() throws IOException {
         handler = exchange -> answer(exchange, 404, error("NoSuchKey"));
 

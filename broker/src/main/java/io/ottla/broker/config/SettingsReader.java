@@ -56,6 +56,7 @@ final class SettingsReader {
                 given.ofBitnami().isEmpty() ? List.of() : BitnamiVariables.apply(given.ofBitnami(), keys);
         MissingFeatures.drop(keys);
         TierKeys.imply(keys);
+        TierKeys.warnOfLoneToken(keys);
         if (!keys.nameControllers()) {
             keys.warnings().addAll(ReplicationFactors.limitToOne(keys.values()));
         }

@@ -16,6 +16,7 @@ final class TierKeys {
     static final String PATH_STYLE = STORAGE + "s3.path.style.access.enabled";
     static final String ACCESS_KEY = STORAGE + "aws.access.key.id";
     static final String SECRET_KEY = STORAGE + "aws.secret.access.key";
+    static final String SESSION_TOKEN = STORAGE + "aws.session.token";
     static final String PART_SIZE = STORAGE + "s3.multipart.upload.part.size";
     static final String CALL_TIMEOUT = STORAGE + "s3.api.call.timeout";
     static final String ATTEMPT_TIMEOUT = STORAGE + "s3.api.call.attempt.timeout";
@@ -34,6 +35,7 @@ final class TierKeys {
             PATH_STYLE,
             ACCESS_KEY,
             SECRET_KEY,
+            SESSION_TOKEN,
             COMPRESSION,
             ENCRYPTION,
             FORMAT,
@@ -51,6 +53,12 @@ final class TierKeys {
     static void imply(NodeKeys keys) {
         if ((keys.has(BUCKET) || keys.has(ROOT)) && !keys.has(PLUGIN)) {
             keys.offer(ENABLE, "true");
+        }
+    }
+
+    static void warnOfLoneToken(NodeKeys keys) {
+        if (keys.has(SESSION_TOKEN) && !keys.has(ACCESS_KEY)) {
+            keys.warnings().add(SESSION_TOKEN + " is ignored without " + ACCESS_KEY + " and " + SECRET_KEY);
         }
     }
 }

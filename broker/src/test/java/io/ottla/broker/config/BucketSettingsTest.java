@@ -3,6 +3,8 @@ package io.ottla.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.object.StoreSettings;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,6 +22,29 @@ class BucketSettingsTest {
     void aWrongValueIsNamed(String key, String right, String wrong) {
         assertThat(with(key, right).tier()).isPresent();
         assertThatThrownBy(() -> with(key, wrong)).hasMessageContainingAll(TierKeys.STORAGE + key, wrong);
+    }
+
+    @Test
+    void aSessionTokenReachesTheStore() {
+        Settings settings = Settings.builder()
+                .set(TierKeys.BUCKET, "logs")
+                .set(TierKeys.ACCESS_KEY, "id")
+                .set(TierKeys.SECRET_KEY, "secret")
+                .set(TierKeys.STORAGE + "aws.session.token", "hush")
+                .build();
+
+        assertThat(settings.warnings()).isEmpty();
+        assertThat(((StoreSettings.S3) settings.tier().orElseThrow().store()).keys())
+                .containsEntry("aws.session.token", "hush");
+    }
+
+    @Test
+    void aSessionTokenWithoutItsKeysGetsAWarning() {
+        assertThat(with("aws.session.token", "hush").warnings())
+                .singleElement()
+                .asString()
+                .contains("aws.session.token is ignored", TierKeys.ACCESS_KEY)
+                .doesNotContain("hush");
     }
 
     private static Settings with(String key, String value) {
