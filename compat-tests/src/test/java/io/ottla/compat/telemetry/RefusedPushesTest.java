@@ -6,6 +6,7 @@ import io.ottla.compat.Await;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.badinput.RawConnection;
 import io.ottla.compat.badinput.Requests;
+import io.ottla.compat.process.TargetKind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -32,6 +33,9 @@ import org.junit.jupiter.api.Test;
 class RefusedPushesTest extends OnBothTargets {
     private static final int BYTES_MAX = 1 << 20;
     private static final byte GZIP = 1;
+    private static final byte SNAPPY = 2;
+    private static final byte LZ4 = 3;
+    private static final byte ZSTD = 4;
 
     private Subscription subscription;
     private RawConnection connection;
@@ -71,7 +75,7 @@ class RefusedPushesTest extends OnBothTargets {
         assertThat(push(ofNewClient().setCompressionType(GZIP).setMetrics(ByteBuffer.allocate(50))))
                 .isEqualTo(Errors.INVALID_RECORD);
         assertThat(push(ofNewClient().setCompressionType(GZIP).setMetrics(ByteBuffer.wrap(packed.toByteArray()))))
-                .isEqualTo(Errors.INVALID_RECORD);
+                .isEqualTo(isOttla() ? Errors.TELEMETRY_TOO_LARGE : Errors.INVALID_RECORD);
     }
 
     @Test
@@ -96,9 +100,14 @@ class RefusedPushesTest extends OnBothTargets {
                         .setSubscriptionId(subscriptionId)
                         .setRequestedMetrics(List.of("*"))
                         .setPushIntervalMs(200_000)
-                        .setAcceptedCompressionTypes(List.of((byte) 4, (byte) 3, (byte) 1, (byte) 2))
+                        .setAcceptedCompressionTypes(
+                                isOttla() ? List.of(GZIP, ZSTD, LZ4, SNAPPY) : List.of(ZSTD, LZ4, GZIP, SNAPPY))
                         .setTelemetryMaxBytes(BYTES_MAX)
                         .setDeltaTemporality(true));
+    }
+
+    private boolean isOttla() {
+        return target.kind() == TargetKind.OTTLA;
     }
 
     private PushTelemetryRequestData ofNewClient() {

@@ -74,7 +74,8 @@ public enum Compression {
     /**
      * Unpacks the remaining bytes of a buffer all at once. The compression must be {@linkplain #isAvailable available}.
      *
-     * @throws IOException when the bytes are invalid, or grow to more than {@code bytesMax}
+     * @throws UnpackedSizeException when the bytes grow to more than {@code bytesMax}
+     * @throws IOException when they are invalid
      */
     public byte[] unpack(ByteBuffer packed, int bytesMax) throws IOException {
         if (this == NONE) {
@@ -85,7 +86,7 @@ public enum Compression {
         try (InputStream in = codec().unpack(packed)) {
             byte[] bytes = in.readNBytes(bytesMax);
             if (in.read() >= 0) {
-                throw new IOException("the unpacked size exceeds " + bytesMax + " bytes");
+                throw new UnpackedSizeException(bytesMax);
             }
             return bytes;
         } catch (RuntimeException e) {

@@ -1,7 +1,7 @@
 package io.ottla.wire.batch;
 
-/** Thrown when the records of a batch exceed the limit for their unpacked size. */
-final class UnpackedSizeException extends UnpackException {
+/** Thrown when compressed bytes, such as the records of a batch, exceed the limit for their unpacked size. */
+public final class UnpackedSizeException extends UnpackException {
     private static final long serialVersionUID = 1L;
 
     UnpackedSizeException(int unpackedBytesMax) {

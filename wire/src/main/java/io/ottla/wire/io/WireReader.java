@@ -32,6 +32,7 @@ public final class WireReader {
     private long costLeft;
     private long elementsRead;
     private boolean isBlank;
+    private boolean takesNullBytes;
 
     /**
      * Creates a reader with the default limit on elements.
@@ -69,6 +70,12 @@ public final class WireReader {
     public interface ElementCost {
         /** @param list the field's name */
         int of(String list);
+    }
+
+    /** From now on, reads null as empty in fields of bytes that must not be null. Returns this reader. */
+    public WireReader takingNullBytes() {
+        takesNullBytes = true;
+        return this;
     }
 
     public int remaining() {
@@ -164,8 +171,8 @@ public final class WireReader {
     public ByteBuffer readBytes(boolean compact, boolean nullable, String field) {
         int length = compact ? compactLength(field) : readInt32();
         if (length < 0) {
-            checkNull(length, nullable, field);
-            return null;
+            checkNull(length, nullable || takesNullBytes, field);
+            return nullable ? null : slice(0);
         }
         requireLength(length, field);
         return slice(length);

@@ -8,6 +8,7 @@ import io.ottla.broker.observe.telemetry.ClientTelemetry;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.io.WireReader;
 import io.ottla.wire.message.PushTelemetryRequest;
 import io.ottla.wire.message.PushTelemetryResponse;
 import java.util.Optional;
@@ -23,6 +24,12 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequest, Pus
     @Override
     public ApiKey key() {
         return ApiKey.PUSH_TELEMETRY;
+    }
+
+    /** Takes null for no metrics. Some versions of librdkafka send it when a subscription matches none of theirs. */
+    @Override
+    public PushTelemetryRequest read(WireReader body, int version) {
+        return PushTelemetryRequest.read(body.takingNullBytes(), version);
     }
 
     @Override

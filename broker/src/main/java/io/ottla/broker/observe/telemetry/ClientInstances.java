@@ -3,6 +3,7 @@ package io.ottla.broker.observe.telemetry;
 import io.ottla.controller.image.ConfigsImage;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Compression;
+import io.ottla.wire.batch.UnpackedSizeException;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.GetTelemetrySubscriptionsResponse;
 import io.ottla.wire.message.PushTelemetryRequest;
@@ -161,6 +162,9 @@ final class ClientInstances {
                 show(instance, client, Payloads.read(request.metrics(), compression.get(), payloadBytesMax));
             }
             return ErrorCode.NONE;
+        } catch (UnpackedSizeException e) {
+            // After INVALID_RECORD, a Java client pushes nothing until it is restarted.
+            return ErrorCode.TELEMETRY_TOO_LARGE;
         } catch (IOException e) {
             LOG.debug("The metrics from {} cannot be read", client.request().connection(), e);
             return ErrorCode.INVALID_RECORD;

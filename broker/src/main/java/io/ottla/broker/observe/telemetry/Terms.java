@@ -20,9 +20,9 @@ record Terms(List<String> prefixes, int intervalMs) {
     /** The terms of a client that no subscription matches. No client gets a longer interval, as in Kafka. */
     static final Terms NOTHING = new Terms(List.of(), 300_000);
 
-    /** Clients take the first that they have. */
+    /** Java clients up to 3.9.1 and 4.0.0 take the first, and fail if they cannot load it. Every JVM has gzip. */
     private static final List<Compression> COMPRESSIONS =
-            List.of(Compression.ZSTD, Compression.LZ4, Compression.GZIP, Compression.SNAPPY);
+            List.of(Compression.GZIP, Compression.ZSTD, Compression.LZ4, Compression.SNAPPY);
 
     /** The metrics of both terms, at the shorter interval. */
     Terms and(Terms other) {
