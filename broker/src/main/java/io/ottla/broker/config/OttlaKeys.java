@@ -5,6 +5,7 @@ import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.controller.driver.MetadataCheck;
 import io.ottla.controller.raft.RaftTimeouts;
 import io.ottla.plugin.PluginThreads;
+import io.ottla.storage.budget.StateBudget;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,7 @@ final class OttlaKeys {
     private static final Set<String> ALL = Set.of(
             PluginThreads.TIMEOUT_KEY,
             SCRUB_INTERVAL_MS,
+            StateBudget.KEY,
             DISK_RESERVE_BYTES,
             METRICS_LISTENER,
             METRICS_SERIES_MAX,
@@ -58,6 +60,7 @@ final class OttlaKeys {
             COMPRESSION_CHECK);
 
     private static final int DEFAULT_SERIES_MAX = 100;
+    private static final long STATE_BYTES_MIN = 1 << 20;
     private static final long WEEK_MS = 7 * 24 * 60 * 60 * 1000L;
 
     private OttlaKeys() {}
@@ -90,6 +93,17 @@ final class OttlaKeys {
     static long scrubIntervalMs(Map<String, String> given) {
         return number(given, SCRUB_INTERVAL_MS, "a whole number of milliseconds, or 0 for never")
                 .orElse(WEEK_MS);
+    }
+
+    static long stateBytesMax(Map<String, String> given) {
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        String allowed = "a whole number of bytes, from " + STATE_BYTES_MIN + " to the size of the heap, " + heapBytes
+                + "; OTTLA_HEAP sets that";
+        long bytes = number(given, StateBudget.KEY, allowed).orElse(StateBudget.defaultBytes(heapBytes));
+        if (bytes < STATE_BYTES_MIN || bytes > heapBytes) {
+            throw SettingsException.wrong(StateBudget.KEY, given.get(StateBudget.KEY), allowed);
+        }
+        return bytes;
     }
 
     static long foundingMs(Map<String, String> given) {

@@ -100,6 +100,11 @@ public record Settings(
         return OttlaKeys.scrubIntervalMs(configs.given());
     }
 
+    /** The heap that groups, producers, topics and all other state of clients may take together. */
+    public long stateBytesMax() {
+        return OttlaKeys.stateBytesMax(configs.given());
+    }
+
     /** The settings of tiered storage; empty if it is off, or the node is only a controller. */
     public Optional<TierSettings> tier() {
         return node.isBroker() && (Boolean) configs.get(TierKeys.ENABLE)

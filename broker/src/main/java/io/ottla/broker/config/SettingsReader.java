@@ -176,6 +176,7 @@ final class SettingsReader {
         BrokerSettings broker = BrokerSettings.of(values);
         OttlaKeys.compressionCheck(given);
         OttlaKeys.scrubIntervalMs(given);
+        OttlaKeys.stateBytesMax(given);
         int metricsSeriesMax = OttlaKeys.metricsSeriesMax(given);
         GroupCoordinatorSettings groups = GroupCoordinatorSettings.of(values, given);
         TransactionCoordinatorSettings transactions = TransactionCoordinatorSettings.of(values, given);

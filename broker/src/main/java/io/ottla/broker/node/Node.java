@@ -6,6 +6,7 @@ import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.node.machine.Threads;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.disk.Disk;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -25,7 +26,8 @@ record Node(
         MetricsRegistry metrics,
         StartedParts parts,
         StartProgress progress,
-        MutationQuotas mutations) {
+        MutationQuotas mutations,
+        StateBudget budget) {
 
     Disk disk() {
         return machine.disk();

@@ -15,6 +15,7 @@ import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.node.machine.RealMachine;
 import io.ottla.broker.node.machine.Threads;
 import io.ottla.broker.observe.console.ConsoleEndpoint;
+import io.ottla.broker.observe.health.BudgetMetrics;
 import io.ottla.broker.observe.health.ClusterEvents;
 import io.ottla.broker.observe.health.ClusterHealth;
 import io.ottla.broker.observe.health.FirstCatchUp;
@@ -80,14 +81,16 @@ public final class NodeStart {
     private Optional<PluginWiring> plugins = Optional.empty();
 
     NodeStart(Settings settings, Machine machine, Consumer<Throwable> onFatal) {
+        MetricsRegistry metrics = new MetricsRegistry();
         this.node = new Node(
                 settings,
                 machine,
                 onFatal,
-                new MetricsRegistry(),
+                metrics,
                 new StartedParts(machine.threads()),
                 new StartProgress(machine.threads()),
-                new MutationQuotas(settings.configs()));
+                new MutationQuotas(settings.configs()),
+                BudgetMetrics.publishedBudget(settings.stateBytesMax(), metrics));
         this.settings = settings;
     }
 

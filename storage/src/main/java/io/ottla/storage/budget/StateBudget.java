@@ -1,0 +1,171 @@
+package io.ottla.storage.budget;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the state that a node keeps, and decides if it may keep more. Any thread may call it. Asking and counting are
+ * two steps, so each thread may overshoot the limit by one request.
+ *
+ * <p>Past the limit, each kind has a small reserve, so that one client cannot lock out all others:
+ *
+ * <ul>
+ *   <li>A kind may spend half of its reserve on new things, unless it holds more than half of the budget. So new
+ *       producers can write while a client creates groups without end.
+ *   <li>A thing that exists may grow while it is small beside the rest of the reserve. So a group gets its members back
+ *       after a restart, and the largest groups are refused first.
+ * </ul>
+ */
+public final class StateBudget {
+    /** The key that sets the limit. */
+    public static final String KEY = "ottla.state.max.bytes";
+
+    /** With all reserves, this is 56 % of the heap. A third of the heap is for requests. */
+    private static final int PERCENT_OF_HEAP = 45;
+
+    private static final int RESERVES_IN_LIMIT = 32;
+    /** A thing may grow past the limit until it is so many times as large as the rest of the reserve. */
+    private static final int SIZE_TO_REST = 4;
+
+    private static final int WARNING_PERCENT = 80;
+    /** Below this level, the next rise is logged again. */
+    private static final int CALM_PERCENT = 70;
+
+    private static final StateKind[] KINDS = StateKind.values();
+    private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
+
+    private final long limitBytes;
+    private final long reserveBytes;
+    private final Consumer<StateKind> onRefusal;
+    private final AtomicLong total = new AtomicLong();
+    private final Map<StateKind, Counts> counts = new EnumMap<>(StateKind.class);
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    private static final class Counts {
+        private final AtomicLong usedBytes = new AtomicLong();
+        /** The part of its reserve that the kind has spent since the total passed the limit. */
+        private final AtomicLong spentBytes = new AtomicLong();
+        /** The refusals since the budget was last calm. */
+        private final AtomicLong refusals = new AtomicLong();
+    }
+
+    /** @param onRefusal called for each refusal, on the thread that asked */
+    public StateBudget(long limitBytes, Consumer<StateKind> onRefusal) {
+        this.onRefusal = onRefusal;
+        this.limitBytes = limitBytes;
+        this.reserveBytes = limitBytes / RESERVES_IN_LIMIT;
+        for (StateKind kind : KINDS) {
+            counts.put(kind, new Counts());
+        }
+    }
+
+    /** The limit of a node whose settings name none. */
+    public static long defaultBytes(long heapBytes) {
+        return heapBytes / 100 * PERCENT_OF_HEAP;
+    }
+
+    /** A budget that only counts, for tools and tests. */
+    public static StateBudget unlimited() {
+        return new StateBudget(Long.MAX_VALUE / 2, kind -> {});
+    }
+
+    /** Opens an account for one owner of state, such as a coordinator or a partition. */
+    public Account open(StateKind kind) {
+        return new Account(this, kind);
+    }
+
+    /** Tells if the node may keep a new thing, such as a group or a producer. Counts and logs a refusal. */
+    public boolean admitsNew(StateKind kind, long bytes) {
+        boolean isAdmitted = fits(bytes)
+                || (usedBytes(kind) + bytes <= limitBytes / 2
+                        && counts.get(kind).spentBytes.get() + bytes <= reserveBytes / 2);
+        return isAdmitted || refuse(kind);
+    }
+
+    /**
+     * Tells if a thing may grow, such as a group by a member. Counts and logs a refusal.
+     *
+     * @param sizeBytes what the thing takes now
+     */
+    public boolean admitsGrowth(StateKind kind, long sizeBytes, long bytes) {
+        boolean isAdmitted = fits(bytes)
+                || sizeBytes + bytes
+                        <= SIZE_TO_REST
+                                * (reserveBytes - counts.get(kind).spentBytes.get() - bytes);
+        return isAdmitted || refuse(kind);
+    }
+
+    /** Tells if so many more bytes stay within the limit. For state that a client can do without, such as a cache. */
+    public boolean fits(long bytes) {
+        return bytes <= 0 || total.get() + bytes <= limitBytes;
+    }
+
+    private boolean refuse(StateKind kind) {
+        onRefusal.accept(kind);
+        long count = counts.get(kind).refusals.incrementAndGet();
+        // A flood gets a line each time that it has doubled.
+        if (Long.bitCount(count) == 1) {
+            LOG.error("{} (refusal {} of this kind)", refusal(kind), count);
+        }
+        return false;
+    }
+
+    /** The reason of a refusal and its remedy, for the client and the log. */
+    public String refusal(StateKind kind) {
+        return "The node has no memory left for " + kind.words() + ". " + state();
+    }
+
+    private String state() {
+        StateKind largest = KINDS[0];
+        for (StateKind kind : KINDS) {
+            largest = usedBytes(kind) > usedBytes(largest) ? kind : largest;
+        }
+        return "Its state takes " + size(usedBytes()) + " of " + size(limitBytes) + ", with " + size(usedBytes(largest))
+                + " for " + largest.words() + ". " + largest.advice() + ", or raise " + KEY
+                + ", which follows OTTLA_HEAP by default";
+    }
+
+    private static String size(long bytes) {
+        return bytes >= 10 << 20 ? (bytes >> 20) + " MiB" : (bytes >> 10) + " KiB";
+    }
+
+    /** @param isStored whether the state was admitted earlier or elsewhere, and so spends nothing of the reserve */
+    void count(StateKind kind, long bytes, boolean isStored) {
+        counts.get(kind).usedBytes.addAndGet(bytes);
+        long now = total.addAndGet(bytes);
+        if (now > limitBytes && !isStored) {
+            counts.get(kind).spentBytes.accumulateAndGet(Math.min(bytes, now - limitBytes), StateBudget::sumFromZero);
+        } else if (now <= limitBytes && now - bytes > limitBytes) {
+            counts.values().forEach(each -> each.spentBytes.set(0));
+        }
+        if (now > limitBytes / 100 * WARNING_PERCENT) {
+            if (!hasWarned.get() && hasWarned.compareAndSet(false, true)) {
+                LOG.warn("The node will soon refuse new groups, producers and topics. {}", state());
+            }
+        } else if (hasWarned.get() && now < limitBytes / 100 * CALM_PERCENT) {
+            hasWarned.set(false);
+            counts.values().forEach(each -> each.refusals.set(0));
+        }
+    }
+
+    private static long sumFromZero(long one, long other) {
+        return Math.max(0, one + other);
+    }
+
+    public long limitBytes() {
+        return limitBytes;
+    }
+
+    public long usedBytes() {
+        return total.get();
+    }
+
+    public long usedBytes(StateKind kind) {
+        return counts.get(kind).usedBytes.get();
+    }
+}

@@ -1,0 +1,45 @@
+package io.ottla.storage.budget;
+
+import java.util.Locale;
+
+/** The kinds of state that count against a {@link StateBudget}. */
+public enum StateKind {
+    /** Groups of all types, with their members, topologies and offsets. */
+    GROUPS("groups", "Delete groups that are not in use"),
+    /** What share coordinators and partitions' leaders know of the records of share groups. */
+    SHARE_STATE("the state of share groups", "Delete share groups that are not in use"),
+    /** Transactional ids, with the partitions of their open transactions. */
+    TRANSACTIONS("transactional ids", "Lower transactional.id.expiration.ms"),
+    /** The idempotent and transactional producers of each partition. */
+    PRODUCERS("producer ids", "Lower producer.id.expiration.ms"),
+    /** Fetch sessions, share sessions, and the quotas of single clients. */
+    SESSIONS("sessions", "Close consumers that are not in use"),
+    /** The series of metrics that clients cause. */
+    METRICS("series of metrics", "Subscribe to fewer metrics of clients"),
+    /** The manifests of remote segments. */
+    MANIFESTS("manifests of remote segments", "Raise segment.bytes of tiered topics"),
+    /** Topics with their partitions, configurations, ACLs, quotas, users and delegation tokens. */
+    METADATA("topics and other metadata", "Delete topics that are not in use");
+
+    private final String words;
+    private final String advice;
+
+    StateKind(String words, String advice) {
+        this.words = words;
+        this.advice = advice;
+    }
+
+    /** The kind as a label of metrics. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    String words() {
+        return words;
+    }
+
+    /** How an operator gets less state of this kind. */
+    String advice() {
+        return advice;
+    }
+}
