@@ -5,7 +5,7 @@ package io.ottla.controller.image;
  *
  * @param clusterId the cluster's id, from {@code meta.properties}
  * @param applied offset and epoch of the last record that it includes
- * @param nextProducerId the first producer id that no broker has received yet
+ * @param nextProducerId the producer id after the last one that a broker has received
  */
 public record ClusterImage(
         String clusterId,

@@ -63,11 +63,12 @@ final class EmptiedVotersTest {
         cluster.node(1).kill(false);
         cluster.formatAgain(List.of(2, 3));
         cluster.heal();
+        long skippedTo = cluster.leader().loop().image().nextProducerId();
         cluster.formatAgain(List.of(cluster.leader().id()));
         cluster.heal();
 
         ClusterImage image = cluster.leader().loop().image();
-        assertThat(image.nextProducerId()).isEqualTo(1_000_000_000);
+        assertThat(image.nextProducerId()).isEqualTo(skippedTo).isGreaterThan(1_000_000_000);
         assertThat(image.topics().topic(topics.iterator().next()).partition(0).leaderEpoch())
                 .isEqualTo(10_000);
     }

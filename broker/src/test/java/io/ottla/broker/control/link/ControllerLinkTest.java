@@ -208,7 +208,7 @@ class ControllerLinkTest {
         AllocateProducerIds.Block block = first.get();
         Result<AllocateProducerIds.Block> second = new Result<>();
         leader.link.allocateProducerIds(new AllocateProducerIds(BROKER, epoch), second);
-        assertThat(second.get().first()).isEqualTo(block.first() + block.count());
+        assertThat(second.get().first()).isGreaterThanOrEqualTo(block.first() + block.count());
 
         NewTopic topic = new NewTopic("new", CreateTopics.DEFAULT, (short) CreateTopics.DEFAULT, List.of(), Map.of());
         Result<List<CreateTopics.Outcome>> created = new Result<>();

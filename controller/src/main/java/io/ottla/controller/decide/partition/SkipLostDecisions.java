@@ -1,5 +1,6 @@
 package io.ottla.controller.decide.partition;
 
+import io.ottla.controller.decide.AllocateProducerIds;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.Decision;
 import io.ottla.controller.decide.DecisionInput;
@@ -24,6 +25,7 @@ import java.util.List;
  */
 public record SkipLostDecisions() implements Command<SkipLostDecisions.Done> {
     private static final long SKIPPED_PRODUCER_IDS = 1_000_000_000;
+    private static final int SKIPPED_GAPS = 10_000;
     private static final int SKIPPED_EPOCHS = 10_000;
     private static final int NO_BROKER = -1;
 
@@ -34,10 +36,11 @@ public record SkipLostDecisions() implements Command<SkipLostDecisions.Done> {
     public Decision<Done> decide(DecisionInput input) {
         ClusterImage image = input.image();
         List<VersionedRecord> records = new ArrayList<>();
+        long gaps = SKIPPED_GAPS * AllocateProducerIds.gapMax(image.nextProducerId());
         ProducerIdsRecord ids = new ProducerIdsRecord()
                 .brokerId(NO_BROKER)
                 .brokerEpoch(NO_BROKER)
-                .nextProducerId(image.nextProducerId() + SKIPPED_PRODUCER_IDS);
+                .nextProducerId(image.nextProducerId() + SKIPPED_PRODUCER_IDS + gaps);
         records.add(new VersionedRecord(ids, 0));
         for (TopicImage topic : image.topics().all()) {
             topic.partitions().forEach((id, partition) -> {
