@@ -1,6 +1,7 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.Secrets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,8 +81,8 @@ final class CommandLineModel {
                         "KEY=VALUE",
                         "One key of server.properties. May be given many times, and"
                                 + " overrides the files, the variables and the other options.")
-                .type(Map.class)
-                .auxiliaryTypes(String.class, String.class)
+                .type(List.class)
+                .auxiliaryTypes(String.class)
                 .build());
         start.addOption(helpOption());
         return start;
@@ -125,9 +126,7 @@ final class CommandLineModel {
     }
 
     private static Request start(ParseResult parsed) {
-        Map<String, String> set = new LinkedHashMap<>();
-        Map<?, ?> given = value(parsed, "--set", Map.class).orElseGet(Map::of);
-        given.forEach((key, value) -> set.put(key.toString(), value.toString()));
+        Map<String, String> set = keysAndValues(parsed, "--set");
         if (set.keySet().stream().anyMatch(String::isBlank)) {
             return new Request.Wrong("--set needs a key, as in --set num.partitions=3; see 'ottla start --help'");
         }
@@ -139,13 +138,43 @@ final class CommandLineModel {
                 set));
     }
 
+    /** Splits the values of an option that is a list of texts. Picocli's own maps print a value with a single quote. */
+    static Map<String, String> keysAndValues(ParseResult parsed, String option) {
+        Map<String, String> pairs = new LinkedHashMap<>();
+        for (String pair : parsed.matchedOptionValue(option, List.<String>of())) {
+            int equals = pair.indexOf('=');
+            if (equals < 0) {
+                throw new ParameterException(
+                        parsed.commandSpec().commandLine(),
+                        "Value for option '" + option + "' (KEY=VALUE) should be in KEY=VALUE format but was "
+                                + (Secrets.mayHave(pair) ? Secrets.HIDDEN : pair));
+            }
+            pairs.put(pair.substring(0, equals), pair.substring(equals + 1));
+        }
+        return pairs;
+    }
+
     static <T> Optional<T> value(ParseResult parsed, String option, Class<T> type) {
         return Optional.ofNullable(parsed.matchedOption(option))
                 .map(ArgSpec::getValue)
                 .map(type::cast);
     }
 
+    /** Says what is wrong with the arguments. All arguments from the name of a secret on may be parts of it. */
     static String reason(ParameterException e) {
+        String reason = withArguments(e);
+        ParseResult parsed = e.getCommandLine().getParseResult();
+        boolean isSecret = false;
+        for (String argument : parsed == null ? List.<String>of() : parsed.originalArgs()) {
+            isSecret |= Secrets.mayHave(argument);
+            if (isSecret && !argument.matches("--[a-z-]+")) {
+                reason = reason.replace("'" + argument + "'", "'" + Secrets.HIDDEN + "'");
+            }
+        }
+        return Secrets.hiddenIn(reason);
+    }
+
+    private static String withArguments(ParameterException e) {
         if (e instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
             String argument = unmatched.getUnmatched().getFirst();
             // Kafka's own script takes the file without an option.

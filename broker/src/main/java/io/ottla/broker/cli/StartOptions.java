@@ -7,6 +7,7 @@ import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,12 @@ record StartOptions(
         data.ifPresent(builder::data);
         listen.ifPresent(address -> builder.listen(address.host(), address.port()));
         return builder.given(GivenKeys.of(set)).environment(variables).build();
+    }
+
+    /** Leaves out the values of keys, which may be secret. */
+    @Override
+    public String toString() {
+        return "StartOptions" + List.of(config, environment, data, listen, set.keySet());
     }
 
     private Settings.Builder byFile() {

@@ -52,6 +52,12 @@ public record GivenKeys(
         return new GivenKeys(kept, places, Optional.empty(), byVariables);
     }
 
+    /** Leaves out the values, which may be secret. */
+    @Override
+    public String toString() {
+        return "GivenKeys" + values.keySet();
+    }
+
     /** True if the broker knows any of these keys. */
     public boolean tellAnything() {
         return values.keySet().stream().anyMatch(UnknownKeys::isKnown);

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class KafkaVariables {
     private static final String PREFIX = "KAFKA_";
     private static final String BITNAMI_PREFIX = "KAFKA_CFG_";
-    private static final String CLUSTER_ID = "CLUSTER_ID";
+    static final String CLUSTER_ID = "CLUSTER_ID";
 
     /** Bitnami's variables for the cluster id, the newer one first. */
     private static final List<String> BITNAMI_CLUSTER_IDS = List.of("KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID");
@@ -199,7 +199,7 @@ public final class KafkaVariables {
         sources.put(key, source);
     }
 
-    private static String keyOf(String variable) {
+    static String keyOf(String variable) {
         boolean bitnami = variable.regionMatches(true, 0, BITNAMI_PREFIX, 0, BITNAMI_PREFIX.length());
         String name =
                 variable.substring((bitnami ? BITNAMI_PREFIX : PREFIX).length()).toLowerCase(Locale.ROOT);

@@ -47,6 +47,8 @@ public final class PropertiesFile {
     /** The place of each key or variable, for messages: {@code server.properties, line 3}. */
     private final Map<String, String> places = new LinkedHashMap<>();
 
+    private final StrayLines strays = new StrayLines();
+
     private PropertiesFile(Path file) {
         this.file = file;
     }
@@ -78,28 +80,32 @@ public final class PropertiesFile {
     private void add(LogicalLine line) {
         String place = file + ", line " + line.number();
         try {
-            add(line.text(), place);
+            add(line, place);
         } catch (SettingsException e) {
             throw e.at(place);
         }
     }
 
-    private void add(String line, String place) {
-        if (NO_TEXT.matcher(line).find()) {
+    private void add(LogicalLine line, String place) {
+        if (NO_TEXT.matcher(line.text()).find()) {
             throw new SettingsException("this is not text in UTF-8; save the file in that encoding");
         }
-        String plain = plain(line);
+        String plain = plain(line.text());
         Matcher variable = VARIABLE.matcher(plain);
-        if (variable.matches() && KafkaVariables.has(variable.group(1))) {
-            variables.put(variable.group(1), variable.group(2));
-            places.put(variable.group(1), place);
-        } else {
-            parsed(plain).forEach((name, text) -> {
-                String key = Spelling.key(name);
+        boolean isVariable = variable.matches() && KafkaVariables.has(variable.group(1));
+        Map<String, String> pair = isVariable ? Map.of(variable.group(1), variable.group(2)) : parsed(plain);
+        pair.forEach((name, text) -> {
+            String key = isVariable ? name : Spelling.key(name);
+            if (strays.isStray(plain, key, text)) {
+                key = StrayLines.standIn(line.number());
+                values.put(key, "");
+            } else if (isVariable) {
+                variables.put(key, text);
+            } else {
                 values.put(key, Spelling.value(key, text));
-                places.put(key, place);
-            });
-        }
+            }
+            places.put(key, place);
+        });
     }
 
     /** Parses a line in the form of Java's properties files; empty for a comment. */

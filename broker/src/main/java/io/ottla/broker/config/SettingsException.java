@@ -24,8 +24,10 @@ public final class SettingsException extends RuntimeException {
         return new SettingsException(key, message);
     }
 
+    /** Shows the value without its secrets. */
     static SettingsException wrong(String key, Object value, String allowed) {
-        return new SettingsException(key, "wrong value for " + key + ": \"" + value + "\" (allowed: " + allowed + ")");
+        String shown = Secrets.shown(key, String.valueOf(value));
+        return new SettingsException(key, "wrong value for " + key + ": \"" + shown + "\" (allowed: " + allowed + ")");
     }
 
     /**

@@ -56,7 +56,6 @@ final class SettingsReader {
                 given.ofBitnami().isEmpty() ? List.of() : BitnamiVariables.apply(given.ofBitnami(), keys);
         MissingFeatures.drop(keys);
         TierKeys.imply(keys);
-        TierKeys.warnOfLoneToken(keys);
         if (!keys.nameControllers()) {
             keys.warnings().addAll(ReplicationFactors.limitToOne(keys.values()));
         }
@@ -84,6 +83,7 @@ final class SettingsReader {
         new ProtectingKeys(keys, listeners).check();
         KeysWithoutEffect.warning(keys.values().keySet(), values).ifPresent(keys.warnings()::add);
         KeysWithoutEffect.accessWarning(keys.values()).ifPresent(keys.warnings()::add);
+        new IdleKeys(keys, values, listeners).warn();
         KRaftSettings.lateHeartbeats(values).ifPresent(keys.warnings()::add);
     }
 
@@ -113,6 +113,7 @@ final class SettingsReader {
     /** Returns the given keys together with Ottla's own defaults, after checking each value by itself. */
     static Map<String, String> checked(Map<String, String> given) {
         Map<String, String> properties = new LinkedHashMap<>(given);
+        properties.keySet().removeIf(StrayLines::isStandIn);
         if (!properties.containsKey("broker.id")) {
             properties.putIfAbsent("node.id", DEFAULTS.get("node.id"));
         }
@@ -135,7 +136,7 @@ final class SettingsReader {
         try {
             key.parse(text);
         } catch (InvalidConfigException e) {
-            throw SettingsException.wrong(name, key.sensitive() ? "[hidden]" : text, Allowed.of(key));
+            throw SettingsException.wrong(name, text, Allowed.of(key));
         }
     }
 

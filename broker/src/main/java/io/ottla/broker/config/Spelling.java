@@ -1,7 +1,5 @@
 package io.ottla.broker.config;
 
-import io.ottla.controller.configdef.ConfigDefinitions;
-import io.ottla.controller.configdef.ConfigKey;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,7 +8,7 @@ import java.util.regex.Pattern;
  * Cleans up the keys and values of a broker's configuration. A key may be in capitals. A value may be in quotes. Commas
  * and semicolons at its end are dropped, since spreadsheets write them for empty cells.
  *
- * <p>Passwords and the values of unknown keys stay unchanged, since any character in them may be intended.
+ * <p>Secrets and the values of unknown keys stay unchanged, since any character in them may be intended.
  */
 final class Spelling {
     private static final Pattern IN_QUOTES = Pattern.compile(
@@ -28,7 +26,7 @@ final class Spelling {
     }
 
     /**
-     * Cleans up the value of a key. Passwords and the values of unknown keys stay unchanged.
+     * Cleans up the value of a key. Secrets and the values of unknown keys stay unchanged.
      *
      * @throws SettingsException when the intended value is unclear, as in {@code "a" b}
      */
@@ -43,10 +41,24 @@ final class Spelling {
      * @throws SettingsException when the intended value is unclear
      */
     static String plain(String key, String text) {
-        String value = unquoted(EMPTY_CELLS.matcher(text.strip()).replaceFirst(""));
+        String value = cleaned(text);
         if (!value.isEmpty() && QUOTES.indexOf(value.charAt(0)) >= 0) {
             throw SettingsException.wrong(key, value, "a value without quotes, or in quotes as a whole");
         }
+        return oneLine(key, value);
+    }
+
+    /** Like {@link #plain}, but refuses nothing. */
+    static String cleaned(String text) {
+        return unquoted(EMPTY_CELLS.matcher(text.strip()).replaceFirst(""));
+    }
+
+    /** Returns the value, unless it has a control character or has swallowed the line of a secret. */
+    static String oneLine(String key, String value) {
+        Secrets.keyWithin(value).ifPresent(secret -> {
+            throw SettingsException.about(
+                    key, "the value of " + key + " runs on into " + secret + "; give each key a line of its own");
+        });
         if (CONTROL.matcher(value).find()) {
             throw SettingsException.wrong(
                     key, CONTROL.matcher(value).replaceAll("?"), "text in one line; a backslash is written twice");
@@ -56,12 +68,7 @@ final class Spelling {
 
     /** True if quotes, blanks and separators around a value of this key are never part of the value. */
     static boolean isPlain(String key) {
-        String general = ListenerKey.generalOf(key);
-        return UnknownKeys.isGeneral(general)
-                && ConfigDefinitions.broker()
-                        .find(general)
-                        .filter(ConfigKey::sensitive)
-                        .isEmpty();
+        return UnknownKeys.isKnown(key) && !Secrets.has(key);
     }
 
     /** Removes the quotes around a whole value. */

@@ -1,6 +1,11 @@
 package io.ottla.broker.config;
 
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 
 /** The keys of Aiven's plug-in for tiered storage, which Ottla takes as its own. */
 final class TierKeys {
@@ -17,6 +22,7 @@ final class TierKeys {
     static final String ACCESS_KEY = STORAGE + "aws.access.key.id";
     static final String SECRET_KEY = STORAGE + "aws.secret.access.key";
     static final String SESSION_TOKEN = STORAGE + "aws.session.token";
+    static final String PROVIDER = STORAGE + "aws.credentials.provider.class";
     static final String PART_SIZE = STORAGE + "s3.multipart.upload.part.size";
     static final String CALL_TIMEOUT = STORAGE + "s3.api.call.timeout";
     static final String ATTEMPT_TIMEOUT = STORAGE + "s3.api.call.attempt.timeout";
@@ -25,6 +31,14 @@ final class TierKeys {
     static final String COMPRESSION = "rsm.config.compression.enabled";
     static final String ENCRYPTION = "rsm.config.encryption.enabled";
     static final String FORMAT = "rsm.config.segment.format";
+
+    /** A pattern for the beginnings of the plug-in's keys that are harmless to ignore. Most of them tune it. */
+    static final String OF_PLUGIN =
+            "rsm[.]config[.](chunk|fetch|segment.manifest|upload|metrics|custom|iceberg|structure"
+                    + "|key.prefix.mask|compression.heuristic|encryption.key|storage.(overwrite|aws.checksum|s3.legacy))";
+
+    /** The keys whose values are secrets. */
+    static final List<String> LOGIN = List.of(ACCESS_KEY, SECRET_KEY, SESSION_TOKEN);
 
     static final List<String> NAMES = List.of(
             PREFIX,
@@ -44,7 +58,7 @@ final class TierKeys {
             ATTEMPT_TIMEOUT,
             STORAGE_CLASS,
             CERTIFICATE_CHECK,
-            STORAGE + "aws.credentials.provider.class",
+            PROVIDER,
             REGION);
 
     private TierKeys() {}
@@ -56,9 +70,23 @@ final class TierKeys {
         }
     }
 
-    static void warnOfLoneToken(NodeKeys keys) {
-        if (keys.has(SESSION_TOKEN) && !keys.has(ACCESS_KEY)) {
-            keys.warnings().add(SESSION_TOKEN + " is ignored without " + ACCESS_KEY + " and " + SECRET_KEY);
+    /** The key that a name with too many or too few of its words stands for, as in {@code rsm.config.s3.region}. */
+    static Optional<String> atAnotherLevel(String name) {
+        String key = name.toLowerCase(Locale.ROOT);
+        Set<String> words = words(key);
+        if (words.isEmpty() || key.matches(OF_PLUGIN + ".*")) {
+            return Optional.empty();
         }
+        boolean isOfStore = key.startsWith("rsm.");
+        return NAMES.stream()
+                .filter(known ->
+                        isOfStore ? words(known).containsAll(words) : known.endsWith("." + key) && key.contains("."))
+                .min(Comparator.comparingInt(known -> words(known).size()));
+    }
+
+    private static Set<String> words(String key) {
+        Set<String> words = new HashSet<>(List.of(key.split("[._-]")));
+        List.of("rsm", "config", "storage", "s3", "aws").forEach(words::remove);
+        return words;
     }
 }

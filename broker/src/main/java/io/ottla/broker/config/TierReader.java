@@ -74,16 +74,18 @@ final class TierReader {
     }
 
     private boolean namesFolder() {
-        if (has(TierKeys.BACKEND)) {
-            return text(TierKeys.BACKEND).equalsIgnoreCase(FOLDER);
-        }
-        if (has(TierKeys.ROOT) == has(TierKeys.BUCKET)) {
+        if (!has(TierKeys.BACKEND) && has(TierKeys.ROOT) == has(TierKeys.BUCKET)) {
             throw SettingsException.about(
                     TierKeys.ENABLE,
                     "tiered storage (" + TierKeys.ENABLE + ") needs exactly one store: set " + TierKeys.BUCKET
                             + " for a bucket, or " + TierKeys.ROOT + " for a folder");
         }
-        return has(TierKeys.ROOT);
+        return isFolder();
+    }
+
+    /** Like {@link #namesFolder}, but refuses nothing. */
+    boolean isFolder() {
+        return has(TierKeys.BACKEND) ? text(TierKeys.BACKEND).equalsIgnoreCase(FOLDER) : has(TierKeys.ROOT);
     }
 
     private StoreSettings folder() {

@@ -161,7 +161,6 @@ final class TlsReader {
     /** The exception for a wrong value. Hides secrets. */
     private SettingsException wrong(String name, String allowed) {
         String key = given.containsKey(prefix + name) ? prefix + name : name;
-        boolean isSecret = ConfigDefinitions.broker().get(name).sensitive();
-        return SettingsException.wrong(key, isSecret ? "[hidden]" : given.get(key), allowed);
+        return SettingsException.wrong(key, given.get(key), allowed);
     }
 }

@@ -21,15 +21,15 @@ final class UnknownKeys {
     private static final int MAX_TYPOS = 2;
 
     /**
-     * Prefixes of keys that Ottla has no use for, each with the reason. Many configuration files and container images
+     * Patterns for the beginnings of keys that Ottla has no use for, each with the reason. Many configuration files and container images
      * contain these keys.
      */
     private static final List<Map.Entry<String, String>> OF_OTHERS = List.of(
-            Map.entry("zookeeper.", "Ottla needs no ZooKeeper"),
-            Map.entry("jmx.", "OTTLA_REMOTE_JMX=true turns on JMX; ottla.metrics.listener offers metrics over HTTP"),
-            Map.entry("rsm.config.", "only plug-ins of Kafka know them"),
-            Map.entry("rlmm.config.", "Ottla keeps the list of remote segments in the bucket"),
-            Map.entry("confluent.", "only Confluent's own server knows them"));
+            Map.entry("zookeeper[.]", "Ottla needs no ZooKeeper"),
+            Map.entry("jmx[.]", "OTTLA_REMOTE_JMX=true turns on JMX; ottla.metrics.listener offers metrics over HTTP"),
+            Map.entry(TierKeys.OF_PLUGIN, "only plug-ins of Kafka know them"),
+            Map.entry("rlmm[.]config[.]", "Ottla keeps the list of remote segments in the bucket"),
+            Map.entry("confluent[.]", "only Confluent's own server knows them"));
 
     /** Kafka reads these keys, although its list of a broker's keys lacks them. */
     private static final List<String> UNLISTED =
@@ -42,6 +42,9 @@ final class UnknownKeys {
         List<String> warnings = new ArrayList<>();
         List<String> unexplained = new ArrayList<>(
                 given.keySet().stream().filter(key -> !isKnown(key)).sorted().toList());
+        if (unexplained.removeIf(StrayLines::isStandIn)) {
+            warnings.add(strayLines(given, places));
+        }
         unexplained.removeIf(key -> {
             Optional<String> advice = advice(key);
             advice.ifPresent(text -> warnings.add(ignored(List.of(key), places) + "; " + text));
@@ -49,7 +52,7 @@ final class UnknownKeys {
         });
         for (Map.Entry<String, String> reason : OF_OTHERS) {
             List<String> ofOthers = unexplained.stream()
-                    .filter(key -> key.startsWith(reason.getKey()))
+                    .filter(key -> key.matches(reason.getKey() + ".*"))
                     .toList();
             if (!ofOthers.isEmpty()) {
                 warnings.add(ignored(ofOthers, places) + ": " + reason.getValue());
@@ -66,6 +69,15 @@ final class UnknownKeys {
         return warnings;
     }
 
+    private static String strayLines(Map<String, String> given, Map<String, String> places) {
+        List<String> strays =
+                given.keySet().stream().filter(StrayLines::isStandIn).toList();
+        return places.getOrDefault(strays.getFirst(), strays.getFirst())
+                + (strays.size() == 1 ? " is" : " and " + (strays.size() - 1) + " more lines are")
+                + " ignored: a setting has the form key=value, and goes on in the next line only after a backslash."
+                + " The text is not shown, since it may be a secret";
+    }
+
     private static Optional<String> advice(String key) {
         if (ConfigDefinitions.group().find(key).isPresent()) {
             return Optional.of(misplaced("group", "group." + key));
@@ -75,7 +87,9 @@ final class UnknownKeys {
         }
         return closest(key)
                 .or(() -> closest(key, Stream.concat(OttlaKeys.names(), TierKeys.NAMES.stream())))
-                .map(meant -> "did you mean " + meant + "?");
+                .or(() -> TierKeys.atAnotherLevel(key))
+                .map(meant -> "did you mean " + meant + "?"
+                        + (meant.equals(TierKeys.PREFIX) ? " Change that only while the store has no segments" : ""));
     }
 
     /** @param defaultKey the name that the broker's default has, if there is one */

@@ -48,15 +48,22 @@ public final class ConfigDescriptions {
         boolean sensitive = sensitive(key);
         List<ConfigDescription.Synonym> synonyms = broker.synonyms(name, sensitive).stream()
                 .filter(synonym -> ofThis || synonym.source() == ConfigSource.DYNAMIC_DEFAULT_BROKER)
+                .map(synonym -> new ConfigDescription.Synonym(
+                        synonym.name(), withoutLogin(name, synonym.value()), synonym.source()))
                 .toList();
         return new ConfigDescription(
                 name,
-                sensitive ? null : value,
+                sensitive ? null : withoutLogin(name, value),
                 sourceOf(synonyms),
                 exactBrokerKey(name).map(ConfigKey::updateMode).orElse(UpdateMode.READ_ONLY) == UpdateMode.READ_ONLY,
                 sensitive,
                 typeId(key),
                 synonyms);
+    }
+
+    /** Hides the user and password that an address may have. */
+    private static String withoutLogin(String name, String value) {
+        return value != null && name.endsWith(".url") ? value.replaceFirst("//[^/?#]*@", "//[hidden]@") : value;
     }
 
     /**

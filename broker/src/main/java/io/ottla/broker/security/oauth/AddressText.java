@@ -17,6 +17,11 @@ public final class AddressText {
         return LOGIN.matcher(text.toString()).replaceAll("//");
     }
 
+    /** Like {@link #withoutSecrets}, for a text that may lack its scheme, or have any character in its password. */
+    public static String ofMalformed(String text) {
+        return QUERY.matcher(text.replaceFirst("(?s)^(\\W*\\w+://)?.*@", "$1")).replaceAll("");
+    }
+
     /** The text of an address without a user, password and query. */
     public static String withoutSecrets(URI address) {
         return QUERY.matcher(withoutLogin(address)).replaceAll("");

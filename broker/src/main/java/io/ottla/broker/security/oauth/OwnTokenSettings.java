@@ -16,6 +16,12 @@ import java.util.Optional;
 public record OwnTokenSettings(
         String key, URI address, IssuerTls tls, Optional<Client> client, int connectMs, int readMs, TokenTimes times) {
 
+    /** Leaves out the secrets of the address. */
+    @Override
+    public String toString() {
+        return "OwnTokenSettings[" + AddressText.withoutSecrets(address) + ", " + client + "]";
+    }
+
     /**
      * An account at the issuer.
      *

@@ -11,4 +11,11 @@ import java.util.Optional;
  * @param pauseMs the shortest time between two fetches. Without this limit, each token with an unknown key would cause
  *     a fetch
  */
-public record TokenSettings(Optional<URI> keys, IssuerTls tls, JwtRules rules, long refreshMs, long pauseMs) {}
+public record TokenSettings(Optional<URI> keys, IssuerTls tls, JwtRules rules, long refreshMs, long pauseMs) {
+
+    /** Leaves out the secrets of the address. */
+    @Override
+    public String toString() {
+        return "TokenSettings[" + keys.map(AddressText::withoutSecrets).orElse("unsigned") + "]";
+    }
+}

@@ -133,7 +133,7 @@ final class OauthSettingsReader {
 
     /** Reads {@code text} as an https, http or file address. Error messages leave out a password in the address. */
     URI address(String key, String text) {
-        String shown = AddressText.withoutLogin(text);
+        String shown = AddressText.ofMalformed(text);
         String allowed = System.getProperty(ALLOWED, "");
         if (!allowed.isBlank() && !List.of(allowed.split("\\s*,\\s*")).contains(text)) {
             throw sasl.wrongValue(key, shown, "the addresses in -D" + ALLOWED);

@@ -1,0 +1,65 @@
+package io.ottla.broker.config;
+
+import io.ottla.broker.security.oauth.AddressText;
+import io.ottla.controller.configdef.ConfigDefinitions;
+import io.ottla.controller.configdef.ConfigKey;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells which values are secrets. A secret is taken literally, and no message shows it. */
+public final class Secrets {
+    public static final String HIDDEN = "[hidden]";
+
+    /** Parts of the names of secrets. They also fit misspelt keys, variables, and the keys of plug-ins. */
+    private static final String WORDS =
+            "(?i)pass?wo?r?d|passphrase|secret(?!s)|jaas|session.token|acc?ess.key|keystore.key";
+
+    private static final Pattern NAME = Pattern.compile(WORDS);
+
+    private Secrets() {}
+
+    /** True for a known key whose value is a secret, also with the prefix of a listener. */
+    static boolean has(String key) {
+        String general = ListenerKey.generalOf(key);
+        return TierKeys.LOGIN.contains(general)
+                || ConfigDefinitions.broker()
+                        .find(general)
+                        .filter(ConfigKey::sensitive)
+                        .isPresent();
+    }
+
+    /** True if the value of this key or variable may be a secret, even if the name is unknown. */
+    public static boolean mayHave(String name) {
+        return UnknownKeys.isKnown(name) ? has(name) : NAME.matcher(name).find();
+    }
+
+    /** The part of a wrong value that a message may show. */
+    static String shown(String key, String value) {
+        if (mayHave(key)) {
+            return HIDDEN;
+        }
+        return hiddenIn(key.endsWith(".url") ? AddressText.ofMalformed(value) : value);
+    }
+
+    /** Hides the login of an address in a text, and all that follows words such as {@code password=}. */
+    public static String hiddenIn(String text) {
+        return text.replaceFirst("(?s)://.*@", "://" + HIDDEN + "@")
+                .replaceFirst("(?s)((?:" + WORDS + ")[\\w.-]*\\s*=).*", "$1" + HIDDEN);
+    }
+
+    /** Finds a secret key that is set within the value of another key, as when a line end is lost. */
+    static Optional<String> keyWithin(String value) {
+        if (value.indexOf('=') < 0) {
+            return Optional.empty();
+        }
+        String dotted = value.toLowerCase(Locale.ROOT).replace('_', '.').replace(" =", "=");
+        Stream<String> ofKafka = ConfigDefinitions.broker().keys().stream()
+                .filter(ConfigKey::sensitive)
+                .map(ConfigKey::name);
+        return Stream.concat(ofKafka, TierKeys.LOGIN.stream())
+                .filter(key -> dotted.contains(key + "="))
+                .findFirst();
+    }
+}
