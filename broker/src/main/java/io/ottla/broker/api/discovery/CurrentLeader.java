@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param node the leader's address on the listener that the client uses; empty when it serves no clients there
  */
 public record CurrentLeader(int leaderId, int leaderEpoch, Optional<Node> node) {
-    private static final CurrentLeader UNKNOWN = new CurrentLeader(-1, -1, Optional.empty());
+    public static final CurrentLeader UNKNOWN = new CurrentLeader(-1, -1, Optional.empty());
 
     public static CurrentLeader of(ClusterView view, String topic, int partition, String listenerName) {
         PartitionRegistration registration = view.image().topics().partition(topic, partition);

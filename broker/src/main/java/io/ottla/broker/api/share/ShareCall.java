@@ -127,16 +127,19 @@ record ShareCall(
         return targets;
     }
 
-    /** The leader to name beside an error, if the error says that the client has asked the wrong broker. */
+    /**
+     * The leader to name beside an error: the real one if the client has asked the wrong broker, and otherwise none. The
+     * field's default is broker 0, and franz-go would move there.
+     */
     Optional<CurrentLeader> leaderFor(ReplicaId id, ErrorCode error) {
-        if (error != ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+        if (error == ErrorCode.NONE) {
             return Optional.empty();
         }
         ClusterView view = shares.view();
         String topic = view.nameOf(id.topicId());
         return Optional.of(
-                topic == null
-                        ? new CurrentLeader(-1, -1, Optional.empty())
+                topic == null || error != ErrorCode.NOT_LEADER_OR_FOLLOWER
+                        ? CurrentLeader.UNKNOWN
                         : CurrentLeader.of(
                                 view,
                                 topic,

@@ -47,18 +47,21 @@ final class ShareFetchAnswer {
                 .acquiredRecords(delivery.acquired());
     }
 
-    /** The partition's part of the response. It names the leader if {@code outcome} calls for that. */
+    /** The partition's part of the response. It names the leader if {@code outcome} or an earlier one calls for that. */
     private PartitionData partition(ReplicaId id, ErrorCode outcome) {
         PartitionData data = topics.computeIfAbsent(id.topicId(), any -> new LinkedHashMap<>())
                 .computeIfAbsent(
                         id.partition(),
                         index -> new PartitionData().partitionIndex(index).records(BufferRecords.EMPTY));
-        call.leaderFor(id, outcome).ifPresent(leader -> {
-            data.currentLeader(new ShareFetchResponse.LeaderIdAndEpoch()
-                    .leaderId(leader.leaderId())
-                    .leaderEpoch(leader.leaderEpoch()));
-            leader.node().ifPresent(node -> leaders.put(node.id(), node));
-        });
+        boolean hasMoved = data.acknowledgeErrorCode() == ErrorCode.NOT_LEADER_OR_FOLLOWER.code()
+                || data.errorCode() == ErrorCode.NOT_LEADER_OR_FOLLOWER.code();
+        call.leaderFor(id, hasMoved ? ErrorCode.NOT_LEADER_OR_FOLLOWER : outcome)
+                .ifPresent(leader -> {
+                    data.currentLeader(new ShareFetchResponse.LeaderIdAndEpoch()
+                            .leaderId(leader.leaderId())
+                            .leaderEpoch(leader.leaderEpoch()));
+                    leader.node().ifPresent(node -> leaders.put(node.id(), node));
+                });
         return data;
     }
 

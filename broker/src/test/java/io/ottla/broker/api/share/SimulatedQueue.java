@@ -16,6 +16,8 @@ import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.ShareAcknowledgeRequest;
+import io.ottla.wire.message.ShareAcknowledgeResponse;
 import io.ottla.wire.message.ShareFetchRequest;
 import io.ottla.wire.message.ShareFetchResponse;
 import io.ottla.wire.message.ShareFetchResponse.PartitionData;
@@ -143,12 +145,7 @@ final class SimulatedQueue {
                             new ShareFetchRequest.FetchTopic().topicId(topicId).partitions(wanted)));
             change.accept(request);
             last = new Answered<>(VERSION);
-            PermittedCall.handle(
-                    handler,
-                    new RequestContext(
-                            connection, Principal.ANONYMOUS, VERSION, 1, "test", 100, broker.nowMs(), access),
-                    request,
-                    last);
+            PermittedCall.handle(handler, context(), request, last);
             broker.settle();
             return this;
         }
@@ -165,6 +162,32 @@ final class SimulatedQueue {
                     .partitions()
                     .getFirst()
                     .acknowledgementBatches(List.of(batch)));
+        }
+
+        /** Accepts a record of the worker's first partition by ShareAcknowledge, and returns the partition's answer. */
+        ShareAcknowledgeResponse.PartitionData acceptAlone(long offset) {
+            var batch = new ShareAcknowledgeRequest.AcknowledgementBatch()
+                    .firstOffset(offset)
+                    .lastOffset(offset)
+                    .acknowledgeTypes(List.of(ACCEPT));
+            var partition = new ShareAcknowledgeRequest.AcknowledgePartition()
+                    .partitionIndex(partitions[0])
+                    .acknowledgementBatches(List.of(batch));
+            var request = new ShareAcknowledgeRequest()
+                    .groupId(GROUP)
+                    .memberId("member-" + connection.id())
+                    .shareSessionEpoch(epoch++)
+                    .topics(List.of(new ShareAcknowledgeRequest.AcknowledgeTopic()
+                            .topicId(topicId)
+                            .partitions(List.of(partition))));
+            var answer = new Answered<ShareAcknowledgeResponse>(VERSION);
+            PermittedCall.handle(new ShareAcknowledgeHandler(shares), context(), request, answer);
+            broker.settle();
+            return answer.response().responses().getFirst().partitions().getFirst();
+        }
+
+        private RequestContext context() {
+            return new RequestContext(connection, Principal.ANONYMOUS, VERSION, 1, "test", 100, broker.nowMs(), access);
         }
 
         void disconnect() {
