@@ -65,8 +65,10 @@ final class StateRequests {
         if (request.stateEpoch() < state.stateEpoch()) {
             return refused(ErrorCode.FENCED_STATE_EPOCH);
         }
-        if (request.stateEpoch() == state.stateEpoch() && request.startOffset() == ShareStates.UNKNOWN) {
-            // The request is a repetition. If the leader chose the start again, the group could skip records.
+        boolean isRestoration = request.stateEpoch() == ShareStates.RESTORED_EPOCH && request.startOffset() == 0;
+        if (request.stateEpoch() == state.stateEpoch()
+                && (isRestoration || request.startOffset() == ShareStates.UNKNOWN)) {
+            // The request is a repetition. With a new start, the group could skip records, or get them all again.
             return done(List.of());
         }
         return done(List.of(emptySnapshot(

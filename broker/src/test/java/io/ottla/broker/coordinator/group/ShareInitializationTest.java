@@ -4,6 +4,7 @@ import static io.ottla.broker.coordinator.group.ShareRun.partitions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.coordinator.runtime.Effect;
+import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,7 @@ class ShareInitializationTest {
         group.finishJobs();
         group.heartbeat("a");
 
-        assertThat(group.startOffsets()).containsExactly(7L, -1L);
+        assertThat(group.startOffsets()).containsExactly(7L, 0L);
         assertThat(run.effects).isEmpty();
     }
 
@@ -94,6 +95,28 @@ class ShareInitializationTest {
             group.heartbeat("a");
             group.finishJobs();
         }
+
+        assertThat(group.startOffsets()).containsExactly(7L, 0L);
+    }
+
+    @Test
+    void aDeposedCoordinatorThatMissesAStateCannotEraseIt() {
+        group.settle("a");
+        group.states.replaceAll((key, state) -> new ShareState(1, 7, List.of()));
+        group.hidesStates = true;
+        run.restart();
+
+        group.heartbeat("a");
+        group.finishJobs();
+
+        assertThat(group.startOffsets()).containsExactly(7L, 7L);
+    }
+
+    @Test
+    void aGroupThatWasLostGoesOnFromTheStatesThatAreLeft() {
+        group.states.put(new SharePartitionKey(ShareRun.GROUP, group.jobs, 0), new ShareState(1, 7, List.of()));
+
+        assertThat(partitions(group.settle("a"))).containsExactly(0, 1);
 
         assertThat(group.startOffsets()).containsExactly(7L, -1L);
     }

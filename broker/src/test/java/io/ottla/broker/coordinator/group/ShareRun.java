@@ -34,6 +34,9 @@ final class ShareRun implements ShareStates {
     /** The partitions whose share coordinator is out of reach. */
     final Set<Integer> failing = new HashSet<>();
 
+    /** Whether summaries come from a deposed coordinator that knows no state. */
+    boolean hidesStates;
+
     private final Map<String, Integer> epochs = new HashMap<>();
 
     ShareGroupHeartbeatResponse join(String memberId, String... topics) {
@@ -127,7 +130,7 @@ final class ShareRun implements ShareStates {
 
     @Override
     public void summary(SharePartitionKey key, Consumer<StateAnswer<StateSummary>> then) {
-        ShareState state = states.get(key);
+        ShareState state = hidesStates ? null : states.get(key);
         then.accept(StateAnswer.of(
                 state == null ? StateSummary.NONE : new StateSummary(state.stateEpoch(), 0, state.startOffset(), 0)));
     }

@@ -17,9 +17,6 @@ import org.slf4j.LoggerFactory;
 public final class StateCalls {
     private static final Logger LOG = LoggerFactory.getLogger(StateCalls.class);
 
-    /** A deposed coordinator may miss a state that exists. With this epoch, the restoration cannot erase it. */
-    private static final int FIRST_EPOCH = 1;
-
     private StateCalls() {}
 
     /** Reports to {@code group} when all calls are answered, so that none of them can overtake the next job. */
@@ -31,9 +28,14 @@ public final class StateCalls {
             CompletableFuture<StateAnswer<Void>> answer = new CompletableFuture<>();
             answers.add(answer);
             switch (change) {
-                case StateJob.Restart restart ->
-                    states.initialize(
-                            key, restart.stateEpoch(), restart.startOffsets().get(key), answer::complete);
+                case StateJob.Restart restart -> {
+                    long startOffset = restart.startOffsets().get(key);
+                    if (job instanceof StateJob.Initialize && startOffset == ShareStates.UNKNOWN) {
+                        begin(states, key, restart.stateEpoch(), answer::complete);
+                    } else {
+                        states.initialize(key, restart.stateEpoch(), startOffset, answer::complete);
+                    }
+                }
                 case StateJob.Restoration restoration -> restore(states, key, answer::complete);
                 case StateJob.Deletion deletion -> states.delete(key, answer::complete);
             }
@@ -42,18 +44,31 @@ public final class StateCalls {
                 .thenRun(() -> group.accept(result(job, answers)));
     }
 
+    /** A state that exists already has outlived the group's records. A new choice of its start could skip a backlog. */
+    private static void begin(
+            ShareStates states, SharePartitionKey key, int stateEpoch, Consumer<StateAnswer<Void>> then) {
+        states.summary(key, summary -> {
+            if (summary.isFailure()) {
+                then.accept(StateAnswer.failed(summary.error()));
+            } else {
+                states.initialize(key, stateEpoch, summary.value().startOffset(), then);
+            }
+        });
+    }
+
+    /** Nothing tells which records were done, so the group gets them all. The leader moves on to the log's start. */
     private static void restore(ShareStates states, SharePartitionKey key, Consumer<StateAnswer<Void>> then) {
         states.summary(key, summary -> {
             if (summary.isFailure()) {
                 then.accept(StateAnswer.failed(summary.error()));
             } else if (summary.value().equals(StateSummary.NONE)) {
                 LOG.warn(
-                        "The share group {} has lost its state in partition {} of the topic {}, and starts again where"
-                                + " share.auto.offset.reset says",
+                        "The share group {} has lost its state in partition {} of the topic {}, and starts again at"
+                                + " the oldest record. To skip those that are done, stop its workers and reset its offsets",
                         LogText.printable(key.groupId()),
                         key.partition(),
                         key.topicId());
-                states.initialize(key, FIRST_EPOCH, ShareStates.UNKNOWN, then);
+                states.initialize(key, ShareStates.RESTORED_EPOCH, 0, then);
             } else {
                 then.accept(StateAnswer.DONE);
             }

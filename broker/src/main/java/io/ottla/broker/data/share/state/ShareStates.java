@@ -16,6 +16,12 @@ public interface ShareStates {
     int UNKNOWN = -1;
 
     /**
+     * The epoch of a state that replaces a lost one. An initialization with it at offset 0 changes no state that exists,
+     * since a deposed coordinator may have missed it.
+     */
+    int RESTORED_EPOCH = 0;
+
+    /**
      * Creates the state, or replaces it by an empty one. Fails with {@code FENCED_STATE_EPOCH} if the stored epoch is
      * higher.
      *
