@@ -2,6 +2,7 @@ package io.ottla.broker.api.sharegroup;
 
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.peer.Outcome;
@@ -26,25 +27,43 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Asks the leaders of partitions how far consumers can read. Any thread may call it.
+ * Asks the leaders of partitions from where and how far consumers can read. Any thread may call it.
  *
  * @param others empty if this broker is the only one
  */
 public record LogEnds(Partitions own, Optional<OtherBrokers> others) {
     private static final int ANY_EPOCH = -1;
     private static final int CONSUMER = -1;
-    private static final long LATEST = -1;
 
-    /** The ends of some partitions of a topic. Leaves out those whose leader gives no answer. */
-    CompletableFuture<Map<Integer, Long>> of(TopicImage topic, Collection<Integer> partitions) {
+    /** An end of a log, with the timestamp that stands for it in ListOffsets. */
+    enum End {
+        EARLIEST(-2),
+        LATEST(-1);
+
+        private final long timestamp;
+
+        End(long timestamp) {
+            this.timestamp = timestamp;
+        }
+
+        private long in(Partition partition) {
+            return switch (this) {
+                case EARLIEST -> partition.log().logStartOffset();
+                case LATEST -> partition.bound(Isolation.HIGH_WATERMARK);
+            };
+        }
+    }
+
+    /** One end of some partitions of a topic. Leaves out those whose leader gives no answer. */
+    CompletableFuture<Map<Integer, Long>> of(TopicImage topic, Collection<Integer> partitions, End end) {
         Map<Integer, List<Integer>> byLeader = partitions.stream()
                 .collect(Collectors.groupingBy(
                         index -> topic.partition(index).leader(), TreeMap::new, Collectors.toList()));
         List<CompletableFuture<Map<Integer, Long>>> answers = new ArrayList<>();
         byLeader.forEach((leader, led) -> answers.add(others.filter(brokers -> brokers.nodeId() != leader)
                 .flatMap(brokers -> brokers.addressOf(leader))
-                .map(address -> askOther(address, topic.name(), led))
-                .orElseGet(() -> askOwn(topic.name(), led))));
+                .map(address -> askOther(address, topic.name(), led, end))
+                .orElseGet(() -> askOwn(topic.name(), led, end))));
         return Answers.all(answers).thenApply(ofLeaders -> {
             Map<Integer, Long> ends = new HashMap<>();
             ofLeaders.forEach(ends::putAll);
@@ -52,12 +71,12 @@ public record LogEnds(Partitions own, Optional<OtherBrokers> others) {
         });
     }
 
-    private CompletableFuture<Map<Integer, Long>> askOwn(String topic, List<Integer> partitions) {
+    private CompletableFuture<Map<Integer, Long>> askOwn(String topic, List<Integer> partitions, End end) {
         var query = new PartitionQuery<Integer, Optional<Map.Entry<Integer, Long>>>(
                 own,
                 index -> new TopicPartition(topic, index),
                 (partition, index, turn) -> partition.checkLeader(ANY_EPOCH) == ErrorCode.NONE
-                        ? Optional.of(Map.entry(index, partition.bound(Isolation.HIGH_WATERMARK)))
+                        ? Optional.of(Map.entry(index, end.in(partition)))
                         : Optional.empty(),
                 error -> Optional.empty());
         CompletableFuture<Map<Integer, Long>> ends = new CompletableFuture<>();
@@ -70,13 +89,14 @@ public record LogEnds(Partitions own, Optional<OtherBrokers> others) {
         return ends;
     }
 
-    private CompletableFuture<Map<Integer, Long>> askOther(PeerAddress leader, String topic, List<Integer> partitions) {
+    private CompletableFuture<Map<Integer, Long>> askOther(
+            PeerAddress leader, String topic, List<Integer> partitions, End end) {
         OtherBrokers brokers = others.orElseThrow();
         ListOffsetsTopic asked = new ListOffsetsTopic()
                 .name(topic)
                 .partitions(partitions.stream()
                         .map(index ->
-                                new ListOffsetsPartition().partitionIndex(index).timestamp(LATEST))
+                                new ListOffsetsPartition().partitionIndex(index).timestamp(end.timestamp))
                         .toList());
         var call = new PeerCall<>(
                 ApiKey.LIST_OFFSETS,

@@ -1,8 +1,8 @@
 package io.ottla.broker.api.sharegroup;
 
+import io.ottla.broker.data.share.state.Backlog;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareStates;
-import io.ottla.broker.data.share.state.StateAnswer;
 import io.ottla.broker.data.share.state.StateSummary;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.TopicImage;
@@ -11,7 +11,6 @@ import io.ottla.wire.message.DescribeShareGroupOffsetsRequest.DescribeShareGroup
 import io.ottla.wire.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
 import io.ottla.wire.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseTopic;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -28,37 +27,59 @@ record ShareOffsets(Supplier<ShareStates> states, LogEnds logEnds, Supplier<Clus
         if (topic == null || groupId.isBlank()) {
             return CompletableFuture.completedFuture(unknown(asked, ErrorCode.NONE));
         }
-        Map<Integer, CompletableFuture<StateAnswer<StateSummary>>> summaries = new TreeMap<>();
+        Map<Integer, CompletableFuture<StateSummary>> summaries = new TreeMap<>();
         asked.partitions().stream()
                 .filter(topic.partitions()::containsKey)
-                .forEach(index -> summaries.put(index, new CompletableFuture<>()));
-        summaries.forEach((index, summary) ->
-                states.get().summary(new SharePartitionKey(groupId, topic.id(), index), summary::complete));
+                .distinct()
+                .forEach(index -> summaries.put(index, summaryOf(new SharePartitionKey(groupId, topic.id(), index))));
         return Answers.all(summaries.values())
-                .thenCompose(all -> logEnds.of(topic, summaries.keySet()))
-                .thenApply(ends -> {
+                .thenCompose(all -> lags(groupId, topic, summaries))
+                .thenApply(lags -> {
                     DescribeShareGroupOffsetsResponseTopic answer =
                             unknown(asked, ErrorCode.NONE).topicId(topic.id());
                     for (var partition : answer.partitions()) {
                         int index = partition.partitionIndex();
                         if (summaries.containsKey(index)) {
-                            fill(partition, summaries.get(index).join(), Optional.ofNullable(ends.get(index)));
+                            StateSummary summary = summaries.get(index).join();
+                            partition.startOffset(summary.startOffset()).leaderEpoch(summary.leaderEpoch());
+                        }
+                        if (lags.containsKey(index)) {
+                            partition.lag(lags.get(index).join());
                         }
                     }
                     return answer;
                 });
     }
 
-    /** The lag counts the records from the start offset on that are not done. As in Kafka, an unreadable state is no error. */
-    private static void fill(
-            DescribeShareGroupOffsetsResponsePartition partition,
-            StateAnswer<StateSummary> state,
-            Optional<Long> logEnd) {
-        StateSummary summary = state.isFailure() ? StateSummary.NONE : state.value();
-        partition.startOffset(summary.startOffset()).leaderEpoch(summary.leaderEpoch());
-        if (summary.startOffset() != ShareStates.UNKNOWN && summary.deliveryCompleteCount() != ShareStates.UNKNOWN) {
-            logEnd.ifPresent(end -> partition.lag(end - summary.startOffset() - summary.deliveryCompleteCount()));
-        }
+    /** As in Kafka, an unreadable state is no error. */
+    private CompletableFuture<StateSummary> summaryOf(SharePartitionKey key) {
+        CompletableFuture<StateSummary> summary = new CompletableFuture<>();
+        states.get().summary(key, answer -> summary.complete(answer.isFailure() ? StateSummary.NONE : answer.value()));
+        return summary;
+    }
+
+    /** The lags that are known, by partition. All futures in the arguments and in the result are complete. */
+    private CompletableFuture<Map<Integer, CompletableFuture<Long>>> lags(
+            String groupId, TopicImage topic, Map<Integer, CompletableFuture<StateSummary>> summaries) {
+        var starts = logEnds.of(topic, summaries.keySet(), LogEnds.End.EARLIEST);
+        var ends = logEnds.of(topic, summaries.keySet(), LogEnds.End.LATEST);
+        return CompletableFuture.allOf(starts, ends).thenCompose(both -> {
+            Map<Integer, CompletableFuture<Long>> lags = new TreeMap<>();
+            ends.join().forEach((index, endOffset) -> {
+                StateSummary summary = summaries.get(index).join();
+                Long logStartOffset = starts.join().get(index);
+                if (logStartOffset != null
+                        && summary.startOffset() != ShareStates.UNKNOWN
+                        && summary.deliveryCompleteCount() != ShareStates.UNKNOWN) {
+                    var key = new SharePartitionKey(groupId, topic.id(), index);
+                    lags.put(
+                            index,
+                            Backlog.of(states.get(), key, summary, logStartOffset)
+                                    .thenApply(backlog -> backlog.size(endOffset)));
+                }
+            });
+            return Answers.all(lags.values()).thenApply(all -> lags);
+        });
     }
 
     /** A topic's answer without offsets. */

@@ -221,8 +221,8 @@ final class GroupCensus implements AutoCloseable {
                     int leader = topic.partitions().get(index).leader();
                     var source = new LedPartition(topic.id(), new TopicPartition(topic.name(), index), leader);
                     long start = partition.errorCode() == ErrorCode.NONE.code() ? partition.startOffset() : -1;
-                    long end = start < 0 || partition.lag() < 0 ? -1 : start + partition.lag();
-                    positions.add(ages.position(group.groupId(), source, start, end));
+                    long end = topic.partitions().get(index).endOffset();
+                    positions.add(ages.backlog(group.groupId(), source, start, partition.lag(), end));
                 }
             }
         }

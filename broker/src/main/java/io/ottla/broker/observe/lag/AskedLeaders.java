@@ -16,6 +16,11 @@ public record AskedLeaders(BrokerCalls brokers) implements PartitionLeaders {
     }
 
     @Override
+    public PartitionReads.Offsets starts(int leader, List<TopicPartition> partitions) throws IOException {
+        return PartitionReads.offsetsAt(brokers, leader, partitions, PartitionReads.EARLIEST);
+    }
+
+    @Override
     public BatchHeader header(LedPartition source, long offset) throws IOException {
         Map<Integer, List<TopicPartition>> led = Map.of(source.leader(), List.of(source.partition()));
         long start =

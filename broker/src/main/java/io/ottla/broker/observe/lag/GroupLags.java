@@ -17,9 +17,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,6 +47,15 @@ public final class GroupLags {
     private final PartitionLeaders others;
     private final LagAges ages;
     private final RefusedTopics refused = new RefusedTopics();
+
+    /** The leaders that have not answered in this reading. */
+    private final Set<Integer> silent = new HashSet<>();
+
+    @FunctionalInterface
+    private interface Question {
+        PartitionReads.Offsets ask(PartitionLeaders leaders, int leader, List<TopicPartition> partitions)
+                throws IOException;
+    }
 
     /**
      * The lag of a group in a topic. It covers the partitions in which the group has committed an offset, and whose
@@ -78,11 +89,15 @@ public final class GroupLags {
      * @throws IOException when the coordinators do not answer
      */
     public List<Lag> read(long nowMs) throws IOException {
-        Map<String, Map<TopicPartition, Progress>> committed =
-                groups.progress(views.current().image().topics());
-        Map<TopicPartition, LedPartition> sources = sources(committed.values());
         refused.begin(nowMs);
-        Map<TopicPartition, Long> ends = ends(sources.values());
+        silent.clear();
+        Map<String, Map<TopicPartition, Progress>> committed = groups.progress(
+                views.current().image().topics(),
+                names -> offsets(sources(names).values(), PartitionLeaders::starts));
+        Map<TopicPartition, LedPartition> sources = sources(committed.values().stream()
+                .flatMap(offsets -> offsets.keySet().stream())
+                .collect(Collectors.toSet()));
+        Map<TopicPartition, Long> ends = offsets(sources.values(), PartitionLeaders::ends);
         ages.begin(nowMs);
         List<Lag> lags = new ArrayList<>();
         committed.forEach((group, offsets) -> {
@@ -107,40 +122,38 @@ public final class GroupLags {
                 .ifPresent(records -> lags.add(new Lag(group, topic, records, Position.lagMs(ofTopic)))));
     }
 
-    /** The partitions in which groups have committed offsets, as far as they still exist. */
-    private Map<TopicPartition, LedPartition> sources(Collection<Map<TopicPartition, Progress>> committed) {
+    /** The partitions with these names, as far as they still exist. */
+    private Map<TopicPartition, LedPartition> sources(Set<TopicPartition> names) {
         TopicsImage topics = views.current().image().topics();
         Map<TopicPartition, LedPartition> sources = new HashMap<>();
-        for (Map<TopicPartition, Progress> offsets : committed) {
-            for (TopicPartition name : offsets.keySet()) {
-                PartitionRegistration registered = topics.partition(name.topic(), name.partition());
-                if (registered != null) {
-                    sources.put(
-                            name, new LedPartition(topics.topic(name.topic()).id(), name, registered.leader()));
-                }
+        for (TopicPartition name : names) {
+            PartitionRegistration registered = topics.partition(name.topic(), name.partition());
+            if (registered != null) {
+                sources.put(name, new LedPartition(topics.topic(name.topic()).id(), name, registered.leader()));
             }
         }
         return sources;
     }
 
-    /** Finds the ends of partitions. Leaves out those whose leader does not answer. */
-    private Map<TopicPartition, Long> ends(Collection<LedPartition> sources) {
+    /** Finds the starts or the ends of partitions. Leaves out those whose leader does not answer. */
+    private Map<TopicPartition, Long> offsets(Collection<LedPartition> sources, Question question) {
         Map<Integer, List<TopicPartition>> wanted = sources.stream()
-                .filter(source -> source.leader() >= 0)
+                .filter(source -> source.leader() >= 0 && !silent.contains(source.leader()))
                 .filter(source -> at(source.leader()) == own
                         || !refused.contains(source.partition().topic()))
                 .collect(Collectors.groupingBy(
                         LedPartition::leader, Collectors.mapping(LedPartition::partition, Collectors.toList())));
-        Map<TopicPartition, Long> ends = new HashMap<>();
+        Map<TopicPartition, Long> offsets = new HashMap<>();
         wanted.forEach((leader, partitions) -> {
             try {
-                PartitionReads.Offsets answer = at(leader).ends(leader, partitions);
-                ends.putAll(answer.found());
+                PartitionReads.Offsets answer = question.ask(at(leader), leader, partitions);
+                offsets.putAll(answer.found());
                 answer.refusedTopics().forEach(refused::add);
             } catch (IOException e) {
-                LOG.debug("Broker {} does not tell where its partitions end", leader, e);
+                silent.add(leader);
+                LOG.debug("Broker {} does not tell the offsets of its partitions", leader, e);
             }
         });
-        return ends;
+        return offsets;
     }
 }

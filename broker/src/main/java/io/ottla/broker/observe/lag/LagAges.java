@@ -122,6 +122,21 @@ public final class LagAges {
     }
 
     /**
+     * Like {@link #position}, for a share group. Its lag leaves out records that are deleted or done, and so does not tell
+     * where the partition ends.
+     *
+     * @param lag negative if it is unknown
+     * @param endOffset may be unknown or outdated
+     */
+    public Position backlog(String group, LedPartition source, long startOffset, long lag, long endOffset) {
+        if (startOffset < 0 || lag <= 0) {
+            return position(group, source, startOffset, startOffset < 0 || lag < 0 ? -1 : startOffset);
+        }
+        OptionalLong lagMs = lagMs(group, source, startOffset, Math.max(endOffset, startOffset + lag));
+        return new Position(source.partition(), startOffset, OptionalLong.of(lag), lagMs);
+    }
+
+    /**
      * The age of the batch with the first record from {@code committed} on. The record itself may be a little younger.
      *
      * @return empty if it is not known yet

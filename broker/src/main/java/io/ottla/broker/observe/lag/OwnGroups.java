@@ -20,8 +20,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The groups that this broker coordinates. Those of a coordinator that is loading or has moved are left out. */
@@ -29,8 +31,13 @@ record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators
     /** More questions at once would keep the clients of the coordinators waiting. */
     private static final int QUESTIONS_MAX = 500;
 
-    /** The progress of each group, in the order of the names. */
-    Map<String, Map<TopicPartition, Progress>> progress(TopicsImage topics) throws IOException {
+    /**
+     * The progress of each group, in the order of the names.
+     *
+     * @param logStarts as in {@link ShareProgress}
+     */
+    Map<String, Map<TopicPartition, Progress>> progress(
+            TopicsImage topics, Function<Set<TopicPartition>, Map<TopicPartition, Long>> logStarts) throws IOException {
         List<Coordinators.Question<GroupCommand>> lists = coordinators.ledPartitions().stream()
                 .map(partition -> question(partition, new ListGroupsRequest()))
                 .toList();
@@ -50,7 +57,7 @@ record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators
             var named = ask(shares, DescribeShareGroupOffsetsRequest.class).stream()
                     .flatMap(request -> request.groups().stream())
                     .toList();
-            progress.putAll(new ShareProgress(shareStates.get(), topics).of(named));
+            progress.putAll(new ShareProgress(shareStates.get(), topics, logStarts).of(named));
         }
         for (OffsetFetchResponse answer : ask(fetches, OffsetFetchResponse.class)) {
             answer.groups().forEach(group -> progress.put(group.groupId(), offsetsOf(group)));

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** The partitions that this broker leads, asked on their shards. */
 record OwnPartitions(Partitions partitions) implements PartitionLeaders {
@@ -37,17 +38,30 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
 
     @Override
     public PartitionReads.Offsets ends(int leader, List<TopicPartition> names) throws IOException {
+        return offsets(names, OwnPartitions::endOf);
+    }
+
+    @Override
+    public PartitionReads.Offsets starts(int leader, List<TopicPartition> names) throws IOException {
+        return offsets(names, partition -> OptionalLong.of(partition.log().logStartOffset()));
+    }
+
+    private PartitionReads.Offsets offsets(List<TopicPartition> names, Function<Partition, OptionalLong> offsetOf)
+            throws IOException {
         PartitionQuery<TopicPartition, OptionalLong> query = new PartitionQuery<>(
-                partitions, name -> name, (partition, name, turn) -> endOf(partition), error -> OptionalLong.empty());
-        Map<TopicPartition, Long> ends = new HashMap<>();
+                partitions,
+                name -> name,
+                (partition, name, turn) -> offsetOf.apply(partition),
+                error -> OptionalLong.empty());
+        Map<TopicPartition, Long> offsets = new HashMap<>();
         for (int from = 0; from < names.size(); from += PARTITIONS_OF_QUERY) {
             List<TopicPartition> some = names.subList(from, Math.min(names.size(), from + PARTITIONS_OF_QUERY));
             CompletableFuture<List<OptionalLong>> answer = new CompletableFuture<>();
             query.start(some, answer::complete, answer::completeExceptionally);
             Iterator<OptionalLong> found = ShardAnswers.await(answer).iterator();
-            some.forEach(name -> found.next().ifPresent(end -> ends.put(name, end)));
+            some.forEach(name -> found.next().ifPresent(offset -> offsets.put(name, offset)));
         }
-        return new PartitionReads.Offsets(ends, Set.of());
+        return new PartitionReads.Offsets(offsets, Set.of());
     }
 
     /** Empty while a new leader does not know yet how much of its log is replicated. */

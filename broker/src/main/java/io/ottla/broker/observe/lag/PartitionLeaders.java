@@ -13,4 +13,7 @@ interface PartitionLeaders extends LagAges.Headers {
      * @throws IOException when the leader does not answer
      */
     PartitionReads.Offsets ends(int leader, List<TopicPartition> partitions) throws IOException;
+
+    /** Like {@link #ends}, for the first offsets. */
+    PartitionReads.Offsets starts(int leader, List<TopicPartition> partitions) throws IOException;
 }

@@ -6,7 +6,7 @@ package io.ottla.broker.observe.lag;
  * @param offset that of the first record that is not done; negative if it is unknown
  * @param doneAhead the number of later records that are done. Only share groups have such records
  */
-record Progress(long offset, int doneAhead) {
+record Progress(long offset, long doneAhead) {
     static final Progress UNKNOWN = new Progress(-1, 0);
 
     /** The end that the partition would have without the records that are done ahead; negative if it is unknown. */

@@ -1,7 +1,9 @@
 package io.ottla.broker.observe.lag;
 
+import io.ottla.broker.data.share.state.Backlog;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.broker.data.share.state.StateAnswer;
 import io.ottla.broker.data.share.state.StateSummary;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
@@ -11,27 +13,37 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Asks the share coordinators how far share groups have come. They know it also for groups without members. */
-record ShareProgress(ShareStates states, TopicsImage topics) {
+/**
+ * Asks the share coordinators how far share groups have come. They know it also for groups without members.
+ *
+ * @param logStarts finds the first offsets of partitions, as far as their leaders answer
+ */
+record ShareProgress(
+        ShareStates states, TopicsImage topics, Function<Set<TopicPartition>, Map<TopicPartition, Long>> logStarts) {
     /** More questions at once would keep the acknowledgements of workers waiting. */
     private static final int QUESTIONS_MAX = 500;
 
     /** Returns the progress of each group. Leaves out the partitions in which a group has no start offset yet. */
     Map<String, Map<TopicPartition, Progress>> of(List<DescribeShareGroupOffsetsRequestGroup> groups) {
         List<SharePartitionKey> keys = groups.stream().flatMap(this::keysOf).toList();
+        Map<TopicPartition, Long> starts =
+                logStarts.apply(keys.stream().map(this::nameOf).collect(Collectors.toSet()));
         Map<String, Map<TopicPartition, Progress>> all = new HashMap<>();
         for (int from = 0; from < keys.size(); from += QUESTIONS_MAX) {
             Map<SharePartitionKey, CompletableFuture<Optional<Progress>>> answers = new HashMap<>();
-            keys.subList(from, Math.min(keys.size(), from + QUESTIONS_MAX)).forEach(key -> answers.put(key, ask(key)));
+            keys.subList(from, Math.min(keys.size(), from + QUESTIONS_MAX))
+                    .forEach(key -> answers.put(key, ask(key, starts.getOrDefault(nameOf(key), 0L))));
             answers.forEach((key, answer) -> {
-                var name = new TopicPartition(topics.topic(key.topicId()).name(), key.partition());
                 var ofGroup = all.computeIfAbsent(key.groupId(), unused -> new TreeMap<>());
-                answer.join().ifPresent(progress -> ofGroup.put(name, progress));
+                answer.join().ifPresent(progress -> ofGroup.put(nameOf(key), progress));
             });
         }
         return all;
@@ -47,16 +59,25 @@ record ShareProgress(ShareStates states, TopicsImage topics) {
         });
     }
 
-    private CompletableFuture<Optional<Progress>> ask(SharePartitionKey key) {
-        Optional<Progress> unknown = Optional.of(Progress.UNKNOWN);
-        CompletableFuture<Optional<Progress>> progress = new CompletableFuture<>();
-        states.summary(key, answer -> progress.complete(answer.isFailure() ? unknown : progressIn(answer.value())));
-        return progress.completeOnTimeout(unknown, GroupLags.ANSWER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    private TopicPartition nameOf(SharePartitionKey key) {
+        return new TopicPartition(topics.topic(key.topicId()).name(), key.partition());
     }
 
-    private static Optional<Progress> progressIn(StateSummary summary) {
+    private CompletableFuture<Optional<Progress>> ask(SharePartitionKey key, long logStartOffset) {
+        Optional<Progress> unknown = Optional.of(Progress.UNKNOWN);
+        CompletableFuture<StateAnswer<StateSummary>> summary = new CompletableFuture<>();
+        states.summary(key, summary::complete);
+        return summary.thenCompose(answer -> answer.isFailure()
+                        ? CompletableFuture.completedFuture(unknown)
+                        : progressIn(key, answer.value(), logStartOffset))
+                .completeOnTimeout(unknown, GroupLags.ANSWER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private CompletableFuture<Optional<Progress>> progressIn(
+            SharePartitionKey key, StateSummary summary, long logStartOffset) {
         return summary.startOffset() == ShareStates.UNKNOWN
-                ? Optional.empty()
-                : Optional.of(new Progress(summary.startOffset(), Math.max(0, summary.deliveryCompleteCount())));
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : Backlog.of(states, key, summary, logStartOffset)
+                        .thenApply(backlog -> Optional.of(new Progress(backlog.startOffset(), backlog.doneCount())));
     }
 }

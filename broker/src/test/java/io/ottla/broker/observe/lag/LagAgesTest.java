@@ -87,4 +87,18 @@ class LagAgesTest {
 
         assertThat(ages.lagMs("g", SOURCE, OFFSET, END)).hasValue(49_000);
     }
+
+    @Test
+    void aBacklogBehindDeletedRecordsAndAMarkerHasAnAge() {
+        long markerOffset = END - 2;
+        LagAges ages = new LagAges(
+                (source, offset) -> new BatchHeader(1_000, Math.max(offset, markerOffset) + 1, offset <= markerOffset),
+                1);
+        ages.begin(50_000);
+
+        Position position = ages.backlog("workers", SOURCE, DELETED_OFFSET, 2, END);
+
+        assertThat(position.lag()).hasValue(2);
+        assertThat(position.lagMs()).hasValue(49_000);
+    }
 }

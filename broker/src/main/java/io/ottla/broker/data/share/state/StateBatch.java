@@ -5,4 +5,13 @@ package io.ottla.broker.data.share.state;
  *
  * @param deliveryState 0 available, 2 acknowledged, 3 archiving, 4 archived
  */
-public record StateBatch(long firstOffset, long lastOffset, byte deliveryState, short deliveryCount) {}
+public record StateBatch(long firstOffset, long lastOffset, byte deliveryState, short deliveryCount) {
+    private static final byte ACKNOWLEDGED = 2;
+    private static final byte ARCHIVED = 4;
+
+    /** The number of its acknowledged or archived records from an offset on. */
+    long doneFrom(long offset) {
+        boolean isDone = deliveryState == ACKNOWLEDGED || deliveryState == ARCHIVED;
+        return isDone ? Math.max(0, lastOffset + 1 - Math.max(firstOffset, offset)) : 0;
+    }
+}
