@@ -304,6 +304,19 @@ groups:
             The letters in the group's dead-letter topic name the records. Mend the cause, and send them back. See "Dead
             letters" in docs/console.md.
 
+      - alert: OttlaDeadLettersWait
+        expr: >-
+          sum by (job, group, topic) (ottla_share_awaiting_letter_records) > 0
+          unless sum by (job, group, topic) (increase(ottla_share_dead_letters_total[2m])) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The share group {{ $labels.group }} cannot write its dead letters for {{ $labels.topic }}"
+          description: >-
+            The group stops when its records in flight reach their limit. The broker's log names the obstacle. See "Dead
+            letters" in docs/groups.md.
+
       - alert: OttlaDeadLettersDropped
         expr: >-
           sum by (job, group, topic) (
@@ -315,7 +328,7 @@ groups:
         annotations:
           summary: "The share group {{ $labels.group }} has given up records of {{ $labels.topic }} without a letter"
           description: >-
-            Settings forbid its dead letters, and the broker's log names them. See "Dead letters" in docs/groups.md.
+            Its dead-letter topic was unset while letters were waiting. See "Dead letters" in docs/groups.md.
 
       - alert: OttlaUploadsWait
         expr: ottla_tier_oldest_waiting_seconds > 900

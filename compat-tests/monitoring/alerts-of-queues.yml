@@ -41,3 +41,23 @@ tests:
         exp_samples:
           - labels: '{group="unheard"}'
             value: 1
+
+  - name: letters that wait, and letters that are always under way
+    interval: 1m
+    input_series:
+      - series: ottla_share_awaiting_letter_records{job="j", instance="a", group="stuck", topic="t"}
+        values: 3x20
+      - series: ottla_share_dead_letters_total{job="j", instance="a", group="stuck", topic="t"}
+        values: 0x20
+      - series: ottla_share_awaiting_letter_records{job="j", instance="a", group="busy", topic="t"}
+        values: 3x20
+      - series: ottla_share_dead_letters_total{job="j", instance="a", group="busy", topic="t"}
+        values: 0+100x20
+    promql_expr_test:
+      - expr: count by (group) (ALERTS{alertname="OttlaDeadLettersWait", alertstate="firing"})
+        eval_time: 3m
+      - expr: count by (group) (ALERTS{alertname="OttlaDeadLettersWait", alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - labels: '{group="stuck"}'
+            value: 1

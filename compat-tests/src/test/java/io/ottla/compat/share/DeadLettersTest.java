@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
+import io.ottla.compat.process.TargetKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,9 +111,17 @@ class DeadLettersTest extends OnQueueBroker {
     }
 
     @Test
-    void aTopicThatIsNotEnabledGetsNoLetterAndTheGroupGoesOn() {
+    void aTopicThatIsNotEnabledGetsItsLetterLaterInOttlaAndNeverInKafka() {
         Clients.createTopic(broker.target(), target, 1, Map.of());
         answer(AcknowledgeType.REJECT);
+        boolean waits = broker.target().kind() == TargetKind.OTTLA;
+        if (waits) {
+            var enabling = new AlterConfigOp(new ConfigEntry(ENABLE, "true"), AlterConfigOp.OpType.SET);
+            Clients.get(broker.admin()
+                    .incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, target), List.of(enabling)))
+                    .all());
+        }
 
         Await.until(WorkQueue.SOON, () -> "the record to be archived", () -> {
             var offsets = broker.admin().listShareGroupOffsets(Map.of(queue.name, new ListShareGroupOffsetsSpec()));
@@ -124,6 +133,6 @@ class DeadLettersTest extends OnQueueBroker {
                                 .listOffsets(Map.of(letters, OffsetSpec.latest()))
                                 .partitionResult(letters))
                         .offset())
-                .isZero();
+                .isEqualTo(waits ? 1 : 0);
     }
 }

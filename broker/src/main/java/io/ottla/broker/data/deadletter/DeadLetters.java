@@ -7,7 +7,7 @@ import java.util.List;
 /** Writes the dead letters of share groups (KIP-1191). Call it on the shard that owns the source partition. */
 public interface DeadLetters {
     /**
-     * Writes a letter for each offset of {@code records} to the group's dead-letter topic. Passing faults are retried
+     * Writes a letter for each offset of {@code records} to the group's dead-letter topic. Failed attempts are repeated
      * for as long as {@code source} keeps its present leader epoch. After that, {@code done} is never called: the next
      * leader finds the records archiving, and writes their letters.
      *
@@ -32,7 +32,7 @@ public interface DeadLetters {
     /** Learns that records may be archived. */
     @FunctionalInterface
     interface Done {
-        /** @param letters how many letters are committed; fewer than the records if the settings forbid the others */
+        /** @param letters how many letters are committed; fewer than the records if the group has stopped naming a topic */
         void done(int letters, ShardTurn turn);
     }
 }

@@ -26,6 +26,9 @@ sealed interface Destination {
     /** The broker has to create the topic first. */
     record Missing(String topic) implements Destination {}
 
+    /** The group no longer names a topic, and so wants no letters. */
+    record Nowhere() implements Destination {}
+
     /** @param reason names the setting to change */
     record Forbidden(String reason) implements Destination {}
 
@@ -35,7 +38,7 @@ sealed interface Destination {
         ConfigValues group = broker.groupValues(configs.of(new ConfigResource(ConfigResource.Type.GROUP, groupId)));
         String name = group.text(TOPIC_NAME);
         if (name.isEmpty()) {
-            return new Forbidden("the group no longer has " + TOPIC_NAME);
+            return new Nowhere();
         }
         String prefix = (String) broker.get(NAME_PREFIX);
         if (!name.startsWith(prefix)) {

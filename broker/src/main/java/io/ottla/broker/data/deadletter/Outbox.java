@@ -29,7 +29,7 @@ final class Outbox {
     private static final int FIRST_PAUSE_MS = 20;
     private static final int LONGEST_PAUSE_MS = 2_000;
 
-    /** Errors that last until a setting is changed. To wait for that would stop the group. */
+    /** Errors that last until a setting is changed. */
     private static final Set<ErrorCode> LASTING = EnumSet.of(
             ErrorCode.INVALID_TOPIC_EXCEPTION,
             ErrorCode.POLICY_VIOLATION,
@@ -52,6 +52,9 @@ final class Outbox {
 
     /** True if the first letter was too large even alone, and so goes without a copy. */
     private boolean isFirstBare;
+
+    /** The obstacle that the log has named since the last success; null if none. */
+    private String loggedReason;
 
     record Source(String groupId, Partition partition, int leaderEpoch) {
         @Override
@@ -124,13 +127,13 @@ final class Outbox {
             return;
         }
         switch (Destination.of(source.groupId(), source.partition().name(), views.get())) {
-            case Destination.Forbidden forbidden -> drop(letters.size(), forbidden.reason(), turn);
+            case Destination.Nowhere nowhere -> dropAll(turn);
+            case Destination.Forbidden forbidden -> retry(forbidden.reason(), turn);
             // After a success, the pause lets this broker learn of the topic.
             case Destination.Missing missing ->
                 sender.create(
                         missing.topic(),
-                        error -> later(next ->
-                                retryOrDrop(letters.size(), error, "the creation of " + missing.topic(), next)));
+                        error -> later(next -> retryAfter(error, "the creation of " + missing.topic(), next)));
             case Destination.Found to ->
                 new Composition(
                                 table,
@@ -160,10 +163,7 @@ final class Outbox {
                 if (canShrink(refused.error())) {
                     shrink(batch.count());
                 } else {
-                    drop(
-                            batch.count(),
-                            "the settings of " + to.partition().topic() + " refuse them: " + refused.reason(),
-                            turn);
+                    retry("the settings of " + to.partition().topic() + " refuse them: " + refused.reason(), turn);
                 }
             }
             case Admission.Admitted admitted ->
@@ -177,7 +177,7 @@ final class Outbox {
         } else if (canShrink(error)) {
             shrink(count);
         } else {
-            retryOrDrop(count, error, "the append to " + to.partition(), turn);
+            retryAfter(error, "the append to " + to.partition(), turn);
         }
     }
 
@@ -192,10 +192,10 @@ final class Outbox {
         begin();
     }
 
-    private void retryOrDrop(int count, ErrorCode error, String step, ShardTurn turn) {
+    private void retryAfter(ErrorCode error, String step, ShardTurn turn) {
         String reason = step + " was answered with " + error;
         if (LASTING.contains(error)) {
-            drop(count, reason + ". Check the topic's name and settings", turn);
+            retry(reason + ". Check the topic's name and settings", turn);
         } else if (error == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
             retry(reason + ". Give the brokers' user WRITE on the topic, and CREATE if it is missing", turn);
         } else {
@@ -204,24 +204,26 @@ final class Outbox {
     }
 
     private void retry(String reason, ShardTurn turn) {
+        // The copy may fit by the next attempt.
+        isFirstBare = false;
         turn.timers().at(turn.nowMs() + pauseMs, nowMs -> begin());
-        int doubledMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
-        if (pauseMs < doubledMs && doubledMs == LONGEST_PAUSE_MS && lines.admits(turn)) {
+        pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+        if (pauseMs == LONGEST_PAUSE_MS && !reason.equals(loggedReason) && lines.admits(turn)) {
+            loggedReason = reason;
             LOG.warn("The dead letters of {} wait, and are tried again: {}", source, LogText.printable(reason));
         }
-        pauseMs = doubledMs;
     }
 
-    private void drop(int count, String reason, ShardTurn turn) {
+    private void dropAll(ShardTurn turn) {
         if (lines.admits(turn)) {
             LOG.warn(
-                    "Dropped {} dead letters of {}, the first for offset {}: {}",
-                    count,
+                    "Dropped {} dead letters of {}, the first for offset {}: the group no longer has {}",
+                    letters.size(),
                     source,
                     letters.element().offset(),
-                    LogText.printable(reason));
+                    Destination.TOPIC_NAME);
         }
-        finish(count, false, turn);
+        finish(letters.size(), false, turn);
     }
 
     /** Removes the first letters, and tells the callers that have no others. */
@@ -232,6 +234,7 @@ final class Outbox {
         singleCount = Math.max(0, singleCount - count);
         isFirstBare = false;
         pauseMs = FIRST_PAUSE_MS;
+        loggedReason = null;
         begin();
         int left = count;
         while (left > 0) {

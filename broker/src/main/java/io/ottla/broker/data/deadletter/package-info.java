@@ -5,9 +5,10 @@
  *  source's shard                 reading thread              leader of the dead-letter partition
  *  Outbox ── Destination ───────► LetterBatch, Originals ───► LetterSender: another shard, or Produce
  *     ▲                                                          │
- *     └──────────── committed, refused, or try again ────────────┘
+ *     └──────────── ───── committed, or try again ───────────────┘
  * </pre>
  *
- * <p>A letter is written at least once. It is dropped only if settings forbid it, and the log then says why.
+ * <p>A letter is written at least once. It waits while faults or settings are in its way, and the log says why. It is
+ * dropped only if its group stops naming a topic.
  */
 package io.ottla.broker.data.deadletter;

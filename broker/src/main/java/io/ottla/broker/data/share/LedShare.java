@@ -419,7 +419,9 @@ final class LedShare {
         return new QueueFigures(
                 key.groupId(),
                 target,
-                isServing() ? Optional.of(QueueFigures.Open.of(current(), boundOffset())) : Optional.empty(),
+                isServing() || stage == Stage.RETIRING
+                        ? Optional.of(QueueFigures.Open.of(current(), boundOffset()))
+                        : Optional.empty(),
                 records == null
                         ? earlierCounts
                         : earlierCounts.plus(QueueFigures.Counts.of(records, deadLetters, droppedLetters)));

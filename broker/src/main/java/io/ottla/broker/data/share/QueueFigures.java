@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * How a share group is doing in one partition, for the metrics and the console.
  *
- * @param open empty unless this broker leads the partition, and the group has a session here
+ * @param open empty unless this broker leads the partition, and the group has a session or unwritten letters here
  */
 public record QueueFigures(String groupId, ShareTarget partition, Optional<Open> open, Counts counts) {
     /**
@@ -17,13 +17,15 @@ public record QueueFigures(String groupId, ShareTarget partition, Optional<Open>
      * @param backlog all of them, up to the last that the group may read
      * @param inFlight those that members hold
      * @param awaitingRetry those that wait for the end of their back-off
+     * @param awaitingLetter those that are given up, and whose dead letters are not written yet
      */
-    public record Open(long backlog, long inFlight, long awaitingRetry) {
+    public record Open(long backlog, long inFlight, long awaitingRetry, long awaitingLetter) {
         static Open of(SharePartition<?> records, long boundOffset) {
             return new Open(
                     records.backlog(boundOffset),
                     records.count(RecordState.ACQUIRED),
-                    records.count(RecordState.BACKING_OFF));
+                    records.count(RecordState.BACKING_OFF),
+                    records.count(RecordState.ARCHIVING));
         }
     }
 

@@ -51,6 +51,11 @@ final class Deliveries {
                 .put("accepted", counts.accepted())
                 .put("retries", counts.retried())
                 .put("rejected", counts.rejected())
-                .put("deadLetters", counts.deadLetters());
+                .put("deadLetters", counts.deadLetters())
+                .put(
+                        "awaitingLetter",
+                        open.stream()
+                                .mapToLong(QueueFigures.Open::awaitingLetter)
+                                .sum());
     }
 }

@@ -60,11 +60,16 @@ final class HelpTexts {
             entry("topic_size_bytes", "Size of the topic's partitions that this broker leads"),
             entry("share_in_flight_records", "Records that the share group's members hold"),
             entry("share_awaiting_retry_records", "Records that wait for the end of their back-off"),
+            entry(
+                    "share_awaiting_letter_records",
+                    "Records that are given up, and whose dead letters are not written yet"),
             entry("share_accepted_records_total", "Records that members have accepted"),
             entry("share_retries_total", "Failed deliveries after which the record gets another attempt"),
             entry("share_rejected_records_total", "Records that members have rejected"),
             entry("share_dead_letters_total", "Letters that were written to the group's dead-letter topic"),
-            entry("share_dropped_letters_total", "Dead letters that were dropped because settings forbid them"),
+            entry(
+                    "share_dropped_letters_total",
+                    "Dead letters that were dropped because the group no longer names a topic for them"),
             entry("group_lag_records", "Records that the group has not committed, in all partitions of the topic"),
             entry("group_lag_ms", "Age of the oldest record that the group has not committed"),
             entry("log_dir_online", "1 while the data folder is in use, 0 after it has failed"),

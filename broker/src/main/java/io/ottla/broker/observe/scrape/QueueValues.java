@@ -48,6 +48,7 @@ final class QueueValues {
     private static final class Series {
         private long inFlight;
         private long awaitingRetry;
+        private long awaitingLetter;
         private Counts counts;
 
         /** @param before null for a new series */
@@ -59,6 +60,8 @@ final class QueueValues {
             inFlight += figures.open().map(QueueFigures.Open::inFlight).orElse(0L);
             awaitingRetry +=
                     figures.open().map(QueueFigures.Open::awaitingRetry).orElse(0L);
+            awaitingLetter +=
+                    figures.open().map(QueueFigures.Open::awaitingLetter).orElse(0L);
             counts = counts.plus(growth);
         }
 
@@ -66,6 +69,7 @@ final class QueueValues {
             return List.of(
                     new Sample.Level(name.in("share_in_flight_records"), inFlight),
                     new Sample.Level(name.in("share_awaiting_retry_records"), awaitingRetry),
+                    new Sample.Level(name.in("share_awaiting_letter_records"), awaitingLetter),
                     new Sample.Count(name.in("share_accepted_records_total"), counts.accepted()),
                     new Sample.Count(name.in("share_retries_total"), counts.retried()),
                     new Sample.Count(name.in("share_rejected_records_total"), counts.rejected()),

@@ -59,6 +59,7 @@ function deliveries (it, partitionCount, settings) {
   return section(it.otherLeaders.length > 0 ? `Deliveries by broker ${it.broker}` : 'Deliveries',
     it.partitionCount > 0 && figures(count('In flight', it.inFlight), count('Awaiting a retry', it.awaitingRetry), count('Accepted', it.accepted),
       count('Retries', it.retries), count('Rejected', it.rejected), count('Dead letters', it.deadLetters, 'warning')),
+    it.awaitingLetter > 0 && h('p', null, `Waiting to be written: ${some(it.awaitingLetter, 'dead letter')}. If this lasts, the log of broker ${it.broker} says why.`),
     it.otherLeaders.length > 0 && h('p', { class: 'none' }, `This broker leads ${it.partitionCount} of ${some(partitionCount, 'partition')}. `,
       `For the rest, see the metrics, or the console of broker ${it.otherLeaders.join(' and of broker ')}.`),
     letters ? h('p', null, 'Dead letters go to ', topicLink(letters)) : null)

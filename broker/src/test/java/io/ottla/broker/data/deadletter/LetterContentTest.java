@@ -68,7 +68,7 @@ class LetterContentTest {
     }
 
     @Test
-    void aCompactedTopicRefusesOnlyTheLettersWithoutAKey() {
+    void aLetterWithoutAKeyWaitsWhileTheTopicIsCompacted() {
         office.broker.setConfig("dlq.work", "cleanup.policy", "compact");
         office.requests.append(
                 "work",
@@ -76,9 +76,28 @@ class LetterContentTest {
                 Records.records(new BatchBuilder()
                         .append(0, null, Records.bytes("a"))
                         .append(0, Records.bytes("k"), Records.bytes("b"))));
-        office.reject(0, 1);
+        office.reject(1, 0);
         assertThat(office.values()).containsExactly("b");
-        assertThat(office.reported).containsExactly(0, 1);
+        assertThat(office.reported).containsExactly(1);
+
+        office.broker.setConfig("dlq.work", "cleanup.policy", "delete");
+        office.broker.advance(2_000);
+
+        assertThat(office.values()).containsExactly("b", "a");
+    }
+
+    @Test
+    void aLetterThatIsTooLargeEvenWithoutItsCopyWaitsAndKeepsTheCopy() {
+        office.broker.setConfig("dlq.work", "max.message.bytes", "100");
+        office.requests.appendAll("work", 2, "a");
+        office.reject(0);
+        office.broker.advance(60_000);
+        assertThat(office.reported).isEmpty();
+
+        office.broker.setConfig("dlq.work", "max.message.bytes", "1000");
+        office.broker.advance(2_000);
+
+        assertThat(office.values()).containsExactly("a");
     }
 
     @Test

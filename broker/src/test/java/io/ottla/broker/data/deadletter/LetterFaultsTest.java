@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.data.append.BatchSender;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.net.LogLines;
 import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
@@ -22,9 +23,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** A letter waits while a fault may pass, and is dropped if settings forbid it. */
+/** A letter waits until it can be written. It is dropped only if its group no longer wants letters. */
 class LetterFaultsTest {
     private final OtherLeader other = new OtherLeader();
 
@@ -82,18 +82,17 @@ class LetterFaultsTest {
         assertThat(office.reported).containsExactly(1, 1);
     }
 
-    @ParameterizedTest
-    @CsvSource({"NONE, 1", "INVALID_RECORD, 0"})
-    void anotherBrokerIsAskedUntilItsAnswerIsFinal(ErrorCode answer, int letters) {
+    @Test
+    void anotherBrokerIsAskedUntilItTakesTheLetter() {
         PostOffice office = office(Map.of());
         office.broker.elect(office.createTarget(), 0, 2);
         other.answers.addAll(List.of(ErrorCode.NOT_ENOUGH_REPLICAS, ErrorCode.KAFKA_STORAGE_ERROR));
         office.reject(1);
         office.broker.advance(2_000);
         assertThat(office.reported).isEmpty();
-        other.answers.add(answer);
+        other.answers.add(ErrorCode.NONE);
         office.broker.advance(2_000);
-        assertThat(office.reported).containsExactly(letters);
+        assertThat(office.reported).containsExactly(1);
         assertThat(other.last.acks()).isEqualTo((short) -1);
         assertThat(Records.values(other.last
                         .topicData()
@@ -119,13 +118,53 @@ class LetterFaultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"dlq.missing", "dlq.closed", "no-prefix", ""})
-    void settingsCanForbidLetters(String name) {
+    @CsvSource({
+        "dlq.missing, does not exist",
+        "dlq.closed, errors.deadletterqueue.group.enable",
+        "no-prefix, errors.deadletterqueue.topic.name.prefix"
+    })
+    void lettersWaitUntilTheSettingsAllowThem(String name, String advice) {
         PostOffice office = office(Map.of());
+        office.createTarget();
         office.broker.createTopic("dlq.closed", 1);
         office.broker.createTopic("no-prefix", 1, Destination.TOPIC_ENABLE, "true");
         office.setOfGroup(Destination.TOPIC_NAME, name);
+        try (LogLines log = new LogLines("io.ottla.broker.data.deadletter")) {
+            office.reject(0, 1);
+            office.broker.advance(60_000);
+            assertThat(office.reported).isEmpty();
+            assertThat(log.warnings()).singleElement().asString().contains("wait", advice);
+        }
+
+        office.setOfGroup(Destination.TOPIC_NAME, "dlq.work");
+        office.broker.advance(2_000);
+
+        assertThat(office.values()).containsExactly("a", "b");
+        assertThat(office.reported).containsExactly(1, 1);
+    }
+
+    @Test
+    void theLogNamesTheNextObstacleToo() {
+        PostOffice office = office(Map.of());
+        office.reject(0);
+        office.broker.advance(60_000);
+        try (LogLines log = new LogLines("io.ottla.broker.data.deadletter")) {
+            office.broker.createTopic("dlq.work", 1);
+            office.broker.advance(60_000);
+
+            assertThat(log.warnings()).singleElement().asString().contains("takes no dead letters");
+        }
+    }
+
+    @Test
+    void waitingLettersAreDroppedWhenTheGroupNoLongerNamesATopic() {
+        PostOffice office = office(Map.of());
         office.reject(0, 1);
+        assertThat(office.reported).isEmpty();
+
+        office.setOfGroup(Destination.TOPIC_NAME, null);
+        office.broker.advance(2_000);
+
         assertThat(office.reported).containsExactly(0, 0);
     }
 
@@ -138,8 +177,14 @@ class LetterFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"TOPIC_AUTHORIZATION_FAILED", "INVALID_TIMESTAMP"})
-    void aLetterWaitsForARightOrAClock(ErrorCode refusal) {
+    @CsvSource({
+        "TOPIC_AUTHORIZATION_FAILED",
+        "INVALID_TIMESTAMP",
+        "INVALID_RECORD",
+        "POLICY_VIOLATION",
+        "INVALID_TOPIC_EXCEPTION"
+    })
+    void aLetterWaitsForARightAClockOrASetting(ErrorCode refusal) {
         PostOffice office = office(Map.of());
         office.broker.elect(office.createTarget(), 0, 2);
         other.answers.addAll(List.of(refusal, ErrorCode.NONE));
