@@ -65,7 +65,8 @@ public class AccessBenchmark {
                 empty.nextProducerId(),
                 empty.quotas(),
                 new SecurityImage(
-                        book, empty.security().scram(), empty.security().tokens()));
+                        book, empty.security().scram(), empty.security().tokens()),
+                empty.footprint());
         authorizer = new AclAuthorizer(new AccessPolicy(Set.of(), false), () -> image);
         authorizer.aclsAreLoaded();
     }

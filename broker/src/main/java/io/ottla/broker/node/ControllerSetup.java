@@ -12,7 +12,9 @@ import io.ottla.controller.configdef.DelegationTokenKeys;
 import io.ottla.controller.configdef.KnownConfigRules;
 import io.ottla.controller.decide.DecisionRules;
 import io.ottla.controller.decide.FeaturePolicy;
+import io.ottla.controller.decide.MetadataBudget;
 import io.ottla.controller.image.ListenerEndpoint;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.dirs.LogDirs;
 import java.util.List;
 
@@ -49,14 +51,15 @@ final class ControllerSetup {
                 new ControllerSettings.Elections(controller.preferredElectionMs(), controller.uncleanElectionMs()));
     }
 
-    static DecisionRules rules(Settings settings) {
+    static DecisionRules rules(Settings settings, StateBudget budget) {
         return new DecisionRules(
                 settings.node().nodeId(),
                 settings.broker().defaultPartitions(),
                 settings.broker().defaultReplicationFactor(),
                 new KnownConfigRules(settings.configs()),
                 FeaturePolicy.CURRENT,
-                DelegationTokenKeys.rules(settings.configs()));
+                DelegationTokenKeys.rules(settings.configs()),
+                new MetadataBudget(settings.node().nodeId(), budget));
     }
 
     static List<ListenerEndpoint> listeners(Settings settings, List<BoundListener> bound) {

@@ -344,7 +344,7 @@ public final class NodeStart {
                 node.clockMs(),
                 node.random(),
                 snapshots.tasks(),
-                ControllerSetup.rules(settings),
+                ControllerSetup.rules(settings, node.budget()),
                 this::controllerFailed);
         if (quorum.isEmpty()) {
             Controller opened = asPartOfNode(controller, ControllerStart.open(controller, environment));

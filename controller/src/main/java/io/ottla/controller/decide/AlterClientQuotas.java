@@ -50,7 +50,7 @@ public record AlterClientQuotas(List<Alteration> alterations, Set<String> unknow
             }
             outcomes.put(entity, error);
         }
-        return Decision.atomic(validateOnly ? List.of() : records, outcomes);
+        return Decision.ifRoom(records, outcomes, validateOnly, input);
     }
 
     private static List<VersionedRecord> changes(Alteration alteration, ClientQuotasImage quotas) {

@@ -37,6 +37,6 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
             records.addAll(change.records());
             outcomes.put(resource, change.error());
         });
-        return Decision.atomic(validateOnly ? List.of() : records, outcomes);
+        return Decision.ifRoom(records, outcomes, validateOnly, input);
     }
 }

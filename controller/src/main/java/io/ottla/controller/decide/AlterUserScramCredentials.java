@@ -56,7 +56,7 @@ public record AlterUserScramCredentials(List<Change> changes) implements Command
                 }
             }
         }
-        return Decision.atomic(List.copyOf(records.values()), outcomes);
+        return Decision.ifRoom(List.copyOf(records.values()), outcomes, false, input);
     }
 
     private static VersionedRecord record(Change change) {

@@ -34,7 +34,7 @@ public record CreateAcls(List<Acl> acls) implements Command<List<Optional<ApiErr
                 records.add(new VersionedRecord(acl.toRecord(Ids.random(input.random())), 0));
             }
         }
-        return Decision.atomic(records, outcomes);
+        return Decision.ifRoom(records, outcomes, false, input);
     }
 
     /** The error of an ACL that is not valid. */

@@ -49,7 +49,7 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly)
                 return new Decision.Rejected<>(Decision.TOO_MANY_RECORDS);
             }
         }
-        return Decision.atomic(validateOnly ? List.of() : records, outcomes);
+        return Decision.ifRoom(records, outcomes, validateOnly, input);
     }
 
     private static Optional<ApiError> grow(

@@ -26,6 +26,9 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
      */
     public static final int PARTITIONS_MAX = 10_000;
 
+    /** An internal topic with more partitions needs room in the budget like any other, since a client may ask for it. */
+    private static final int INTERNAL_PARTITIONS_MAX = 1_000;
+
     /** Stands for the default number of partitions or replicas. */
     public static final int DEFAULT = -1;
 
@@ -84,7 +87,16 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
         for (NewTopic topic : topics) {
             outcomes.add(create(topic, Optional.empty(), input, allowance, records));
         }
-        return Decision.atomic(validateOnly ? List.of() : records, outcomes);
+        return isOfCoordinators(input)
+                ? Decision.atomic(validateOnly ? List.of() : records, outcomes)
+                : Decision.ifRoom(records, outcomes, validateOnly, input);
+    }
+
+    /** True for the request with which a broker creates a topic of its coordinators. No group can work without it. */
+    private boolean isOfCoordinators(DecisionInput input) {
+        return topics.size() == 1
+                && TopicNames.isInternal(topics.getFirst().name())
+                && partitionsAskedFor(input) <= INTERNAL_PARTITIONS_MAX;
     }
 
     private long partitionsAskedFor(DecisionInput input) {

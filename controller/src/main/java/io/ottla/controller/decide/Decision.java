@@ -68,6 +68,21 @@ public sealed interface Decision<R> {
         return new Accepted<>(records, true, reply, List.of(), kraftVersion);
     }
 
+    /**
+     * Like {@link #atomic(List, Object)}, for a client's command that may add to the metadata. Refuses it as a whole
+     * when the {@link MetadataBudget} has no room for the records.
+     *
+     * @param validateOnly leaves the records out of the decision
+     */
+    static <R> Decision<R> ifRoom(List<VersionedRecord> records, R reply, boolean validateOnly, DecisionInput input) {
+        Decision<R> decision = atomic(validateOnly ? List.of() : records, reply);
+        if (decision instanceof Rejected) {
+            return decision;
+        }
+        Optional<ApiError> refusal = input.rules().budget().refusalOf(records, input.image());
+        return refusal.isPresent() ? new Rejected<>(refusal.get()) : decision;
+    }
+
     /** Accepts with records that may become visible one after the other. */
     static <R> Decision<R> of(List<VersionedRecord> records, R reply, SessionChange... sessions) {
         return new Accepted<>(records, false, reply, List.of(sessions), Optional.empty());

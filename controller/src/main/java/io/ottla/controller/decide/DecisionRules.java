@@ -1,5 +1,7 @@
 package io.ottla.controller.decide;
 
+import io.ottla.storage.budget.StateBudget;
+
 /**
  * The settings that the controller's decisions depend on, fixed while it runs.
  *
@@ -14,4 +16,24 @@ public record DecisionRules(
         short defaultReplicationFactor,
         ConfigRules configs,
         FeaturePolicy features,
-        TokenRules tokens) {}
+        TokenRules tokens,
+        MetadataBudget budget) {
+
+    /** Rules without a limit on the size of the metadata. */
+    public DecisionRules(
+            int nodeId,
+            int defaultPartitions,
+            short defaultReplicationFactor,
+            ConfigRules configs,
+            FeaturePolicy features,
+            TokenRules tokens) {
+        this(
+                nodeId,
+                defaultPartitions,
+                defaultReplicationFactor,
+                configs,
+                features,
+                tokens,
+                new MetadataBudget(nodeId, StateBudget.unlimited()));
+    }
+}

@@ -57,6 +57,6 @@ public record RestoreTopic(CreateTopics.NewTopic topic, Origin origin, boolean v
                     .nextProducerId(origin.nextProducerId());
             records.add(new VersionedRecord(skipped, 0));
         }
-        return Decision.atomic(validateOnly ? List.of() : records, List.of(outcome));
+        return Decision.ifRoom(records, List.of(outcome), validateOnly, input);
     }
 }

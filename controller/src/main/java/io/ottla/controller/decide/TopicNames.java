@@ -3,6 +3,7 @@ package io.ottla.controller.decide;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Optional;
+import java.util.Set;
 
 /** The rules for topic names, with Kafka's messages. */
 public final class TopicNames {
@@ -13,7 +14,15 @@ public final class TopicNames {
      */
     public static final String METADATA_LOG = "__cluster_metadata";
 
+    private static final Set<String> INTERNAL =
+            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
     private TopicNames() {}
+
+    /** True for the topics in which coordinators store their state. */
+    public static boolean isInternal(String name) {
+        return INTERNAL.contains(name);
+    }
 
     /** Checks the characters and length of {@code name}; empty when it is valid. */
     public static Optional<ApiError> validate(String name) {

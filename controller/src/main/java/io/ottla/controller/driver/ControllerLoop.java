@@ -104,7 +104,10 @@ final class ControllerLoop implements Controller, QuorumMember {
         this.store = parts.store();
         this.snapshots = parts.snapshots();
         this.schedule = parts.schedule();
-        this.published = new ImagePublisher(inbox, parts.committed().builder().visible());
+        this.published = new ImagePublisher(
+                inbox,
+                parts.committed().builder().visible(),
+                environment.rules().budget());
         this.quorumView = quorum.view();
         this.clock = new LoopClock(environment.clockMs(), System::nanoTime, this::clockWasSet);
         this.thread = new Thread(this::run, "ottla-controller-" + settings.nodeId());

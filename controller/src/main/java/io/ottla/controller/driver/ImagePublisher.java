@@ -1,6 +1,7 @@
 package io.ottla.controller.driver;
 
 import io.ottla.controller.ImageListener;
+import io.ottla.controller.decide.MetadataBudget;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
  */
 final class ImagePublisher {
     private final Inbox inbox;
+    private final MetadataBudget budget;
     private final List<ImageListener> listeners = new ArrayList<>();
 
     /** The time of the last record in the image. */
@@ -21,9 +23,11 @@ final class ImagePublisher {
     private volatile ClusterImage image;
 
     /** @param first the image of the records that are known to be committed at the start */
-    ImagePublisher(Inbox inbox, ClusterImage first) {
+    ImagePublisher(Inbox inbox, ClusterImage first, MetadataBudget budget) {
         this.inbox = inbox;
         this.image = first;
+        this.budget = budget;
+        budget.count(first);
     }
 
     ClusterImage image() {
@@ -42,6 +46,7 @@ final class ImagePublisher {
     void publish(ClusterImage after, ImageDelta delta, long recordMs) {
         ClusterImage before = image;
         image = after;
+        budget.count(after);
         lastRecordMs = recordMs;
         for (ImageListener listener : listeners) {
             listener.onImage(before, after, delta);

@@ -57,12 +57,16 @@ public record ClientQuotasImage(TreePMap<Entity, TreePMap<String, Double>> byEnt
         return byEntity.getOrDefault(entity, TreePMap.empty());
     }
 
-    ClientQuotasImage apply(ClientQuotaRecord record) {
+    static Entity entityOf(ClientQuotaRecord record) {
         List<Part> parts = new ArrayList<>();
         for (ClientQuotaRecord.EntityData part : record.entity()) {
             parts.add(new Part(part.entityType(), Optional.ofNullable(part.entityName())));
         }
-        Entity entity = new Entity(parts);
+        return new Entity(parts);
+    }
+
+    ClientQuotasImage apply(ClientQuotaRecord record) {
+        Entity entity = entityOf(record);
         TreePMap<String, Double> before = byEntity.getOrDefault(entity, TreePMap.empty());
         TreePMap<String, Double> after =
                 record.remove() ? before.minus(record.key()) : before.plus(record.key(), record.value());

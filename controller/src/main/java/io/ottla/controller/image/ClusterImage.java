@@ -16,7 +16,8 @@ public record ClusterImage(
         ConfigsImage configs,
         long nextProducerId,
         ClientQuotasImage quotas,
-        SecurityImage security) {
+        SecurityImage security,
+        Footprint footprint) {
 
     /** The image before the first record. */
     public static ClusterImage empty(String clusterId) {
@@ -29,7 +30,8 @@ public record ClusterImage(
                 ConfigsImage.EMPTY,
                 0,
                 ClientQuotasImage.EMPTY,
-                SecurityImage.EMPTY);
+                SecurityImage.EMPTY,
+                Footprint.NONE);
     }
 
     /** The level of {@code metadata.version}. It is set by the first record, and missing only before that. */
@@ -40,41 +42,46 @@ public record ClusterImage(
 
     ClusterImage withApplied(OffsetAndEpoch newApplied) {
         return new ClusterImage(
-                clusterId, newApplied, features, nodes, topics, configs, nextProducerId, quotas, security);
+                clusterId, newApplied, features, nodes, topics, configs, nextProducerId, quotas, security, footprint);
     }
 
     ClusterImage with(FeaturesImage newFeatures) {
         return new ClusterImage(
-                clusterId, applied, newFeatures, nodes, topics, configs, nextProducerId, quotas, security);
+                clusterId, applied, newFeatures, nodes, topics, configs, nextProducerId, quotas, security, footprint);
     }
 
     ClusterImage with(NodesImage newNodes) {
         return new ClusterImage(
-                clusterId, applied, features, newNodes, topics, configs, nextProducerId, quotas, security);
+                clusterId, applied, features, newNodes, topics, configs, nextProducerId, quotas, security, footprint);
     }
 
     ClusterImage with(TopicsImage newTopics) {
         return new ClusterImage(
-                clusterId, applied, features, nodes, newTopics, configs, nextProducerId, quotas, security);
+                clusterId, applied, features, nodes, newTopics, configs, nextProducerId, quotas, security, footprint);
     }
 
     ClusterImage with(ConfigsImage newConfigs) {
         return new ClusterImage(
-                clusterId, applied, features, nodes, topics, newConfigs, nextProducerId, quotas, security);
+                clusterId, applied, features, nodes, topics, newConfigs, nextProducerId, quotas, security, footprint);
     }
 
     ClusterImage withNextProducerId(long newNextProducerId) {
         return new ClusterImage(
-                clusterId, applied, features, nodes, topics, configs, newNextProducerId, quotas, security);
+                clusterId, applied, features, nodes, topics, configs, newNextProducerId, quotas, security, footprint);
     }
 
     ClusterImage with(ClientQuotasImage newQuotas) {
         return new ClusterImage(
-                clusterId, applied, features, nodes, topics, configs, nextProducerId, newQuotas, security);
+                clusterId, applied, features, nodes, topics, configs, nextProducerId, newQuotas, security, footprint);
     }
 
     ClusterImage with(SecurityImage newSecurity) {
         return new ClusterImage(
-                clusterId, applied, features, nodes, topics, configs, nextProducerId, quotas, newSecurity);
+                clusterId, applied, features, nodes, topics, configs, nextProducerId, quotas, newSecurity, footprint);
+    }
+
+    ClusterImage with(Footprint newFootprint) {
+        return new ClusterImage(
+                clusterId, applied, features, nodes, topics, configs, nextProducerId, quotas, security, newFootprint);
     }
 }

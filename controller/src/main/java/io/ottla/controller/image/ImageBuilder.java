@@ -97,6 +97,12 @@ public final class ImageBuilder {
      *     of an unknown topic
      */
     public void apply(ApiMessage record) {
+        ClusterImage before = image;
+        change(record);
+        image = image.with(FootprintChange.of(record, before, image));
+    }
+
+    private void change(ApiMessage record) {
         switch (record.apiKey()) {
             case TopicRecord.API_KEY -> apply((TopicRecord) record);
             case PartitionRecord.API_KEY -> apply((PartitionRecord) record);

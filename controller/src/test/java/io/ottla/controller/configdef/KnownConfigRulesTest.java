@@ -95,6 +95,7 @@ class KnownConfigRulesTest {
                 new ConfigsImage(configs),
                 0,
                 empty.quotas(),
-                empty.security());
+                empty.security(),
+                empty.footprint());
     }
 }

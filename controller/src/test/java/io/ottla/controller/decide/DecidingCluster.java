@@ -10,6 +10,7 @@ import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.record.VersionedRecord;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
@@ -37,6 +38,7 @@ public final class DecidingCluster {
     private final FakeSessions sessions = new FakeSessions();
     private List<VersionedRecord> lastRecords = List.of();
     private TokenRules tokens = TokenRules.DISABLED;
+    private MetadataBudget budget = new MetadataBudget(1, StateBudget.unlimited());
     private boolean heals;
     private long nextOffset;
 
@@ -64,6 +66,12 @@ public final class DecidingCluster {
     /** Sets whether the brokers that register from now on report their logs. At first, they do not. */
     public DecidingCluster healing(boolean isOn) {
         heals = isOn;
+        return this;
+    }
+
+    /** Limits the metadata, with node 1 as the controller. */
+    public DecidingCluster within(StateBudget limited) {
+        budget = new MetadataBudget(1, limited);
         return this;
     }
 
@@ -168,7 +176,8 @@ public final class DecidingCluster {
     }
 
     public <R> Decision<R> decide(Command<R> command) {
-        DecisionRules rules = new DecisionRules(1, 3, (short) 1, new FakeConfigRules(), FeaturePolicy.CURRENT, tokens);
+        DecisionRules rules =
+                new DecisionRules(1, 3, (short) 1, new FakeConfigRules(), FeaturePolicy.CURRENT, tokens, budget);
         return command.decide(new DecisionInput(
                 image(), sessions.nowMs, nextOffset, VoterFacts.DYNAMIC, random, sessions, rules, Policy.NONE));
     }
@@ -180,6 +189,7 @@ public final class DecidingCluster {
     public void apply(ApiMessage record) {
         builder.apply(record);
         builder.setApplied(new OffsetAndEpoch(nextOffset, EPOCH));
+        budget.count(image());
         nextOffset++;
     }
 

@@ -3,6 +3,7 @@ package io.ottla.broker.api.discovery;
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.decide.MetadataBudget;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
@@ -61,8 +62,9 @@ final class TopicAnswers {
     }
 
     /**
-     * The error for a topic that does not exist. An invalid name or replication factor is reported as such. After any
-     * other error of the creation, the topic is reported as unknown, so that the client asks again.
+     * The error for a topic that does not exist. An invalid name or replication factor, and a lack of memory, are
+     * reported as such. After any other error of the creation, the topic is reported as unknown, so that the client
+     * asks again.
      */
     private static ErrorCode missing(String name, ApiError creationError) {
         if (TopicNames.validate(name).isPresent()) {
@@ -70,7 +72,8 @@ final class TopicAnswers {
         }
         boolean forGood = creationError != null
                 && (creationError.code() == ErrorCode.INVALID_TOPIC_EXCEPTION
-                        || creationError.code() == ErrorCode.INVALID_REPLICATION_FACTOR);
+                        || creationError.code() == ErrorCode.INVALID_REPLICATION_FACTOR
+                        || MetadataBudget.isRefusal(creationError));
         return forGood ? creationError.code() : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     }
 

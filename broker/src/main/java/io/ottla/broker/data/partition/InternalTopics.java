@@ -1,6 +1,6 @@
 package io.ottla.broker.data.partition;
 
-import java.util.Set;
+import io.ottla.controller.decide.TopicNames;
 
 /**
  * The topics in which coordinators store their state. Clients may read them, but not delete their records. Only clients
@@ -8,8 +8,6 @@ import java.util.Set;
  * them.
  */
 public final class InternalTopics {
-    private static final Set<String> NAMES = Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
-
     private InternalTopics() {}
 
     /** False for these topics, and for the one in which Kafka lists remote segments. */
@@ -18,6 +16,6 @@ public final class InternalTopics {
     }
 
     public static boolean contains(String topic) {
-        return NAMES.contains(topic);
+        return TopicNames.isInternal(topic);
     }
 }

@@ -42,7 +42,8 @@ class AclAuthorizerTest {
                 empty.nextProducerId(),
                 empty.quotas(),
                 new SecurityImage(
-                        acls, empty.security().scram(), empty.security().tokens()));
+                        acls, empty.security().scram(), empty.security().tokens()),
+                empty.footprint());
     }
 
     private Access accessOf(Principal principal, InetAddress address) {

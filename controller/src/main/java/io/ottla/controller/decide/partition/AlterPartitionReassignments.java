@@ -8,6 +8,7 @@ import io.ottla.controller.decide.NewPartitions;
 import io.ottla.controller.decide.PartitionChange;
 import io.ottla.controller.decide.PartitionUpdates;
 import io.ottla.controller.decide.Reassignment;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.controller.image.TopicImage;
@@ -39,7 +40,23 @@ public record AlterPartitionReassignments(List<Target> targets, boolean allowRep
         PartitionUpdates updates = new PartitionUpdates(input);
         List<Optional<ApiError>> outcomes = new ArrayList<>();
         targets.forEach(target -> outcomes.add(alter(target, input, updates)));
-        return Decision.atomic(updates.records(), outcomes);
+        return targets.stream().allMatch(target -> repairs(target, input.image()))
+                ? Decision.atomic(updates.records(), outcomes)
+                : Decision.ifRoom(updates.records(), outcomes, false, input);
+    }
+
+    /** True if the target adds no more replicas than the partition has lost with brokers that are down. */
+    private static boolean repairs(Target target, ClusterImage image) {
+        PartitionRegistration partition = image.topics().partition(target.topic(), target.partition());
+        if (partition == null || target.replicas().isEmpty()) {
+            return true;
+        }
+        ReplicaList present = partition.replicas();
+        int lost = present.size() - present.filter(image.nodes()::isActive).size();
+        return target.replicas().get().stream()
+                        .filter(id -> !present.contains(id))
+                        .count()
+                <= lost;
     }
 
     private Optional<ApiError> alter(Target target, DecisionInput input, PartitionUpdates updates) {

@@ -54,8 +54,10 @@ public record CreateDelegationToken(String owner, String requester, List<String>
                 lastMs,
                 Math.min(lastMs, TokenRules.after(nowMs, rules.expiryMs(), rules.expiryMs())));
         String id = Ids.random(input.random()).toString();
-        return Decision.of(
+        return Decision.ifRoom(
                 List.of(new VersionedRecord(token.toRecord(id), 0)),
-                new NewToken(id, token, rules.key().get().hmac(id)));
+                new NewToken(id, token, rules.key().get().hmac(id)),
+                false,
+                input);
     }
 }
