@@ -41,7 +41,10 @@ final class ClusterSample {
     static final String PASSWORD = "tulip";
 
     /** The sample's metadata keeps this address, and nodes may try it at their start. No test listens there. */
-    private static final String HOST = "127.0.0.201";
+    static final String HOST = "127.0.0.201";
+
+    /** The settings that {@link #fill} needs. */
+    static final Map<String, String> CLEANING = Map.of("log.cleaner.enable", "true", "log.cleaner.backoff.ms", "100");
 
     private static final List<String> PROTOCOLS = List.of("classic", "consumer");
 
@@ -50,20 +53,24 @@ final class ClusterSample {
     public static void main(String[] arguments) throws Exception {
         Path folder = Files.createTempDirectory("sample");
         try (SampleNodes nodes = new SampleNodes(folder, HOST)) {
-            nodes.start(Map.of("log.cleaner.enable", "true", "log.cleaner.backoff.ms", "100"));
-            SmallCluster.fill(nodes.address());
-            try (Admin admin = nodes.admin()) {
-                addUser(admin, "shop", ScramMechanism.SCRAM_SHA_256, "pay", PatternType.PREFIXED);
-                addUser(admin, "audit", ScramMechanism.SCRAM_SHA_512, "events", PatternType.LITERAL);
-                NewTopic orders = new NewTopic(ORDERS.topic(), 1, (short) 3).configs(Map.of("retention.ms", "-1"));
-                get(admin.createTopics(List.of(orders)).all());
-            }
-            leaveTransactionOpen(nodes.address());
-            PROTOCOLS.forEach(protocol -> leaveMember(nodes.address(), protocol));
+            nodes.start(CLEANING);
+            fill(nodes);
             Files.write(Path.of(arguments[0] + ".txt"), read(nodes));
         }
         Folders.pack(folder, Path.of(arguments[0] + ".zip"));
         Folders.delete(folder);
+    }
+
+    static void fill(SampleNodes nodes) throws Exception {
+        SmallCluster.fill(nodes.address());
+        try (Admin admin = nodes.admin()) {
+            addUser(admin, "shop", ScramMechanism.SCRAM_SHA_256, "pay", PatternType.PREFIXED);
+            addUser(admin, "audit", ScramMechanism.SCRAM_SHA_512, "events", PatternType.LITERAL);
+            NewTopic orders = new NewTopic(ORDERS.topic(), 1, (short) 3).configs(Map.of("retention.ms", "-1"));
+            get(admin.createTopics(List.of(orders)).all());
+        }
+        leaveTransactionOpen(nodes.address());
+        PROTOCOLS.forEach(protocol -> leaveMember(nodes.address(), protocol));
     }
 
     private static void addUser(Admin admin, String user, ScramMechanism mechanism, String topic, PatternType type) {

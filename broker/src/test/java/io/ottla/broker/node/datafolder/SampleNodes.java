@@ -1,11 +1,16 @@
 package io.ottla.broker.node.datafolder;
 
+import static io.ottla.broker.node.datafolder.SmallCluster.get;
+
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.testkit.FreePorts;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -13,9 +18,12 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.ScramMechanism;
 
 /**
@@ -33,6 +41,7 @@ final class SampleNodes implements AutoCloseable {
     private final List<Integer> controllerPorts = FreePorts.pick(IDS.size());
     private final Path folder;
     private final String host;
+    private Map<String, String> more = Map.of();
 
     SampleNodes(Path folder, String host) {
         this.folder = folder;
@@ -41,11 +50,19 @@ final class SampleNodes implements AutoCloseable {
 
     /** Starts all nodes together, with {@code more} settings. */
     void start(Map<String, String> more) throws InterruptedException, ExecutionException {
-        forAll(id -> {
-            Settings.Builder settings = settings(id);
-            more.forEach(settings::set);
-            running.put(id, Ottla.start(settings.build()));
-        });
+        this.more = more;
+        forAll(this::start);
+    }
+
+    /** Starts a node that was stopped. */
+    void start(int id) {
+        Settings.Builder settings = settings(id);
+        more.forEach(settings::set);
+        running.put(id, Ottla.start(settings.build()));
+    }
+
+    void stop(int id) {
+        running.remove(id).close();
     }
 
     private Settings.Builder settings(int id) {
@@ -75,11 +92,35 @@ final class SampleNodes implements AutoCloseable {
 
     /** An address without logins, where clients have all rights. */
     String address() {
-        return running.get(1).endpoints().getFirst().toString();
+        return running.get(Collections.min(running.keySet()))
+                .endpoints()
+                .getFirst()
+                .toString();
     }
 
     Admin admin() {
         return Admin.create(Map.of("bootstrap.servers", address()));
+    }
+
+    /** Waits until all replicas of all topics are in sync. The timeout of the test ends the wait. */
+    void awaitAllInSync() {
+        try (Admin admin = admin()) {
+            Set<String> topics = get(
+                    admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+            await(() -> get(admin.describeTopics(topics).allTopicNames()).values().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .allMatch(partition ->
+                            partition.isr().size() == partition.replicas().size()));
+        }
+    }
+
+    static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+            if (Thread.currentThread().isInterrupted()) {
+                throw new AssertionError("the wait was ended");
+            }
+        }
     }
 
     Admin adminOf(String user, String password, ScramMechanism mechanism) {

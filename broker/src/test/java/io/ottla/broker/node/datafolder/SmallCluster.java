@@ -211,12 +211,13 @@ final class SmallCluster {
         return records;
     }
 
-    private static Map<String, String> configs(Admin admin, ConfigResource resource) {
+    static Map<String, String> configs(Admin admin, ConfigResource resource) {
         Map<String, String> configs = new TreeMap<>();
         for (ConfigEntry entry : get(admin.describeConfigs(List.of(resource)).all())
                 .get(resource)
                 .entries()) {
             if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
+                    || entry.source() == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG
                     || entry.source() == ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG) {
                 configs.put(entry.name(), entry.value());
             }

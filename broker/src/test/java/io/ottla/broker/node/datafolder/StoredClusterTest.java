@@ -9,14 +9,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
@@ -73,11 +69,10 @@ class StoredClusterTest {
                 LogLines storage = new LogLines("io.ottla.storage");
                 LogLines logs = new LogLines("io.ottla.broker.data.logs")) {
             nodes.start(Map.of());
-            awaitAllInSync(nodes);
+            nodes.awaitAllInSync();
 
             assertThat(ClusterSample.read(nodes)).containsExactlyElementsOf(expected);
-            assertThat(topicsOf(nodes, "shop", ScramMechanism.SCRAM_SHA_256)).containsExactly("payments");
-            assertThat(topicsOf(nodes, "audit", ScramMechanism.SCRAM_SHA_512)).containsExactly("events");
+            assertUsersHaveTheirRights(nodes);
             assertOpenTransactionIsAborted(nodes);
             ShareGroupUpgrade.assertTurnsShareGroupsOn(nodes.address());
             // Clients would not notice a replica that lost its log, and copied it again.
@@ -86,14 +81,9 @@ class StoredClusterTest {
         }
     }
 
-    private static void awaitAllInSync(SampleNodes nodes) {
-        try (Admin admin = nodes.admin()) {
-            Set<String> topics = get(
-                    admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
-            await(() -> get(admin.describeTopics(topics).allTopicNames()).values().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .allMatch(partition -> partition.isr().size() == SampleNodes.IDS.size()));
-        }
+    static void assertUsersHaveTheirRights(SampleNodes nodes) {
+        assertThat(topicsOf(nodes, "shop", ScramMechanism.SCRAM_SHA_256)).containsExactly("payments");
+        assertThat(topicsOf(nodes, "audit", ScramMechanism.SCRAM_SHA_512)).containsExactly("events");
     }
 
     private static Set<String> topicsOf(SampleNodes nodes, String user, ScramMechanism mechanism) {
@@ -103,20 +93,13 @@ class StoredClusterTest {
     }
 
     /** The next producer with the same id ends the transaction, and consumers get the record behind it. */
-    private static void assertOpenTransactionIsAborted(SampleNodes nodes) {
+    static void assertOpenTransactionIsAborted(SampleNodes nodes) {
         Map<String, Object> id = Map.of("transactional.id", ClusterSample.OPEN_TRANSACTION);
         try (Producer<String, String> next = SmallCluster.producer(nodes.address(), id);
                 Consumer<String, String> consumer = SmallCluster.consumer(nodes.address(), Map.of())) {
             next.initTransactions();
             assertThat(SmallCluster.records(consumer, ClusterSample.ORDERS))
                     .containsExactly("0@0 null=before", "2@0 null=behind");
-        }
-    }
-
-    /** The timeout of the test ends the wait. */
-    private static void await(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
         }
     }
 }
