@@ -75,10 +75,11 @@ public final class HotProgram {
                 .allowAutoTopicCreation(false)
                 .topics(topic.map(name -> List.of(new MetadataRequest.MetadataRequestTopic().name(name)))
                         .orElse(null));
-        Connector connector = new Connector(ClientCommand.security(parsed));
-        MetadataResponse cluster = connector.askAny(
-                ClientCommand.servers(parsed), broker -> broker.ask(ApiKey.METADATA, request, MetadataResponse::read));
+        Connector connector = new Connector(ClientCommand.security(parsed), HotFinder.ANSWER_TIMEOUT_MS);
         try (KeptConnections connections = new KeptConnections(connector)) {
+            MetadataResponse cluster = connections.askAny(
+                    ClientCommand.servers(parsed),
+                    broker -> broker.ask(ApiKey.METADATA, request, MetadataResponse::read));
             HotFinder finder = new HotFinder(connections.toBrokersOf(cluster));
             return topic.isPresent() ? finder.inTopic(onlyTopic(cluster)) : finder.inCluster(cluster);
         }

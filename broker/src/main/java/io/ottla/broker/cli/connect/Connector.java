@@ -25,9 +25,16 @@ public final class Connector {
     private static final int ANSWER_TIMEOUT_MS = 30_000;
 
     private final ClientSecurity security;
+    private final int answerTimeoutMs;
 
     public Connector(ClientSecurity security) {
+        this(security, ANSWER_TIMEOUT_MS);
+    }
+
+    /** @param answerTimeoutMs the longest wait for an answer of a broker */
+    public Connector(ClientSecurity security, int answerTimeoutMs) {
         this.security = security;
+        this.answerTimeoutMs = answerTimeoutMs;
     }
 
     /** One or more requests to the same broker. */
@@ -84,7 +91,7 @@ public final class Connector {
                         ? socket
                         : encrypt(socket, address, security.tls().get()),
                 login,
-                ANSWER_TIMEOUT_MS);
+                answerTimeoutMs);
     }
 
     private static Socket encrypt(Socket plain, Endpoint address, TlsSettings tls) throws IOException {

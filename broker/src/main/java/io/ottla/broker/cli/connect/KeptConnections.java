@@ -13,9 +13,11 @@ import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Keeps one connection to each broker, and stays with the broker that answers. For use by one thread. */
@@ -23,6 +25,8 @@ public final class KeptConnections implements AdminCalls, AutoCloseable {
     private final Connector connector;
     /** The oldest is first. */
     private final Map<Endpoint, BrokerConnection> open = new LinkedHashMap<>();
+    /** The addresses that {@link #askAny} has waited for in vain. */
+    private final Set<Endpoint> hung = new HashSet<>();
 
     public KeptConnections(Connector connector) {
         this.connector = connector;
@@ -46,7 +50,19 @@ public final class KeptConnections implements AdminCalls, AutoCloseable {
                 }));
     }
 
-    /** Asks the brokers of a cluster by their ids. */
+    /** Like {@link Connector#askAny}, but keeps the connection. */
+    public <R> R askAny(List<Endpoint> addresses, Connector.Question<R> question) throws IOException {
+        return connector.firstOf(addresses, address -> {
+            try {
+                return askAt(address, question);
+            } catch (SocketTimeoutException e) {
+                hung.add(address);
+                throw e;
+            }
+        });
+    }
+
+    /** Asks the brokers of a cluster by their ids. One that has hung in {@link #askAny} fails at once. */
     public BrokerCalls toBrokersOf(MetadataResponse cluster) {
         return new BrokerCalls() {
             @Override
@@ -57,6 +73,9 @@ public final class KeptConnections implements AdminCalls, AutoCloseable {
                         .map(broker -> new Endpoint(broker.host(), broker.port()))
                         .findAny()
                         .orElseThrow(() -> new IOException("broker " + brokerId + " is not running"));
+                if (hung.contains(address)) {
+                    throw new IOException("no answer at its advertised address " + address);
+                }
                 try {
                     return askAt(address, broker -> broker.ask(api, request, body));
                 } catch (IOException | LoginException e) {

@@ -121,10 +121,14 @@ final class Api {
                 yield asked(address, client -> new MessageReader(client, window).read(name));
             }
             case "topics/NAME/hot" ->
-                asClient(client -> HotPage.of(new HotFinder(client).inTopic(Fetches.topic(client, name))))
+                asClient(
+                                HotFinder.ANSWER_TIMEOUT_MS,
+                                client -> HotPage.of(new HotFinder(client).inTopic(Fetches.topic(client, name))))
                         .toBytes();
             case "hot" ->
-                asClient(client -> HotPage.of(new HotFinder(client).inCluster(client.learnAll())))
+                asClient(
+                                HotFinder.ANSWER_TIMEOUT_MS,
+                                client -> HotPage.of(new HotFinder(client).inCluster(client.learnAll())))
                         .toBytes();
             case "groups" -> seen(watch.view(), address, view -> Pages.groups(view, query));
             case "groups/NAME" -> {
@@ -266,7 +270,11 @@ final class Api {
     }
 
     private JsonObject asClient(Work work) throws IOException, Refusal, InterruptedException {
-        try (ClusterClient client = new ClusterClient(home)) {
+        return asClient(ClusterClient.ANSWER_TIMEOUT_MS, work);
+    }
+
+    private JsonObject asClient(int answerTimeoutMs, Work work) throws IOException, Refusal, InterruptedException {
+        try (ClusterClient client = new ClusterClient(home, answerTimeoutMs)) {
             return work.with(client);
         }
     }

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
  * and rights that are missing become notes of the report.
  */
 public final class HotFinder {
+    /** The time that a search should give a broker to answer. A fetch of remote records may wait 4 s of it. */
+    public static final int ANSWER_TIMEOUT_MS = 5_000;
+
     private static final int TOPICS_MAX = 10;
 
     /** The time to compare the partitions of all topics. */

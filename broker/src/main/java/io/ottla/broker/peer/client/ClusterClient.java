@@ -9,6 +9,7 @@ import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,8 @@ public final class ClusterClient implements BrokerCalls, AutoCloseable {
         try {
             return askOnce(brokerId, api, request, body);
         } catch (IOException e) {
-            if (!mayHaveBroken) {
+            // A broker that hangs would only cost the timeout again.
+            if (!mayHaveBroken || e instanceof SocketTimeoutException) {
                 throw e;
             }
             return askOnce(brokerId, api, request, body);
