@@ -57,7 +57,7 @@ public final class BalanceProgram {
                         .auxiliaryTypes(String.class)
                         .splitRegex(",")
                         .build());
-        CommandSpec drain = command("Shows the moves that empty a broker.")
+        CommandSpec drain = command("Shows the moves that empty a broker. With --apply, it also cordons the broker.")
                 .addPositional(PositionalParamSpec.builder()
                         .paramLabel("ID")
                         .description("The broker's node.id.")

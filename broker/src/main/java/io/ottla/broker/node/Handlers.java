@@ -130,13 +130,16 @@ final class Handlers {
     /**
      * The number of brokers in the cluster. By default, it limits the replicas of a new internal topic. While the first
      * nodes of a cluster start, not all brokers are registered yet. If this node is both broker and controller, the
-     * other voters are assumed to be brokers too, so the result is at least the number of voters.
+     * other voters are assumed to be brokers too, so they count as well. Cordoned brokers take no replicas, and do not.
      */
     private static int brokers(Settings settings, Controller controller) {
-        int registered = controller.image().nodes().allBrokers().size();
-        return settings.node().isController()
-                ? Math.max(registered, controller.quorum().voters().size())
-                : registered;
+        var registered = controller.image().nodes().allBrokers();
+        int voters =
+                settings.node().isController() ? controller.quorum().voters().size() : 0;
+        long cordoned = registered.stream()
+                .filter(broker -> !broker.hasUncordonedDirectory())
+                .count();
+        return Math.max(registered.size(), voters) - (int) cordoned;
     }
 
     /** The reason why the broker could not use the keys and certificates of a changed configuration. */

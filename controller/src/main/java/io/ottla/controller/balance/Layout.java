@@ -22,6 +22,16 @@ public record Layout(List<Broker> brokers, List<Partition> partitions) {
      */
     public record Partition(TopicPartition name, List<Integer> replicas, long bytes) {}
 
+    /** Returns the layout in which a broker's rack is unknown, as it is once the broker is unregistered. */
+    Layout withoutRackOf(int brokerId) {
+        return new Layout(
+                brokers.stream()
+                        .map(old ->
+                                old.id() == brokerId ? new Broker(brokerId, Optional.empty(), old.roomBytes()) : old)
+                        .toList(),
+                partitions);
+    }
+
     /** Returns the layout with the replicas in their new places. The brokers' room stays as it is. */
     public Layout after(List<Move> moves) {
         Map<TopicPartition, Partition> moved = new HashMap<>();

@@ -68,20 +68,33 @@ public final class Planner {
                 .filter(each -> each.leader().equals(drained))
                 .toList();
         for (PartitionDraft partition : largestFirst(drained.partitions())) {
-            List<BrokerDraft> takers = planner
-                    .takers(partition, partition.replicas().size())
-                    .stream()
+            List<BrokerDraft> takers = planner.takers(partition, 1).stream()
                     .filter(taker -> partition.keepsSpread(drained, taker))
                     .toList();
             if (takers.isEmpty()) {
                 throw new BalanceException(
                         partition.name() + " would be spread less well over the racks; first add a broker to rack "
-                                + drained.rack().orElseThrow() + ", or stop broker " + brokerId
-                                + " and unregister it to give that rack up");
+                                + drained.rack().orElseThrow() + ", or " + toGiveUpRack(layout, brokerId));
             }
             partition.move(drained, best(partition, takers));
         }
         return planner.finish(led);
+    }
+
+    /**
+     * Tells how a drain goes on without the broker's rack.
+     *
+     * @throws BalanceException when it would be refused even then
+     */
+    private static String toGiveUpRack(Layout layout, int brokerId) {
+        drain(layout.withoutRackOf(brokerId), brokerId);
+        boolean hasOnlyReplica =
+                layout.partitions().stream().anyMatch(each -> each.replicas().equals(List.of(brokerId)));
+        return hasOnlyReplica
+                ? "copy the partitions that only broker " + brokerId + " has, by 'ottla balance --replicas 2 --apply',"
+                        + " and run this command again to learn how to give that rack up"
+                : "stop broker " + brokerId + " and run 'ottla kafka-cluster unregister --id " + brokerId
+                        + "' to give that rack up";
     }
 
     /**
@@ -95,7 +108,8 @@ public final class Planner {
                 .filter(each -> topics.contains(each.topic()) && each.replicas().size() < replicas));
         for (PartitionDraft partition : raised) {
             while (partition.replicas().size() < replicas) {
-                partition.add(best(partition, planner.takers(partition, replicas)));
+                int lacking = replicas - partition.replicas().size();
+                partition.add(best(partition, planner.takers(partition, lacking)));
             }
         }
         return planner.finish(raised);
@@ -107,13 +121,23 @@ public final class Planner {
                 .toList();
     }
 
-    private List<BrokerDraft> takers(PartitionDraft partition, int replicas) {
-        List<BrokerDraft> takers = brokers.stream()
-                .filter(broker -> broker.isOpen() && !partition.replicas().contains(broker))
+    /** Returns the brokers that could get a replica of the partition, at least {@code wanted}. */
+    private List<BrokerDraft> takers(PartitionDraft partition, int wanted) {
+        List<BrokerDraft> others = brokers.stream()
+                .filter(broker -> !partition.replicas().contains(broker))
                 .toList();
-        if (takers.isEmpty()) {
-            throw new BalanceException("too few brokers: " + partition.name() + " needs " + replicas
-                    + " that run and are not cordoned; add a broker first");
+        List<BrokerDraft> takers = others.stream().filter(BrokerDraft::isOpen).toList();
+        int lacking = wanted - takers.size();
+        if (lacking > 0) {
+            List<Integer> closed = others.stream()
+                    .filter(broker -> !broker.isOpen())
+                    .map(BrokerDraft::id)
+                    .toList();
+            throw new BalanceException("too few brokers for the replicas of " + partition.name() + "; first add "
+                    + (lacking == 1 ? "a broker" : lacking + " brokers")
+                    + (closed.isEmpty()
+                            ? ""
+                            : ". The brokers " + closed + " count once they run and are not cordoned"));
         }
         return takers;
     }

@@ -59,9 +59,30 @@ class PlannerTest {
     void aRefusedDrainNamesItsReason() {
         topic("one", 1, 200 * GB, 0, 1);
         assertThatThrownBy(() -> Planner.drain(inRacks("a", "b"), 0)).hasMessageContaining("too few brokers");
-        assertThatThrownBy(() -> Planner.drain(inRacks("a", "b", "b"), 0)).hasMessageContaining("to rack a");
         assertThatThrownBy(() -> Planner.drain(inRacks("a", "b", "a"), 0)).hasMessageContaining("has room");
         assertThatThrownBy(() -> Planner.drain(inRacks("a", "b"), 7)).hasMessageContaining("brokers are [0, 1]");
+    }
+
+    @Test
+    void givingUpARackIsAdvisedOnlyIfTheDrainThenWorks() {
+        topic("one", 1, GB, 0, 1);
+        assertThatThrownBy(() -> Planner.drain(inRacks("a", "b", "b"), 0))
+                .hasMessageContainingAll("to rack a", "unregister");
+
+        topic("single", 1, 0, 0);
+        assertThatThrownBy(() -> Planner.drain(inRacks("a", "b", "b"), 0))
+                .hasMessageContaining("ottla balance --replicas 2")
+                .hasMessageNotContaining("unregister");
+
+        topic("wide", 1, 0, 0, 1, 2);
+        assertThatThrownBy(() -> Planner.drain(inRacks("a", "b", "b"), 0)).hasMessageContaining("too few brokers");
+    }
+
+    @Test
+    void tooFewBrokersAreCounted() {
+        topic("one", 1, 0, 0);
+        assertThatThrownBy(() -> Planner.raise(inRacks("a", "b"), Set.of("one"), 4))
+                .hasMessageEndingWith("add 2 brokers");
     }
 
     @Test

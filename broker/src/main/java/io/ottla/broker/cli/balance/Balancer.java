@@ -1,9 +1,11 @@
 package io.ottla.broker.cli.balance;
 
 import io.ottla.broker.control.balance.ClusterAdmin;
+import io.ottla.broker.control.balance.Cordon;
 import io.ottla.broker.control.balance.Snapshot;
 import io.ottla.broker.control.balance.Throttle;
 import io.ottla.controller.balance.BalanceException;
+import io.ottla.controller.balance.Layout;
 import io.ottla.controller.balance.Move;
 import io.ottla.controller.balance.Planner;
 import io.ottla.storage.TopicPartition;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Plans the moves to a goal, and shows or makes them. */
 public final class Balancer {
@@ -44,8 +47,14 @@ public final class Balancer {
     /** Waits for the moves that are under way, and then plans and makes the rest. */
     public void apply(Goal goal, Optional<Long> bytesPerSecond) throws IOException, InterruptedException {
         Snapshot now = Snapshot.of(cluster);
-        Mover mover = new Mover(cluster, new Throttle(cluster, bytesPerSecond), clock, out);
+        Throttle throttle = new Throttle(cluster, bytesPerSecond);
+        Mover mover = new Mover(cluster, throttle, clock, out);
         mover.takeOverThrottle(now.topics());
+        if (throttle.isSet() && now.moving().isEmpty()) {
+            // Another command may be about to begin the moves for this throttle.
+            clock.sleep(YIELD_MS);
+            now = mover.snapshot();
+        }
         if (goal instanceof Goal.Drain drain) {
             mover.preventFilling(drain.brokerId());
         }
@@ -69,12 +78,25 @@ public final class Balancer {
         }
         mover.removeThrottle();
         List<Move> moves = plan(goal, now);
-        mover.make(moves);
         if (goal instanceof Goal.Drain drain) {
+            if (needsCordon(now, drain.brokerId())) {
+                mover.cordon(drain.brokerId());
+            }
+            mover.make(moves);
             confirmEmpty(drain.brokerId());
         } else if (!moves.isEmpty()) {
+            mover.make(moves);
             out.accept("Done.");
         }
+    }
+
+    /** Only a running broker takes settings, and a cluster needs one that is open to create topics. */
+    private static boolean needsCordon(Snapshot now, int brokerId) {
+        List<Integer> open = now.layout().brokers().stream()
+                .filter(broker -> broker.roomBytes() != Layout.Broker.CLOSED)
+                .map(Layout.Broker::id)
+                .toList();
+        return open.contains(brokerId) && open.size() > 1;
     }
 
     private List<Move> plan(Goal goal, Snapshot now) {
@@ -84,14 +106,23 @@ public final class Balancer {
             case Goal.Raise raise ->
                 Planner.raise(now.layout(), chosen(raise.topics(), now.topics()), raise.replicas());
         };
+        checkLeaders(now, moves);
+        if (!(goal instanceof Goal.Drain)) {
+            now.cordoned()
+                    .forEach(id -> out.accept(
+                            "Broker " + id + " is cordoned, and gets no replicas. " + Cordon.toTakeBack(id)));
+        }
+        PlanReport.lines(now, moves).forEach(out);
+        return moves;
+    }
+
+    private static void checkLeaders(Snapshot now, List<Move> moves) {
         for (Move move : moves) {
             if (now.states().get(move.partition()).leaderId() < 0) {
                 throw new BalanceException(
                         move.partition() + " has no leader to copy from; first start its brokers " + move.from());
             }
         }
-        PlanReport.lines(now, moves).forEach(out);
-        return moves;
     }
 
     private static List<Move> even(Snapshot now) {
@@ -100,10 +131,27 @@ public final class Balancer {
                         .anyMatch(each -> each.replicas().contains(id)))
                 .toList();
         if (!missed.isEmpty()) {
-            throw new BalanceException("the brokers " + missed
-                    + " have replicas and are not running; start them, or empty them by 'ottla drain'");
+            throw new BalanceException("the brokers " + missed + " have replicas and are not running; start them"
+                    + adviceOnDrains(now, missed));
         }
         return now.withElections(Planner.balance(now.layout()));
+    }
+
+    /** Plans the drains of these brokers, one after the other, and advises them only if all would work. */
+    private static String adviceOnDrains(Snapshot now, List<Integer> brokerIds) {
+        Layout layout = now.layout();
+        try {
+            for (int id : brokerIds) {
+                List<Move> moves = Planner.drain(layout, id);
+                checkLeaders(now, moves);
+                layout = layout.after(moves);
+            }
+        } catch (BalanceException refused) {
+            return ". They cannot be drained yet: " + refused.getMessage();
+        }
+        return brokerIds.stream()
+                .map(id -> "'ottla drain " + id + " --apply'")
+                .collect(Collectors.joining(" and ", ", or empty them by ", ""));
     }
 
     private static Set<String> chosen(List<String> named, Set<String> all) {
@@ -127,6 +175,16 @@ public final class Balancer {
                     "broker " + brokerId
                             + " still has logs of topics that the cluster does not list; run the command as a user who may describe all topics");
         }
-        out.accept("Broker " + brokerId + " has no replicas. Stop it before new topics are placed on it.");
+        out.accept("Broker " + brokerId + " has no replicas" + outlook(brokerId));
+    }
+
+    private String outlook(int brokerId) throws IOException {
+        if (!cluster.running().containsKey(brokerId)) {
+            return ". It is not running, so it cannot be cordoned. New topics may be placed on it until you remove it"
+                    + " by 'ottla kafka-cluster unregister --id " + brokerId + "', or start it and drain it again.";
+        }
+        return cluster.disks(brokerId).roomBytes() == Layout.Broker.CLOSED
+                ? ", and is cordoned, so it stays empty. " + Cordon.toTakeBack(brokerId)
+                : ", but is not cordoned. Stop and unregister it before new topics or 'ottla balance' fill it again.";
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.broker.cli.balance;
 
 import io.ottla.broker.control.balance.ClusterAdmin;
+import io.ottla.broker.control.balance.Cordon;
 import io.ottla.broker.control.balance.Snapshot;
 import io.ottla.broker.control.balance.Throttle;
 import io.ottla.controller.balance.BalanceException;
@@ -15,13 +16,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** Makes moves, step by step: check, throttle, begin, wait for the copies, remove the throttle, elect the leaders. */
 final class Mover {
     private static final long POLL_MS = 250;
     /** Long enough for the election of a controller, or the restart of a broker. */
     private static final long PATIENCE_MS = 60_000;
+
+    /** The controller learns of a cordon by the broker's next heartbeat, which by default comes within 2 s. */
+    private static final long CORDON_MS = 3_000;
 
     private final ClusterAdmin cluster;
     private final Throttle throttle;
@@ -92,6 +95,20 @@ final class Mover {
         }
     }
 
+    /** A drain goes on where this is refused. */
+    void cordon(int brokerId) throws IOException, InterruptedException {
+        try {
+            out.accept("Cordoned broker " + brokerId
+                    + ask(() -> Cordon.set(cluster, brokerId))
+                            .map(old -> ", whose cordoned.log.dirs was " + old)
+                            .orElse("")
+                    + ".");
+            clock.sleep(CORDON_MS);
+        } catch (BalanceException refused) {
+            out.accept("Broker " + brokerId + " cannot be cordoned: " + refused.getMessage());
+        }
+    }
+
     Snapshot snapshot() throws IOException, InterruptedException {
         return ask(() -> Snapshot.of(cluster));
     }
@@ -145,8 +162,9 @@ final class Mover {
     }
 
     private boolean isCopying(List<Move> step, Progress progress) throws IOException {
-        Set<TopicPartition> names = step.stream().map(Move::partition).collect(Collectors.toSet());
-        boolean isCopying = cluster.moving().stream().map(Move::partition).anyMatch(names::contains);
+        List<Move> left = cluster.stillMoving(step);
+        throttle.restore(left);
+        boolean isCopying = !left.isEmpty();
         if (isCopying && progress.isDue(clock.steadyMs())) {
             out.accept(progress.report(copiedBytes(step), clock.steadyMs()));
         }

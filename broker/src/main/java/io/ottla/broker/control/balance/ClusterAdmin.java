@@ -20,6 +20,7 @@ import io.ottla.wire.message.DescribeClusterResponse;
 import io.ottla.wire.message.DescribeConfigsRequest;
 import io.ottla.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.ottla.wire.message.DescribeConfigsResponse;
+import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
 import io.ottla.wire.message.DescribeLogDirsRequest;
 import io.ottla.wire.message.DescribeLogDirsResponse;
 import io.ottla.wire.message.ElectLeadersRequest;
@@ -203,6 +204,12 @@ public final class ClusterAdmin {
         return moves;
     }
 
+    /** Returns those of the moves whose partitions are being reassigned. */
+    public List<Move> stillMoving(List<Move> moves) throws IOException {
+        Set<TopicPartition> names = moving().stream().map(Move::partition).collect(Collectors.toSet());
+        return moves.stream().filter(move -> names.contains(move.partition())).toList();
+    }
+
     private static List<Integer> without(List<Integer> all, List<Integer> some) {
         return all.stream().filter(id -> !some.contains(id)).toList();
     }
@@ -269,23 +276,9 @@ public final class ClusterAdmin {
             throws IOException {
         Map<ConfigResource, Map<String, String>> values = new TreeMap<>();
         for (int from = 0; from < resources.size(); from += RESOURCES_A_REQUEST) {
-            var request = new DescribeConfigsRequest()
-                    .resources(resources.stream()
-                            .skip(from)
-                            .limit(RESOURCES_A_REQUEST)
-                            .map(each -> new DescribeConfigsResource()
-                                    .resourceType(each.type().id())
-                                    .resourceName(each.name())
-                                    .configurationKeys(keys))
-                            .toList());
-            var answer = ask(
-                    addressesFor(resources.getFirst()),
-                    ApiKey.DESCRIBE_CONFIGS,
-                    request,
-                    DescribeConfigsResponse::read);
-            for (var result : answer.results()) {
-                var resource = new ConfigResource(ConfigResource.Type.of(result.resourceType()), result.resourceName());
-                check("read the settings of " + label(resource), result.errorCode(), result.errorMessage());
+            int to = Math.min(resources.size(), from + RESOURCES_A_REQUEST);
+            for (var result : describe(resources.subList(from, to), keys)) {
+                ConfigResource resource = resourceOf(result);
                 result.configs().stream()
                         .filter(each ->
                                 each.configSource() == ownSource(resource).id())
@@ -295,6 +288,32 @@ public final class ClusterAdmin {
             }
         }
         return values;
+    }
+
+    /** Tells if a broker has this key, with any value. */
+    boolean knows(ConfigResource broker, String key) throws IOException {
+        return describe(List.of(broker), List.of(key)).stream()
+                .anyMatch(result -> !result.configs().isEmpty());
+    }
+
+    private List<DescribeConfigsResult> describe(List<ConfigResource> resources, List<String> keys) throws IOException {
+        var request = new DescribeConfigsRequest()
+                .resources(resources.stream()
+                        .map(each -> new DescribeConfigsResource()
+                                .resourceType(each.type().id())
+                                .resourceName(each.name())
+                                .configurationKeys(keys))
+                        .toList());
+        var answer = ask(
+                addressesFor(resources.getFirst()), ApiKey.DESCRIBE_CONFIGS, request, DescribeConfigsResponse::read);
+        for (var result : answer.results()) {
+            check("read the settings of " + label(resourceOf(result)), result.errorCode(), result.errorMessage());
+        }
+        return answer.results();
+    }
+
+    private static ConfigResource resourceOf(DescribeConfigsResult result) {
+        return new ConfigResource(ConfigResource.Type.of(result.resourceType()), result.resourceName());
     }
 
     private static ConfigSource ownSource(ConfigResource resource) {
@@ -350,7 +369,8 @@ public final class ClusterAdmin {
     private List<PeerAddress> addressOf(int brokerId) throws IOException {
         MetadataResponseBroker broker = running.get(brokerId);
         if (broker == null) {
-            throw new IOException("broker " + brokerId + " is not running; start it, or drain it");
+            throw new IOException("broker " + brokerId + " is not running; start it, or let 'ottla drain " + brokerId
+                    + " --apply' cancel the moves to it");
         }
         return List.of(new PeerAddress(clusterId, brokerId, broker.host(), broker.port()));
     }

@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   the list of settled brokers is outdated  ─► store it
+ *   its own step is under way                ─► restore the throttle, if a command has removed it
  *   a step is over                           ─► remove its throttle
  *   calm, and replicas are left to copy      ─► throttle a step, and begin it
  *   calm, and none are left                  ─► even out the leaders; the new brokers are settled
@@ -41,6 +42,8 @@ public final class Filler {
     private final Calm calm = new Calm();
     private ClusterImage image;
     private String lastProblem = "";
+    /** The moves that this broker has begun, until it sees their end. */
+    private List<Move> begun = List.of();
 
     public Filler(int nodeId, Supplier<ClusterImage> images, Supplier<ClusterAdmin> admins, long bytesPerSecond) {
         this.nodeId = nodeId;
@@ -61,6 +64,8 @@ public final class Filler {
             List<AlterableConfig> edits = newcomers.edits();
             if (!edits.isEmpty()) {
                 admins.get().configure(ConfigResource.CLUSTER_DEFAULT, edits);
+            } else if (!begun.isEmpty()) {
+                keepThrottle(admins.get());
             } else if (calm.hasIdleThrottle()) {
                 removeThrottle(admins.get());
             } else if (calm.allowsStep()) {
@@ -87,6 +92,12 @@ public final class Filler {
                 .filter(image.nodes()::isActive)
                 .findFirst()
                 .equals(Optional.of(nodeId));
+    }
+
+    private void keepThrottle(ClusterAdmin cluster) throws IOException {
+        cluster.findBrokers();
+        begun = cluster.stillMoving(begun);
+        new Throttle(cluster, Optional.of(bytesPerSecond)).restore(begun);
     }
 
     private void removeThrottle(ClusterAdmin cluster) throws IOException {
@@ -116,7 +127,9 @@ public final class Filler {
         Throttle throttle = new Throttle(cluster, Optional.of(bytesPerSecond));
         throttle.takeOver(now.topics());
         throttle.cover(step);
+        begun = step;
         cluster.begin(step);
+        throttle.restore(step);
         LOG.info(
                 "Filling the new brokers {}: copying {} of the {} replicas that they lack, with {} of {} bytes",
                 ids,

@@ -58,6 +58,14 @@ public record Snapshot(
         return states.keySet().stream().map(TopicPartition::topic).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** The running brokers that take no replicas. */
+    public List<Integer> cordoned() {
+        return layout.brokers().stream()
+                .filter(broker -> broker.roomBytes() == Layout.Broker.CLOSED && !absent.contains(broker.id()))
+                .map(Layout.Broker::id)
+                .toList();
+    }
+
     /** Returns the moves, and one for each other partition that {@link #awaitsElection}. */
     public List<Move> withElections(List<Move> planned) {
         Map<TopicPartition, Move> moves = new TreeMap<>();

@@ -66,31 +66,80 @@ public final class Throttle {
         });
     }
 
+    /** True if there are marks that {@link #remove} would remove. */
+    public boolean isSet() {
+        return !marked.isEmpty();
+    }
+
     /** Limits the copies of these moves, if a rate is given. */
     public void cover(List<Move> moves) throws IOException {
-        List<Move> copies =
-                moves.stream().filter(move -> !move.added().isEmpty()).toList();
-        if (bytesPerSecond.isEmpty() || copies.isEmpty()) {
+        List<Move> copies = limited(moves);
+        if (copies.isEmpty()) {
             return;
         }
         Map<String, List<Move>> byTopic = ClusterAdmin.byTopic(copies);
         takeOver(byTopic.keySet());
         for (var topic : byTopic.entrySet()) {
-            // Any replica may come to lead. Appending keeps the entries of another command.
-            mark(
-                    ConfigResource.topic(topic.getKey()),
-                    List.of(
-                            Edit.APPEND.of(SENDERS, TOPIC_MARK + "," + entries(topic.getValue(), Move::involved)),
-                            Edit.APPEND.of(RECEIVERS, entries(topic.getValue(), Move::added))));
+            coverTopic(topic.getKey(), topic.getValue());
         }
-        String rate = bytesPerSecond.get().toString();
-        for (int id : cluster.running().keySet()) {
-            if (copies.stream().anyMatch(move -> move.involved().contains(id))) {
-                mark(
-                        ConfigResource.broker(id),
-                        BROKER_KEYS.stream().map(key -> Edit.SET.of(key, rate)).toList());
+        for (ConfigResource broker : brokersOf(copies)) {
+            coverBroker(broker);
+        }
+    }
+
+    /**
+     * Sets again what is missing of {@link #cover}. Settings have no locks, so a command that has just seen no moves
+     * may remove the throttle of those that begin. Leaves the rate of a later command, and an operator's own lists.
+     */
+    public void restore(List<Move> moves) throws IOException {
+        List<Move> copies = limited(moves);
+        Map<String, List<Move>> byTopic = ClusterAdmin.byTopic(copies);
+        var lists = cluster.ownValues(
+                byTopic.keySet().stream().map(ConfigResource::topic).toList(), TOPIC_KEYS);
+        for (var topic : byTopic.entrySet()) {
+            Map<String, String> values = lists.getOrDefault(ConfigResource.topic(topic.getKey()), Map.of());
+            if (values.isEmpty() || (isMarked(values) && !listsReceivers(values, topic.getValue()))) {
+                coverTopic(topic.getKey(), topic.getValue());
             }
         }
+        for (ConfigResource broker : brokersOf(copies)) {
+            if (cluster.ownValues(List.of(broker), BROKER_KEYS).isEmpty()) {
+                coverBroker(broker);
+            }
+        }
+    }
+
+    private static boolean listsReceivers(Map<String, String> values, List<Move> copies) {
+        return List.of(values.getOrDefault(RECEIVERS, "").split(",", -1))
+                .containsAll(List.of(entries(copies, Move::added).split(",", -1)));
+    }
+
+    /** The moves that copy something; none without a rate. */
+    private List<Move> limited(List<Move> moves) {
+        return moves.stream()
+                .filter(move -> bytesPerSecond.isPresent() && !move.added().isEmpty())
+                .toList();
+    }
+
+    private List<ConfigResource> brokersOf(List<Move> copies) {
+        return cluster.running().keySet().stream()
+                .filter(id -> copies.stream().anyMatch(move -> move.involved().contains(id)))
+                .map(ConfigResource::broker)
+                .toList();
+    }
+
+    private void coverTopic(String topic, List<Move> copies) throws IOException {
+        // Any replica may come to lead. Appending keeps the entries of another command.
+        mark(
+                ConfigResource.topic(topic),
+                List.of(
+                        Edit.APPEND.of(SENDERS, TOPIC_MARK + "," + entries(copies, Move::involved)),
+                        Edit.APPEND.of(RECEIVERS, entries(copies, Move::added))));
+    }
+
+    private void coverBroker(ConfigResource broker) throws IOException {
+        String rate = bytesPerSecond.orElseThrow().toString();
+        mark(broker, BROKER_KEYS.stream().map(key -> Edit.SET.of(key, rate)).toList());
     }
 
     private void mark(ConfigResource resource, List<AlterableConfig> changes) throws IOException {

@@ -4,7 +4,7 @@
  *
  * <pre>
  *   image ──► Newcomers, Calm ──► Filler ──┐
- *                                          ├──► Snapshot, Throttle ──► ClusterAdmin ──► AdminCalls
+ *                                          ├──► Snapshot, Throttle, Cordon ──► ClusterAdmin ──► AdminCalls
  *             ottla balance, ottla drain ──┘
  * </pre>
  */

@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cli.balance.Goal;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ApiKey;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -100,6 +101,32 @@ class DisturbedBalanceTest {
         assertThat(grown.throttled()).contains(ClusterClients.PLAIN, "4");
         assertThat(first.result()).isEqualTo("Done.");
         assertThat(second.result()).isEqualTo("Nothing to do.");
+    }
+
+    @Test
+    void aSecondCommandLeavesAThrottleWhoseMovesAreAboutToBegin() {
+        grown.run(EVEN, STUCK).stallBefore(ApiKey.ALTER_PARTITION_REASSIGNMENTS, 1_000);
+        grown.run(new Goal.Raise(List.of(), 3));
+
+        cluster.run(6_000);
+
+        assertThat(grown.moving()).isNotEmpty();
+        assertThat(grown.throttled()).contains(ClusterClients.PLAIN, "4");
+    }
+
+    @Test
+    void aRateThatAnotherCommandHasRemovedIsSetAgain() {
+        grown.run(EVEN, STUCK);
+        grown.awaitMoves();
+        cluster.operator()
+                .unset(
+                        ConfigResource.broker(4),
+                        "leader.replication.throttled.rate",
+                        "follower.replication.throttled.rate",
+                        "ottla.balance.throttled");
+        grown.await("the rate is gone", () -> !grown.throttled().contains("4"));
+
+        grown.await("the rate is back", () -> grown.throttled().contains("4"));
     }
 
     @Test

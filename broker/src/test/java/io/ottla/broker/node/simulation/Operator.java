@@ -6,6 +6,7 @@ import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.DeleteTopics;
 import io.ottla.controller.decide.IncrementalAlterConfigs;
+import io.ottla.controller.decide.UnregisterBroker;
 import io.ottla.controller.decide.partition.AlterPartitionReassignments;
 import io.ottla.controller.decide.partition.ElectLeaders;
 import io.ottla.controller.image.ConfigResource;
@@ -90,6 +91,16 @@ record Operator(SimulatedCluster cluster) {
     void configure(ConfigResource resource, String key, String value) {
         submit(new IncrementalAlterConfigs(
                 Map.of(resource, Map.of(key, new IncrementalAlterConfigs.Set(value))), false));
+    }
+
+    void unset(ConfigResource resource, String... keys) {
+        Map<String, IncrementalAlterConfigs.Change> changes = new TreeMap<>();
+        List.of(keys).forEach(key -> changes.put(key, new IncrementalAlterConfigs.Delete()));
+        submit(new IncrementalAlterConfigs(Map.of(resource, changes), false));
+    }
+
+    void unregister(int brokerId) {
+        submit(new UnregisterBroker(brokerId));
     }
 
     void deleteTopic(String name) {

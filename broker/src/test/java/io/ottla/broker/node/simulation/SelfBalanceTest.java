@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cli.balance.Goal;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ApiKey;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -48,6 +49,19 @@ class SelfBalanceTest {
         cluster.hosts().forEach(SimulatedHost::start);
         cluster.run(LONG_MS);
         assertStaysEmpty();
+    }
+
+    @Test
+    void aThrottleThatACommandHasRemovedIsSetAgain() {
+        grown.awaitMoves();
+        cluster.operator()
+                .unset(
+                        ConfigResource.topic(ClusterClients.PLAIN),
+                        "leader.replication.throttled.replicas",
+                        "follower.replication.throttled.replicas");
+        grown.await("the throttle is gone", () -> !grown.throttled().contains(ClusterClients.PLAIN));
+
+        grown.await("the throttle is back", () -> grown.throttled().contains(ClusterClients.PLAIN));
     }
 
     @Test

@@ -12,7 +12,9 @@ import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -25,6 +27,8 @@ final class SimulatedCommand implements AdminCalls, CommandClock {
     private final List<String> output = new ArrayList<>();
     private Optional<String> failure = Optional.empty();
     private Optional<ApiKey> forbidden = Optional.empty();
+    private final Map<ApiKey, Long> stallsMs = new EnumMap<>(ApiKey.class);
+    private boolean hasStalled;
 
     interface Program {
         void run(SimulatedCommand command, Consumer<String> out) throws IOException, InterruptedException;
@@ -65,11 +69,27 @@ final class SimulatedCommand implements AdminCalls, CommandClock {
         return this;
     }
 
+    /** Lets the cluster run until the command is about to send this request, which it then sends late. */
+    SimulatedCommand stallBefore(ApiKey api, long ms) {
+        stallsMs.put(api, ms);
+        cluster.runUntil("the command stalls", 200_000, () -> hasStalled);
+        return this;
+    }
+
+    /** The lines so far. */
+    String output() {
+        return String.join("\n", output);
+    }
+
     @Override
     @SuppressWarnings("unchecked")
     public <R> R ask(List<PeerAddress> anyOf, PeerCall<R> call) throws IOException {
         if (forbidden.equals(Optional.of(call.api()))) {
             throw new BalanceException("no right");
+        }
+        if (stallsMs.containsKey(call.api())) {
+            hasStalled = true;
+            sleep(stallsMs.remove(call.api()));
         }
         SimulatedProcess node = anyOf.stream()
                 .flatMap(address -> cluster.running(cluster.portAt(address).address).stream())
