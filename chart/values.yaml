@@ -14,19 +14,20 @@ restartWhileUnready: false
 # 'bin/ottla image --tag NAME' builds the image.
 image:
   repository: ottla
-  # Empty for the appVersion of Chart.yaml.
+  # A tag, or a digest such as "sha256:0a1b". Empty for the appVersion of Chart.yaml.
   tag: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# The volume of each node. Fixed at the installation.
+# The volume of each node. The manual tells how to enlarge it.
 storage:
   size: 10Gi
-  # Empty for the default class.
+  # Empty for the default class. "-" for volumes without a class.
   className: ""
 
 # Keys of server.properties, such as "num.partitions: 6".
 config: {}
+# A node needs twice this and 256 MiB; see "resources".
 heap: 512m
 jvmOptions: ""
 
@@ -85,15 +86,18 @@ clusterDomain: cluster.local
 # "preferred" spreads the nodes over machines where it can. With "required", no two share a machine.
 antiAffinity: preferred
 
-# The rest goes into the StatefulSet as it is.
-
-# A restarted pod has a new IP address, and Java clients keep the old one for 30 s.
+# The pause between restarts: a pod is not ready before it has run for so long. It has a new IP address, and Java clients
+# keep the old one for 30 s.
 minReadySeconds: 30
+
+# The rest goes into the pods.
+
 terminationGracePeriodSeconds: 120
 resources:
   requests:
     cpu: 250m
-    memory: 1Gi
+    memory: 1280Mi
+# On OpenShift, the ids 1000 are left out, so that the project's own apply.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 1000

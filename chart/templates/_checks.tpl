@@ -16,11 +16,23 @@
     (list "clusterId" (include "ottla.clusterId" .) "\\w[\\w-]{21}" "an id from 'ottla random-uuid'")
     (list "clusterDomain" $values.clusterDomain "[a-z0-9-]+([.][a-z0-9-]+)*" "a domain such as cluster.local")
     (list "heap" $values.heap "[1-9]\\d*[mMgG]" "a size such as 512m or 2g")
-    (list "storage.size" $values.storage.size "\\d+([.]\\d+)?[MGTP]i?" "a size such as 10Gi")
+    (list "storage.size" $values.storage.size "(\\d*[1-9]\\d*([.]\\d+)?|0+[.]\\d*[1-9]\\d*)[MGTP]i?" "a size such as 10Gi")
+    (list "image.repository" $values.image.repository "([^/\\s]+/)*[^/:\\s]+" "a name without a tag, and the tag in image.tag")
+    (list "image.tag" $values.image.tag "(\\w[\\w.-]*)?(@?sha\\d+:[[:xdigit:]]+)?" "a tag such as v1, or a digest such as sha256:0a1b")
     (list "monitoring.interval" $values.monitoring.interval "(\\d+(ms|s|m|h))+" "a time such as 30s")
     (list "external.host" $values.external.host "([\\w-]*[{]id[}])?[\\w.-]*|([[:xdigit:]]*:){2,}[[:xdigit:]]*"
       "a host without a port, and {id} only before the first dot, as in kafka-{id}.example.com")
   }}
+  {{- $objects := dict "tls.existingSecret" $values.tls.existingSecret "auth.existingSecret" $values.auth.existingSecret
+    "serviceAccountName" $values.serviceAccountName "priorityClassName" $values.priorityClassName
+    "storage.className" (include "ottla.claim" . | fromYaml).storageClassName }}
+  {{- range $name, $object := $objects }}
+    {{- $forms = append $forms (list $name ($object | default "") "([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?"
+      "a name of small letters, digits, hyphens and dots; the chart fills in no templates") }}
+  {{- end }}
+  {{- range $values.external.sourceRanges }}
+    {{- $forms = append $forms (list "an entry of external.sourceRanges" (trim .) "[[:xdigit:].:]+/\\d+" "a network such as 192.0.2.0/24") }}
+  {{- end }}
   {{- range $values.tls.extraHosts }}
     {{- $forms = append $forms (list "an entry of tls.extraHosts" . "[\\w.:*-]+" "a name or an IP address") }}
   {{- end }}
@@ -66,21 +78,38 @@
     {{- if and (eq $external.type "NodePort") $external.sourceRanges }}
       {{- fail "external.sourceRanges does not protect a NodePort; remove it, or set external.type=LoadBalancer" }}
     {{- end }}
+    {{- if and (eq $external.type "NodePort") (gt (add $external.firstNodePort .Values.replicas) 65536) }}
+      {{- fail "the last node's port would be above 65535; lower external.firstNodePort" }}
+    {{- end }}
     {{- if and $tls.enabled (not (or $external.host $tls.existingSecret $tls.extraHosts)) }}
       {{- fail "the certificate needs the outside addresses; set external.host, or list the machines' IP addresses in tls.extraHosts" }}
     {{- end }}
   {{- end }}
 {{- end }}
 
-{{- define "ottla.checkConfig" -}}
+{{/* Empty unless the chart decides a key of server.properties. Takes the context, and the key. */}}
+{{- define "ottla.decides" -}}
+  {{- $key := last . }}
   {{- $own := list "node.id" "broker.id" "process.roles" "listeners" "advertised.listeners" "security.inter.broker.protocol"
     "controller.quorum.voters" "controller.quorum.bootstrap.servers" "log.dir" "metadata.log.dir" "ssl.keystore.key"
     "ssl.keystore.certificate.chain" }}
-  {{- $own = include "ottla.fixedSettings" . | fromYaml | keys | concat $own }}
-  {{- range include "ottla.properties" (list "" .Values.config) | splitList "\n" }}
+  {{- $own = include "ottla.fixedSettings" (first .) | fromYaml | keys | concat $own }}
+  {{- if or (has (lower $key) $own) (hasSuffix ".plain.sasl.jaas.config" $key) }}true{{ end }}
+{{- end }}
+
+{{- define "ottla.checkConfig" -}}
+  {{- range include "ottla.properties" (list "" .Values.config) | splitList "\n" | compact }}
     {{- $key := splitList "=" . | first }}
-    {{- if or (has (lower $key) $own) (hasSuffix ".plain.sasl.jaas.config" $key) }}
+    {{- $value := trimPrefix (print $key "=") . }}
+    {{- if include "ottla.decides" (list $ $key) }}
       {{- fail (printf "the chart decides %s by its other values; remove the key from config" $key) }}
+    {{- end }}
+    {{- $isFactor := regexMatch "^(default|offsets.topic|transaction.state.log|share.coordinator.state.topic).replication.factor$" $key }}
+    {{- if and $isFactor (gt (atoi $value) (int $.Values.replicas)) }}
+      {{- fail (printf "config.%s is %s, but replicas is %v, so no such topic can be created; lower the one, or raise the other" $key $value $.Values.replicas) }}
+    {{- end }}
+    {{- if and (eq $key "ottla.console.listener") (regexMatch "(^|:)(909[234]|9404)$" $value) }}
+      {{- fail (printf "config.%s is %s, but the node uses that port already; take 9405" $key $value) }}
     {{- end }}
   {{- end }}
 {{- end }}
@@ -93,6 +122,7 @@
   {{- end }}
   {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "ottla.name" .) }}
     {{- include "ottla.checkFounding" (list $ (first .spec.volumeClaimTemplates)) }}
+    {{- include "ottla.checkStorage" (list $ (first .spec.volumeClaimTemplates).spec) }}
     {{- if and .status.replicas (not $.Values.stopped) }}
       {{- include "ottla.checkNodesStillMeet" (list $ .metadata.annotations) }}
       {{- $restarts := ne (get .metadata.annotations "ottla.io/pod") (include "ottla.pod" $ | sha256sum) }}
@@ -133,6 +163,32 @@ ones may be unready, as they are after an upgrade with a wrong value. Takes the 
       {{- fail (printf "%s cannot change while the cluster's volumes exist; set it to %s again" (base $key) $founded) }}
     {{- end }}
   {{- end }}
+{{- end }}
+
+{{/* Kubernetes never changes a StatefulSet's template of claims. Takes the context, and the spec of that template. */}}
+{{- define "ottla.checkStorage" -}}
+  {{- $root := first . }}
+  {{- $name := include "ottla.name" $root }}
+  {{- $kubectl := print "kubectl --namespace " $root.Release.Namespace }}
+  {{- $anew := printf "run '%s delete statefulset %s --cascade=orphan', which keeps the pods, and upgrade again" $kubectl $name }}
+  {{- $oldClass := include "ottla.className" (last .) }}
+  {{- if ne $oldClass (include "ottla.claim" $root | fromYaml | include "ottla.className") }}
+    {{- fail (printf "storage.className cannot change in a StatefulSet; set it to %q again. To give only new volumes another class, %s" $oldClass $anew) }}
+  {{- end }}
+  {{- $old := (last .).resources.requests.storage }}
+  {{- $new := $root.Values.storage.size }}
+  {{- $growth := subf (include "ottla.quantity" (list "storage.size" $new)) (include "ottla.quantity" (list "storage.size" $old)) }}
+  {{- if lt $growth 0.0 }}
+    {{- fail (printf "storage.size cannot shrink; set it to %s again" $old) }}
+  {{- else if gt $growth 0.0 }}
+    {{- $patch := dict "spec" (dict "resources" (dict "requests" (dict "storage" $new))) | toJson }}
+    {{- fail (printf "storage.size cannot change in a StatefulSet; set it to %s again. To enlarge the volumes, patch each node's claim, as in: %s patch pvc data-%s-0 --patch '%s'. Then %s" $old $kubectl $name $patch $anew) }}
+  {{- end }}
+{{- end }}
+
+{{/* The value of storage.className that leads to this spec of a claim. */}}
+{{- define "ottla.className" -}}
+  {{- if hasKey . "storageClassName" }}{{ .storageClassName | default "-" }}{{ end }}
 {{- end }}
 
 {{/* A restarted node has to work with those that still have the old values. Takes the context, and the old annotations. */}}

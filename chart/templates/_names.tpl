@@ -59,6 +59,11 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
   {{- concat $hosts (.Values.tls.extraHosts | default list) | compact | uniq | join " " }}
 {{- end }}
 
+{{/* Other settings get another ConfigMap. So they restart the pods, and reach none before its turn. */}}
+{{- define "ottla.configSuffix" -}}
+  -config-{{ include "ottla.files" . | sha256sum | trunc 8 }}
+{{- end }}
+
 {{/* A certificate for other hosts gets another Secret, which restarts the pods. */}}
 {{- define "ottla.certificateSuffix" -}}
   -tls-{{ include "ottla.certificateHosts" . | sha256sum | trunc 8 }}

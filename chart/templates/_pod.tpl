@@ -4,8 +4,8 @@
 metadata:
   labels: {{- merge (include "ottla.selector" . | fromYaml) (.Values.podLabels | default dict) | toYaml | nindent 4 }}
   annotations:
-    # Changed settings or users restart the pods.
-    ottla.io/checksum: {{ list (include "ottla.files" .) (include "ottla.clusterId" .) .Values.auth.users | toJson | sha256sum | quote }}
+    # Changed users restart the pods.
+    ottla.io/checksum: {{ list (include "ottla.clusterId" .) .Values.auth.users | toJson | sha256sum | quote }}
     {{- with .Values.podAnnotations }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
@@ -13,20 +13,32 @@ spec:
   automountServiceAccountToken: false
   # The variables of a Service named "kafka" would look like settings.
   enableServiceLinks: false
-  securityContext: {{- toYaml .Values.podSecurityContext | nindent 4 }}
+  securityContext: {{- include "ottla.podSecurityContext" . | nindent 4 }}
   affinity: {{- merge dict (.Values.affinity | default dict | deepCopy) (include "ottla.antiAffinity" . | fromYaml) | toYaml | nindent 4 }}
-  {{- range $key := list "terminationGracePeriodSeconds" "imagePullSecrets" "serviceAccountName" "priorityClassName"
-    "nodeSelector" "tolerations" "topologySpreadConstraints" }}
+  {{- range $key := list "terminationGracePeriodSeconds" "serviceAccountName" "priorityClassName" "nodeSelector" "tolerations" }}
   {{- with get $.Values $key }}
   {{- dict $key . | toYaml | nindent 2 }}
   {{- end }}
+  {{- end }}
+  {{- with .Values.imagePullSecrets }}
+  imagePullSecrets:
+    {{- range . }}
+    - {{ kindIs "string" . | ternary (dict "name" .) . | toJson }}
+    {{- end }}
+  {{- end }}
+  {{- with .Values.topologySpreadConstraints }}
+  topologySpreadConstraints:
+    {{- /* Without a selector, a constraint would count no pods. */}}
+    {{- range . }}
+    - {{ .labelSelector | default (dict "matchLabels" (include "ottla.selector" $ | fromYaml)) | set (deepCopy .) "labelSelector" | toJson }}
+    {{- end }}
   {{- end }}
   {{- with include "ottla.pluginCopies" . }}
   initContainers: {{- trim . | nindent 4 }}
   {{- end }}
   containers:
     - name: ottla
-      image: {{ print .Values.image.repository ":" (.Values.image.tag | default .Chart.AppVersion) | quote }}
+      image: {{ include "ottla.image" . | quote }}
       imagePullPolicy: {{ .Values.image.pullPolicy }}
       command: [bash, /mnt/ottla/config/start]
       env: {{- include "ottla.env" . | nindent 8 }}
@@ -45,13 +57,57 @@ spec:
         failureThreshold: 9
       readinessProbe:
         httpGet: {path: "/readyz?replicas", port: metrics}
+        initialDelaySeconds: {{ include "ottla.readinessDelay" . }}
         periodSeconds: 2
         timeoutSeconds: 5
       terminationMessagePolicy: FallbackToLogsOnError
-      securityContext: {{- toYaml .Values.securityContext | nindent 8 }}
-      resources: {{- toYaml .Values.resources | nindent 8 }}
+      securityContext: {{- include "ottla.securityContext" .Values.securityContext | nindent 8 }}
+      resources: {{- include "ottla.resources" . | nindent 8 }}
       volumeMounts: {{- include "ottla.mounts" . | nindent 8 }}
   volumes: {{- include "ottla.volumes" . | nindent 4 }}
+{{- end }}
+
+{{- define "ottla.image" -}}
+  {{- $tag := .Values.image.tag | default .Chart.AppVersion | trimPrefix "@" }}
+  {{- print .Values.image.repository (regexMatch "^sha\\d+:" $tag | ternary "@" ":") $tag }}
+{{- end }}
+
+{{/*
+The pause between restarts is part of a pod's readiness. A StatefulSet's own is unknown to disruption budgets, and before
+Kubernetes 1.34 has no effect on parallel pods. With one controller, that would only prolong the outage of each restart.
+*/}}
+{{- define "ottla.readinessDelay" -}}
+  {{- gt (int .Values.controllers) 1 | ternary (int .Values.minReadySeconds) 0 }}
+{{- end }}
+
+{{/* Takes a value with a context. Many charts have a switch "enabled" in it, which Kubernetes does not know. */}}
+{{- define "ottla.securityContext" -}}
+  {{- $context := . | default dict }}
+  {{- dig "enabled" true $context | ternary (omit $context "enabled") dict | toYaml }}
+{{- end }}
+
+{{/* OpenShift gives each project ids of its own, and refuses those of values.yaml. */}}
+{{- define "ottla.podSecurityContext" -}}
+  {{- $context := include "ottla.securityContext" .Values.podSecurityContext | fromYaml }}
+  {{- if .Capabilities.APIVersions.Has "security.openshift.io/v1" }}
+    {{- range $key, $id := pick $context "runAsUser" "runAsGroup" "fsGroup" }}
+      {{- if eq (int $id) 1000 }}
+        {{- $_ := unset $context $key }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- toYaml $context }}
+{{- end }}
+
+{{/* The spec of a node's claim. */}}
+{{- define "ottla.claim" -}}
+accessModes: [ReadWriteOnce]
+{{- with .Values.storage.className }}
+storageClassName: {{ eq . "-" | ternary "" . | quote }}
+{{- end }}
+resources:
+  requests:
+    storage: {{ .Values.storage.size | quote }}
 {{- end }}
 
 {{/* Quotes a text for a variable or a command, where Kubernetes would replace $(NAME). */}}
@@ -144,7 +200,7 @@ spec:
 - name: run
   emptyDir: {medium: Memory}
 - name: config
-  configMap: {name: {{ include "ottla.name" . | quote }}}
+  configMap: {name: {{ print (include "ottla.name" .) (include "ottla.configSuffix" .) | quote }}}
 {{- if .Values.tls.enabled }}
 - name: tls
   secret: {secretName: {{ include "ottla.tlsSecret" . | quote }}}
@@ -168,8 +224,8 @@ spec:
 - name: plugin-{{ $name }}
   image: {{ $plugin.image | quote }}
   command: [cp, -RL, --, {{ include "ottla.literal" (print $plugin.path "/.") }}, /mnt/ottla/plugin]
-  securityContext: {{- toYaml $.Values.securityContext | nindent 4 }}
-  resources: {{- toYaml $.Values.resources | nindent 4 }}
+  securityContext: {{- include "ottla.securityContext" $.Values.securityContext | nindent 4 }}
+  resources: {{- include "ottla.resources" $ | nindent 4 }}
   volumeMounts:
     - {name: plugin-{{ $name }}, mountPath: /mnt/ottla/plugin}
 {{- end }}

@@ -1,6 +1,9 @@
 {{- include "ottla.checkForms" . }}
 {{- include "ottla.checkCombinations" . }}
 {{- include "ottla.checkConfig" . }}
+{{- include "ottla.checkResources" . }}
+{{- include "ottla.checkSecurityContexts" . }}
+{{- include "ottla.checkExtras" . }}
 {{- include "ottla.checkUpgrade" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -17,7 +20,7 @@ spec:
   serviceName: {{ include "ottla.name" . }}-nodes
   # No node is ready without most controllers, so all start at once. Updates still take one pod at a time.
   podManagementPolicy: Parallel
-  minReadySeconds: {{ int .Values.minReadySeconds }}
+  minReadySeconds: {{ sub (int .Values.minReadySeconds) (include "ottla.readinessDelay" .) }}
   selector:
     matchLabels: {{- include "ottla.selector" . | nindent 6 }}
   template: {{- include "ottla.pod" . | nindent 4 }}
@@ -27,11 +30,4 @@ spec:
       metadata:
         name: data
         annotations: {{- include "ottla.founding" . | nindent 10 }}
-      spec:
-        accessModes: [ReadWriteOnce]
-        {{- with .Values.storage.className }}
-        storageClassName: {{ quote . }}
-        {{- end }}
-        resources:
-          requests:
-            storage: {{ .Values.storage.size }}
+      spec: {{- include "ottla.claim" . | nindent 8 }}

@@ -2,7 +2,7 @@
 
 import unittest
 
-from control_plane import Refused, Release, wait_for
+from control_plane import Json, Refused, Release, wait_for
 from test_values import render
 
 
@@ -32,9 +32,45 @@ class Upgrades(unittest.TestCase):
         self.install(tls={"enabled": True})
         [old] = self.release.get("secrets?fieldSelector=type=kubernetes.io/tls")["items"]
         self.release.apply(tls={"enabled": True, "extraHosts": ["127.0.0.7"]})
-        [new] = self.release.get("secrets?fieldSelector=type=kubernetes.io/tls")["items"]
+        secrets = self.release.get("secrets?fieldSelector=type=kubernetes.io/tls")["items"]
+        [new] = [each for each in secrets if each["metadata"]["name"] != old["metadata"]["name"]]
         self.assertEqual(new["data"]["ca.crt"], old["data"]["ca.crt"])
         self.assertNotEqual(new["data"]["tls.crt"], old["data"]["tls.crt"])
+
+    def mounted_by(self, node: int) -> Json:
+        """Returns the data of the pod's ConfigMap and Secrets, by the names of the volumes."""
+        volumes = self.release.get(f"pods/ottla-{node}")["spec"]["volumes"]
+        paths = {each["name"]: "configmaps/" + each["configMap"]["name"] for each in volumes if "configMap" in each}
+        paths |= {each["name"]: "secrets/" + each["secret"]["secretName"] for each in volumes if "secret" in each}
+        return {name: (self.release.get(path) or {}).get("data") for name, path in paths.items()}
+
+    def test_a_pod_that_waits_for_its_turn_keeps_its_files(self) -> None:
+        self.install(tls={"enabled": True}, auth={"users": {"admin": "a"}})
+        before = self.mounted_by(0)
+        for wrong in ("many", "more"):
+            self.release.apply(config={"num.partitions": wrong}, tls={"enabled": True, "extraHosts": [wrong]},
+                               auth={"existingSecret": "mine"})
+            self.assertEqual(self.mounted_by(0), before)
+
+    def test_old_settings_go_when_no_pod_mounts_them(self) -> None:
+        self.install()
+        self.release.apply(config={"num.partitions": 2}, stopped=True)
+        wait_for("the pods are gone", lambda: not self.release.get("pods")["items"])
+        self.release.apply(stopped=False)
+        self.assertEqual(len(self.release.get("configmaps")["items"]), 1)
+
+    def test_other_storage_is_refused_before_any_change(self) -> None:
+        self.install(storage={"className": "-"})
+        before = self.release.get("configmaps")["items"]
+        self.assert_refused("cannot shrink; set it to 10Gi", storage={"className": "-", "size": "10G"})
+        self.assert_refused('set it to "-" again', storage={})
+        larger = {"className": "-", "size": "20Gi"}
+        self.assert_refused("patch pvc data-ottla-0.*--cascade=orphan", storage=larger, config={"num.partitions": 2})
+        self.assertEqual(self.release.get("configmaps")["items"], before)
+        self.release.apply(storage={"className": "-", "size": "10240Mi"})
+
+        self.release.call("DELETE", "statefulsets/ottla")
+        self.release.apply(storage=larger)
 
     def test_the_id_and_the_controllers_never_change(self) -> None:
         self.install()

@@ -13,6 +13,14 @@ def render(*options: str, **values: object) -> Json:
     return {f"{each['kind']}/{each['metadata']['name']}": each for each in objects if each}
 
 
+def pod(*options: str, **values: object) -> Json:
+    return dict(render(*options, **values)["StatefulSet/ottla"]["spec"]["template"]["spec"])
+
+
+def notes(values: str) -> str:
+    return helm("install", "ottla", CHART, "--dry-run=client", "--set", values, values={}).partition("NOTES:")[2]
+
+
 def cluster_id(objects: Json) -> str:
     variables = objects["StatefulSet/ottla"]["spec"]["template"]["spec"]["containers"][0]["env"]
     return next(each["value"] for each in variables if each["name"] == "CLUSTER_ID")
@@ -35,7 +43,8 @@ class Values(unittest.TestCase):
 
     def test_settings_of_all_types_become_one_line_each(self) -> None:
         config = {"big": 10_000_000_000, "list": ["a", "b"], "off": False, "text": ' "a"\\\nb"', "unset": None, "zero": 0}
-        lines = render("--set", "config.num.partitions=6", config=config)["ConfigMap/ottla"]["data"]["server.properties"]
+        objects = render("--set", "config.num.partitions=6", config=config)
+        [lines] = [each["data"]["server.properties"] for each in objects.values() if each["kind"] == "ConfigMap"]
         self.assertEqual(lines.splitlines()[-6:],
                          ["big=10000000000", "list=a,b", "num.partitions=6", "off=false", r'text=\u0020\"a\"\\\nb\"', "zero=0"])
 
@@ -47,6 +56,47 @@ class Values(unittest.TestCase):
         self.assertEqual(objects["ConfigMap/ottla-dashboard"]["data"]["ottla.json"], dashboard.read_text())
         self.assertEqual(objects["PodMonitor/ottla"]["metadata"]["labels"]["release"], "prometheus")
         self.assertEqual(objects["PodMonitor/ottla"]["spec"]["selector"], objects["StatefulSet/ottla"]["spec"]["selector"])
+
+    def test_a_hyphen_stands_for_no_storage_class(self) -> None:
+        for name, expected in {"-": "", "fast": "fast", "": None}.items():
+            [claim] = render(storage={"className": name})["StatefulSet/ottla"]["spec"]["volumeClaimTemplates"]
+            self.assertEqual(claim["spec"].get("storageClassName"), expected)
+
+    def test_values_may_be_written_as_for_other_charts(self) -> None:
+        spec = pod(image={"tag": "sha256:0a1b"}, imagePullSecrets=["a", {"name": "b"}], podSecurityContext={"enabled": False},
+                   securityContext={"enabled": True}, topologySpreadConstraints=[{"maxSkew": 1}])
+        self.assertEqual(spec["containers"][0]["image"], "ottla@sha256:0a1b")
+        self.assertEqual(spec["imagePullSecrets"], [{"name": "a"}, {"name": "b"}])
+        self.assertEqual(spec["securityContext"], {})
+        self.assertEqual(spec["containers"][0]["securityContext"], pod()["containers"][0]["securityContext"])
+        self.assertEqual(spec["topologySpreadConstraints"][0]["labelSelector"], render()["StatefulSet/ottla"]["spec"]["selector"])
+
+    def test_openshift_chooses_the_ids_that_the_user_leaves(self) -> None:
+        context = pod("--api-versions", "security.openshift.io/v1", podSecurityContext={"fsGroup": 7})["securityContext"]
+        self.assertEqual([context.get(key) for key in ("runAsUser", "runAsGroup", "fsGroup", "runAsNonRoot")], [None, None, 7, True])
+
+    def test_the_pause_between_restarts_is_part_of_readiness(self) -> None:
+        for controllers, expected in {3: (30, 0), 1: (0, 30)}.items():
+            nodes = render(controllers=controllers)["StatefulSet/ottla"]["spec"]
+            probe = nodes["template"]["spec"]["containers"][0]["readinessProbe"]
+            self.assertEqual((probe.get("initialDelaySeconds"), nodes["minReadySeconds"]), expected)
+
+    def test_the_default_request_gives_way_to_a_lower_limit(self) -> None:
+        for limit, request in {"1Gi": "1Gi", 4_000_000_000: "1280Mi"}.items():
+            self.assertEqual(pod(resources={"limits": {"memory": limit}})["containers"][0]["resources"]["requests"]["memory"], request)
+
+    def test_doubtful_values_get_a_warning(self) -> None:
+        self.assertNotIn("Warning", notes("replicas=3"))
+        self.assertNotIn("Warning", notes("heap=1g,resources.requests.memory=2304Mi,resources.limits.memory=2.25Gi"))
+        for values, message in {
+            "heap=1g,resources.limits.memory=2Gi": "limits.memory is 2Gi.*2304Mi",
+            "heap=4g": "requests.memory is 1280Mi.*8448Mi",
+            "jvmOptions=-XX:MaxRAMPercentage=75": "has no effect",
+            "extraEnv[0].name=KAFKA_CFG_ADVERTISED_LISTENERS": "overrides advertised.listeners",
+            "global.storageClass=fast": "ignores global.storageClass",
+        }.items():
+            with self.subTest(values):
+                self.assertRegex(notes(values), message)
 
     def test_wrong_values_are_named(self) -> None:
         for values, message in {
@@ -65,6 +115,31 @@ class Values(unittest.TestCase):
             "config.log.dirs=/tmp": "the chart decides log.dirs",
             "plugins.a.image=b": "an image and a path",
             "monitoring.alerts=alerts.yml": "--set-file",
+            "heap=4g,resources.limits.memory=2Gi": "set it to 8448Mi",
+            "jvmOptions=-Xmx2G,resources.limits.memory=2Gi": "heap of 2048 MiB",
+            "extraEnv[0].name=KAFKA_HEAP_OPTS,extraEnv[0].value=-Xms1g": "set heap=1024m",
+            "heap=16m": "48m at least",
+            "resources.limits.memory=2048m": "too little for a heap",
+            "resources.requests.memory=2GB": "such as 2Gi",
+            "resources.limits.cpu=0.1": "requests.cpu is 250m, above the limit",
+            "resources.memory=2Gi": "'memory' not allowed",
+            "storage.size=0Gi": "such as 10Gi",
+            "image.repository=registry.test:5000/ottla:v1": "the tag in image.tag",
+            "auth.existingSecret=x{{ .Release.Name }}": "fills in no templates",
+            "securityContext.fsGroup=1": "move fsGroup to podSecurityContext",
+            "podSecurityContext.readOnlyRootFilesystem=true": "to securityContext",
+            "securityContext.runAsUser=0": "runAsNonRoot forbids",
+            "securityContext.privileged=true": "allowPrivilegeEscalation=true",
+            "extraEnv[0].name=OTTLA_OPTS": "use the value jvmOptions",
+            "extraEnv[0].name=POD_NAME": "the pod has already",
+            "extraEnv[0].name=A,extraEnv[0].value=1": "extraEnv/0/value",
+            "extraVolumes[0].name=config": "the pod has already",
+            "extraVolumeMounts[0].name=tmp,extraVolumeMounts[0].mountPath=/tmp": "the pod has already",
+            "extraVolumeMounts[0].name=a,extraVolumeMounts[0].mountPath=/a": "add it to extraVolumes",
+            "replicas=1,controllers=1,config.offsets.topic.replication.factor=3": "no such topic can be created",
+            "config.ottla.console.listener=localhost:9404": "uses that port",
+            "external.enabled=true,external.firstNodePort=65534": "above 65535",
+            "external.sourceRanges={192.0.2.1}": "a network such as",
         }.items():
             with self.subTest(values), self.assertRaisesRegex(Refused, message):
                 render("--set", values)
