@@ -18,6 +18,7 @@ Environment variables, besides those of 'ottla --help':
   EXTRA_ARGS  -daemon, -loggc, -name NAME, and options for the JVM
   KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS, KAFKA_GC_LOG_OPTS, KAFKA_JMX_OPTS, KAFKA_LOG4J_OPTS, KAFKA_OPTS
               options for the JVM
+  KAFKA_DEBUG opens JAVA_DEBUG_PORT (5005) for a debugger
 END
 }
 
@@ -36,12 +37,13 @@ set -f
 # --- arguments --------------------------------------------------------------------------------------------------------
 
 daemon=no
+[ "${DAEMON_MODE:-}" != true ] || daemon=yes
 config=
 overrides=()
 while [ $# -gt 0 ]; do
   case $1 in
     -daemon) daemon=yes ;;
-    --override=?*) overrides+=("${1#*=}") ;;
+    --override=* | -override=*) overrides+=("${1#*=}") ;;
     --override | -override)
       [ $# -ge 2 ] || wrong_use "$1 needs a setting, such as node.id=1"
       overrides+=("$2")
@@ -49,6 +51,8 @@ while [ $# -gt 0 ]; do
       ;;
     -h | --help) usage; exit 0 ;;
     --version) exec sh "$root/bin/ottla" --version ;;
+    # Kafka takes these after the file, without effect.
+    -- | -version) ;;
     -*) wrong_use "there is no option ${1%%=*}" ;;
     *)
       [ -z "$config" ] || wrong_use "${1%%=*} follows the file $config; write --override before each setting"
@@ -62,6 +66,7 @@ done
 
 name=kafkaServer
 log_gc=no
+[ "${GC_LOG_ENABLED:-}" != true ] || log_gc=yes
 extra_options=
 # shellcheck disable=SC2086
 set -- ${EXTRA_ARGS:-}
@@ -79,17 +84,25 @@ while [ $# -gt 0 ]; do
   shift
 done
 
-[[ ${JMX_PORT:-} != *[!0-9]* ]] || wrong_use "JMX_PORT=$JMX_PORT is not the number of a port"
+JMX_PORT=$(bare "${JMX_PORT:-}")
+[[ $JMX_PORT != *[!0-9]* ]] || wrong_use "JMX_PORT=$JMX_PORT is not the number of a port"
+
+debugger=
+if [ -n "${KAFKA_DEBUG:-}" ]; then
+  debugger=-agentlib:jdwp=transport=dt_socket,server=y,suspend=${DEBUG_SUSPEND_FLAG:-n},address=${JAVA_DEBUG_PORT:-5005}
+  debugger=${JAVA_DEBUG_OPTS:-$debugger}
+fi
 
 # --- the command, and the node's mark for kafka-server-stop.sh --------------------------------------------------------
 
-start=(sh "$root/bin/ottla" start --config "$config")
+start=(sh "$root/bin/ottla" kafka.Kafka "$config")
 # A pipe can be read only once, so it is left to the broker.
 [ ! -f "$config" ] || read_settings "$config"
 for override in ${overrides[@]+"${overrides[@]}"}; do
+  [ -n "$override" ] || continue
   # For Kafka, a key alone has an empty value.
   [[ $override == *=* ]] || override+='='
-  start+=(--set "$override")
+  start+=(--override "$override")
   settings+=("$override")
 done
 
@@ -131,10 +144,14 @@ fi
 
 # The options were written for Kafka's Java, which may be older than Ottla's. Java would refuse those that it has
 # dropped since then, such as -XX:-UseBiasedLocking. Of two options that disagree, the later one counts.
-# shellcheck disable=SC2046,SC2086
-set -- "$mark:$node_id:$roles" -XX:+IgnoreUnrecognizedVMOptions ${KAFKA_HEAP_OPTS:-} ${KAFKA_JVM_PERFORMANCE_OPTS:-} \
-  ${KAFKA_GC_LOG_OPTS:-} $(jmx_options) ${KAFKA_LOG4J_OPTS:-} ${KAFKA_OPTS:-} $extra_options ${OTTLA_OPTS:-}
-export OTTLA_OPTS="$*"
+# jps and jcmd list only a JVM with performance counters.
+options="$MARK:$folders:$node_id:$roles -XX:+IgnoreUnrecognizedVMOptions -XX:+UsePerfData"
+for word in ${KAFKA_HEAP_OPTS:-} ${KAFKA_JVM_PERFORMANCE_OPTS:-} ${KAFKA_GC_LOG_OPTS:-} $(jmx_options) \
+  ${KAFKA_LOG4J_OPTS:-} $debugger ${KAFKA_OPTS:-} $extra_options ${OTTLA_OPTS:-}; do
+  # Kafka 3 needs this option on some versions of Java. Java 24 and later refuse it.
+  [ "$word" = -Djava.security.manager=allow ] || options+=" $word"
+done
+export OTTLA_OPTS=$options
 # The options have the port now.
 unset JMX_PORT OTTLA_REMOTE_JMX
 

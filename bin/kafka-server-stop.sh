@@ -12,6 +12,7 @@ Exits with 1 if there is none.
   --node-id       only the node with this node.id. It overrides --process-role
   --process-role  only nodes with exactly these process.roles: broker, controller, or broker,controller
 
+Other arguments, such as those of the start, are ignored.
 The environment variable SIGNAL names another signal than TERM. The script then does not wait.
 END
 }
@@ -25,15 +26,24 @@ root=${root%/*/*}
 
 node_id=
 roles=
-for argument in "$@"; do
+# An argument that seems to choose nodes, but cannot be read.
+unclear=
+while [ $# -gt 0 ]; do
+  argument=$1
+  shift
+  case $argument:${1:-} in
+    --node-id:[0-9]* | --process-role:[bc]* | --override:?*)
+      argument+="=$1"
+      shift
+      ;;
+  esac
   case $argument in
     --node-id=?*) node_id=${argument#*=} ;;
     --process-role=?*) roles=$(sorted_roles "${argument#*=}") ;;
     -h | --help) usage; exit 0 ;;
-    # If a misspelt option were ignored, all nodes would stop.
-    -* | *=*) wrong_use "$argument is neither --node-id=ID nor --process-role=ROLES" ;;
-    # Many service units repeat the file with the settings here. Kafka ignores it, too.
-    *) ;;
+    # Many service units repeat the arguments of the start here. Kafka ignores them, and all others.
+    --override=* | -override=*) ;;
+    -*node* | -*role* | node*=* | process*=*) unclear=$argument ;;
   esac
 done
 
@@ -47,18 +57,27 @@ is_chosen() {
 }
 
 chosen=()
+others=()
 for process in $(process_ids); do
-  if is_marked "$process" && is_chosen; then chosen+=("$process"); fi
+  if is_marked "$process"; then
+    if is_chosen; then chosen+=("$process"); fi
+  elif [[ $command_line =~ " -Dottla.plugins="(.*)"/plugins ".*"$MARK:" ]]; then
+    others+=("process $process is a node of another installation; ${BASH_REMATCH[1]}/bin/kafka-server-stop.sh stops it")
+  fi
 done
 if [ ${#chosen[@]} = 0 ]; then
   # Scripts look for these words of Kafka's.
   echo 'No kafka server to stop'
+  for other in ${others[@]+"${others[@]}"}; do say "$other"; done
   exit 1
+fi
+if [ -n "$unclear" ] && [ ${#chosen[@]} -gt 1 ]; then
+  wrong_use "$unclear is neither --node-id=ID nor --process-role=ROLES, and ${#chosen[@]} nodes would stop without it"
 fi
 
 signal=${SIGNAL:-TERM}
 kill -s "$signal" "${chosen[@]}" || fail "cannot send the signal $signal; check its name, and run this as the broker's user"
-[ "${signal#SIG}" = TERM ] || exit 0
+[[ $signal =~ ^((SIG)?TERM|(sig)?term|15)$ ]] || exit 0
 
 SECONDS=0
 for process in "${chosen[@]}"; do

@@ -193,6 +193,32 @@
             </manifest>
           </archive>
         </configuration>
+        <!-- The class kafka.Kafka is only for the distribution. A program that embeds the broker may have Kafka's. -->
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <excludes>
+                <exclude>kafka/**</exclude>
+                <exclude>kafka</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>service-jar</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>service</classifier>
+              <attach>false</attach>
+              <includes>
+                <include>kafka/**</include>
+              </includes>
+              <outputDirectory>${project.build.directory}/ottla/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- Removes the libraries of earlier builds, so that no old version stays on the class path. -->
       <plugin>

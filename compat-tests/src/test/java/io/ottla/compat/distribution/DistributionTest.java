@@ -100,10 +100,12 @@ class DistributionTest {
     @Test
     void theBrokerHasNoClassesOfKafka() throws IOException {
         for (Path jar : jars("lib")) {
+            // That jar has Ottla's own class kafka.Kafka.
+            String ofKafka = jar.toString().endsWith("-service.jar") ? "org/apache/kafka/.*" : "(org/apache/)?kafka/.*";
             try (JarFile opened = new JarFile(jar.toFile())) {
                 assertThat(opened.stream().map(Object::toString))
                         .as(jar.toString())
-                        .noneMatch(entry -> entry.startsWith("org/apache/kafka/") || entry.startsWith("kafka/"));
+                        .noneMatch(entry -> entry.matches(ofKafka));
             }
         }
     }

@@ -36,7 +36,7 @@ record ServerScripts(Path home) implements AutoCloseable {
         for (String script : List.of("bin/ottla", "bin/kafka-server-start.sh", "bin/kafka-server-stop.sh")) {
             Files.copy(Installation.ottlaHome().resolve(script), home.resolve(script));
         }
-        for (String folder : List.of("bin/launcher", "lib")) {
+        for (String folder : List.of("bin/launcher", "lib", "tools")) {
             Files.createSymbolicLink(
                     home.resolve(folder), Installation.ottlaHome().resolve(folder));
         }
@@ -58,6 +58,11 @@ record ServerScripts(Path home) implements AutoCloseable {
     /** Runs {@code ottla start} without Kafka's script. */
     ToolResult startDirectly(Map<String, String> variables) {
         return run("bin/ottla", variables, "start");
+    }
+
+    /** Runs another command of {@code bin/ottla}. */
+    ToolResult ottla(Map<String, String> variables, String... arguments) {
+        return run("bin/ottla", variables, arguments);
     }
 
     ToolResult stop(String... arguments) {

@@ -3,6 +3,7 @@ package io.ottla.compat.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.Await;
+import io.ottla.compat.Installation;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
 import io.ottla.testkit.FreePorts;
@@ -20,6 +21,8 @@ import javax.management.remote.rmi.RMIServer;
 import org.assertj.core.util.Files;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code kafka-server-start.sh} with the arguments and variables of service units for Kafka. */
 class ServerStartTest {
@@ -39,7 +42,8 @@ class ServerStartTest {
                 "JMX_PORT", Integer.toString(jmxPort),
                 "KAFKA_OPTS", JMX + ".host=127.0.0.1 -Djava.rmi.server.hostname=127.0.0.1",
                 "KAFKA_HEAP_OPTS", "-Xmx128M -Xms128M",
-                "KAFKA_JVM_PERFORMANCE_OPTS", "-server -XX:+UseG1GC -XX:-UseBiasedLocking -XX:TieredStopAtLevel=1",
+                "KAFKA_JVM_PERFORMANCE_OPTS",
+                        "-server -XX:+UseG1GC -XX:-UseBiasedLocking -XX:TieredStopAtLevel=1 -Djava.security.manager=allow",
                 "KAFKA_LOG4J_OPTS", "-Dlog4j2.configurationFile=log4j2.yaml",
                 "EXTRA_ARGS", "-name first -loggc");
         try (ServerScripts scripts = ServerScripts.withJava(folder.resolve("my ottla"))) {
@@ -57,13 +61,20 @@ class ServerStartTest {
                 assertThat(jmx.getMBeanServerConnection().queryNames(new ObjectName("java.lang:name=G1*,*"), null))
                         .isNotEmpty();
             }
-            assertThat(scripts.stop(settings).exitCode()).isZero();
+            assertThat(jvms()).contains(" kafka.Kafka " + settings + " --override ");
+            assertThat(scripts.stop("-daemon", settings).exitCode()).isZero();
             assertThat(logs.resolve("server.log"))
                     .content()
                     .containsOnlyOnce("ready at " + address)
                     .contains("Ottla stopped");
             assertThat(logs.resolve("first-gc.log")).content().contains("Heap Max Capacity: 128M");
         }
+    }
+
+    /** The list in which jps and jcmd look for a main class. */
+    private static String jvms() {
+        List<String> jcmd = List.of(Installation.java().resolveSibling("jcmd").toString(), "-l");
+        return ToolProcess.run(jcmd, null, ServerScripts.AT_MOST).text();
     }
 
     private static void awaitStart(File output) {
@@ -92,30 +103,58 @@ class ServerStartTest {
                 "KAFKA_OPTS", "-Da=1",
                 "EXTRA_ARGS", "-loggc -javaagent:a.jar");
 
-        ToolResult start = scripts.start(unit, scripts.settings(""), "--override=a=b \"c\"", "--override", "empty");
+        String file = scripts.settings("");
+
+        ToolResult start = scripts.start(unit, file, "--override=a=b \"c\"", "--override", "empty");
 
         assertThat(start.text().lines())
                 .containsSequence("-Xms2g", "-Xlog:gc*", "-Da=1", "-javaagent:a.jar")
-                .endsWith("--set", "a=b \"c\"", "--set", "empty=")
+                .endsWith("kafka.Kafka", file, "--override", "a=b \"c\"", "--override", "empty=")
                 .noneMatch(option -> option.startsWith("-Xmx") || option.startsWith(JMX));
     }
 
     @Test
-    void aCommandTakesOnlyTheLoginFromTheOptionsOfABroker() throws IOException {
-        ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
-        String login = "-Djava.security.auth.login.config=jaas.conf";
-        List<String> command = List.of(
-                "env",
-                "-i",
-                "PATH=" + System.getenv("PATH"),
-                "KAFKA_OPTS=-javaagent:a.jar " + login,
-                "sh",
-                folder + "/bin/ottla",
-                "balance");
+    void eachSpellingOfKafkasOptionsIsTaken() throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+        String file = scripts.settings("");
 
-        assertThat(ToolProcess.run(command, null, ServerScripts.AT_MOST).text())
-                .contains(login)
-                .doesNotContain("-javaagent");
+        ToolResult start = scripts.start(Map.of(), file, "-override=a=1", "--override=", "--override", "", "--");
+
+        assertThat(start.text().lines()).endsWith(file, "--override", "a=1");
+    }
+
+    @Test
+    void kafkasSwitchesForDebuggersAndLogsAreTaken() throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+        Map<String, String> unit =
+                Map.of("KAFKA_DEBUG", "y", "JAVA_DEBUG_PORT", "5006", "GC_LOG_ENABLED", "true", "JMX_PORT", "9999 ");
+
+        assertThat(scripts.start(unit, scripts.settings("")).text())
+                .contains("suspend=n,address=5006", "kafkaServer-gc.log", JMX + ".port=9999");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"balance", "restore", "kafka-topics"})
+    void aCommandTakesThePropertiesOfABrokerButNotItsPorts(String command) throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+        String login = "-Djava.security.auth.login.config=jaas.conf";
+        String trust = "-Djavax.net.ssl.trustStore=trusted.jks";
+        String options = String.join(" ", "-javaagent:a.jar", login, JMX + ".port=9999", trust);
+
+        assertThat(scripts.ottla(Map.of("KAFKA_OPTS", options), command).text())
+                .contains(login, trust)
+                .doesNotContain("-javaagent", JMX);
+    }
+
+    @Test
+    void aToolGetsItsHeapAndTheJarsOfItsUser() throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+        Map<String, String> variables = Map.of("KAFKA_HEAP_OPTS", "-Xms2g -Xmx2g", "CLASSPATH", "/my logins/*");
+
+        assertThat(scripts.ottla(variables, "kafka-topics").text().lines())
+                .contains("-Xmx2g")
+                .doesNotContain("-Xms2g")
+                .anyMatch(line -> line.contains("kafka-clients") && line.endsWith(":/my logins/*"));
     }
 
     @Test

@@ -2,11 +2,15 @@ package io.ottla.compat.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.compat.tool.ToolResult;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which processes {@code kafka-server-stop.sh} ends. Its exit code is 0 only if it has found one. */
 class ServerStopTest {
@@ -31,9 +35,48 @@ class ServerStopTest {
                 ServerScripts theirs = installation("ottla-2")) {
             theirs.start(Map.of(), "-daemon", theirs.settings(""));
 
-            assertThat(ours.stop().text()).isEqualTo("No kafka server to stop\n");
+            ToolResult stop = ours.stop();
+
+            assertThat(stop.text()).isEqualTo("No kafka server to stop\n");
+            assertThat(stop.errors()).contains(theirs.home().toRealPath() + "/bin/kafka-server-stop.sh");
             assertThat(theirs.stop().exitCode()).isZero();
             assertThat(theirs.stop().exitCode()).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-daemon server.properties",
+                "server.properties --override node.id=7 --override=process.roles=broker",
+                "-name kafkaServer --force",
+                "--node-id 1",
+                "--node-id="
+            })
+    void argumentsThatKafkaIgnoresDoNotKeepTheNodeRunning(String arguments) throws Exception {
+        try (ServerScripts scripts = installation("ottla")) {
+            scripts.start(Map.of(), "-daemon", scripts.settings(""));
+
+            assertThat(scripts.stop(arguments.split(" ", -1)).exitCode()).isZero();
+            assertThat(scripts.stop().exitCode()).isOne();
+        }
+    }
+
+    @Test
+    void aNodeIsFoundAfterAnUpgradeHasSwitchedTheLinkToItsFolder() throws Exception {
+        try (ServerScripts first = installation("v1");
+                ServerScripts second = installation("v2")) {
+            Path link = Files.createSymbolicLink(folder.resolve("ottla"), first.home());
+            ServerScripts current = new ServerScripts(link);
+            current.start(Map.of(), "-daemon", current.settings("node.id=1"));
+            current.start(Map.of(), "-daemon", current.settings("node.id=2"));
+            Files.delete(link);
+            Files.createSymbolicLink(link, second.home());
+
+            assertThat(second.stop().exitCode()).isOne();
+            assertThat(current.stop("--node-id=1").exitCode()).isZero();
+            assertThat(first.stop("--node-id=2").exitCode()).isZero();
+            assertThat(first.stop().exitCode()).isOne();
         }
     }
 
@@ -50,7 +93,9 @@ class ServerStopTest {
                     "node.id=3");
 
             assertThat(scripts.stop("--node-id=").exitCode()).isEqualTo(2);
+            assertThat(scripts.stop("--node_id=3").exitCode()).isEqualTo(2);
             assertThat(scripts.stop("--node-id=1").exitCode()).isOne();
+            assertThat(scripts.stop("--node-id", "1").exitCode()).isOne();
             assertThat(scripts.stop("--process-role=broker", "--node-id=12").exitCode())
                     .isZero();
             assertThat(scripts.stop("--process-role=controller").exitCode()).isOne();
