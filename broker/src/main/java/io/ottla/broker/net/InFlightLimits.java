@@ -1,6 +1,7 @@
 package io.ottla.broker.net;
 
 import io.netty.util.internal.PlatformDependent;
+import io.ottla.wire.io.DirectMemory;
 
 /**
  * Limits the memory for requests and responses in flight, for each connection and for all together. At a limit, the
@@ -25,7 +26,17 @@ public record InFlightLimits(
     public static final long STALLED_MS = 5_000;
 
     public InFlightLimits(int connectionRequests, long connectionBytes, long totalBytes) {
-        this(connectionRequests, connectionBytes, totalBytes, PlatformDependent.maxDirectMemory() / 4, STALLED_MS);
+        this(connectionRequests, connectionBytes, totalBytes, budgetBytes() / 4, STALLED_MS);
+    }
+
+    private static long budgetBytes() {
+        return DirectMemory.budgetBytes(PlatformDependent.maxDirectMemory());
+    }
+
+    /** The limits for these settings. Requests get at most half of Java's direct memory, whatever the settings say. */
+    static InFlightLimits of(ServerSettings.Requests requests) {
+        long wantedBytes = requests.maxInFlightBytes() > 0 ? requests.maxInFlightBytes() : budgetBytes() / 2;
+        return of(Math.min(wantedBytes, PlatformDependent.maxDirectMemory() / 2));
     }
 
     /** The default limits, with {@code totalBytes} for the requests of all connections. */

@@ -17,7 +17,6 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
-import io.netty.util.internal.PlatformDependent;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import java.io.IOException;
@@ -117,10 +116,7 @@ public final class NetworkServer implements AutoCloseable {
             BooleanSupplier overloaded,
             Metrics metrics)
             throws IOException {
-        long totalBytes = settings.requests().maxInFlightBytes() > 0
-                ? settings.requests().maxInFlightBytes()
-                : PlatformDependent.maxDirectMemory() / 2;
-        return bind(listeners, settings, InFlightLimits.of(totalBytes), handler, overloaded, metrics);
+        return bind(listeners, settings, InFlightLimits.of(settings.requests()), handler, overloaded, metrics);
     }
 
     static NetworkServer bind(

@@ -1,5 +1,6 @@
 package io.ottla.broker.peer;
 
+import io.ottla.wire.io.DirectMemory;
 import java.nio.ByteBuffer;
 
 /**
@@ -38,7 +39,7 @@ final class ResponseMemory {
             return null;
         }
         if (!isFree || last == null || last.capacity() < size) {
-            last = ByteBuffer.allocateDirect(Integer.highestOneBit(size - 1) << 1);
+            last = DirectMemory.allocate(Integer.highestOneBit(size - 1) << 1);
         }
         isFree = false;
         return last.slice(0, size);

@@ -157,6 +157,17 @@ class ServerStartTest {
                 .anyMatch(line -> line.contains("kafka-clients") && line.endsWith(":/my logins/*"));
     }
 
+    /** Java frees the memory of large buffers by an explicit collection. */
+    @ParameterizedTest
+    @ValueSource(strings = {"KAFKA_JVM_PERFORMANCE_OPTS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS"})
+    void noVariableTurnsExplicitCollectionsOff(String variable) throws IOException {
+        ServerScripts scripts = ServerScripts.withJava(folder);
+        Map<String, String> unit =
+                Map.of(variable, "-XX:+DisableExplicitGC", "KAFKA_OPTS", "-XX:+PrintFlagsFinal --dry-run");
+
+        assertThat(scripts.start(unit, scripts.settings("")).text()).containsPattern("DisableExplicitGC += false");
+    }
+
     @Test
     void ownOptionsForJmxKeepItsLoginsOn() throws IOException {
         ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);

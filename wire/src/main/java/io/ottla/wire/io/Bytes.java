@@ -19,7 +19,7 @@ public final class Bytes {
      * out there, the caller gets an {@link OutOfMemoryError} and can continue. An exhausted heap ends the JVM.
      */
     public static ByteBuffer allocate(int size) {
-        return size < LARGE_BYTES ? ByteBuffer.allocate(size) : ByteBuffer.allocateDirect(size);
+        return size < LARGE_BYTES ? ByteBuffer.allocate(size) : DirectMemory.allocate(size);
     }
 
     /** The size as text, for logs. The content is left out, since it may be secret. */

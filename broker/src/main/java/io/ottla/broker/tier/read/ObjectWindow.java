@@ -2,6 +2,7 @@ package io.ottla.broker.tier.read;
 
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.remote.RemoteSegment;
+import io.ottla.wire.io.DirectMemory;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -53,7 +54,7 @@ final class ObjectWindow implements AutoCloseable {
             int wanted = Math.max(count, Math.min(READ_BYTES, plannedEnd - startPosition));
             bytes = wanted <= bytes.capacity()
                     ? bytes.compact()
-                    : ByteBuffer.allocateDirect(Math.max(wanted, 2 * bytes.capacity()))
+                    : DirectMemory.allocate(Math.max(wanted, 2 * bytes.capacity()))
                             .put(bytes);
             while (bytes.position() < count) {
                 read(count - bytes.position(), wanted - bytes.position());
