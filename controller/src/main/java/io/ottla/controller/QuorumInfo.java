@@ -49,10 +49,25 @@ public record QuorumInfo(
         return Stream.concat(voters.stream(), observers.stream()).anyMatch(replica -> replica.logEndOffset() >= 0);
     }
 
-    /** A node's role, and the end of its own log. */
-    public record Own(Role.Kind role, boolean isVoter, long logEndOffset) {
-        public static final Own UNKNOWN = new Own(Role.Kind.UNATTACHED, false, -1);
+    /**
+     * A node's role, and its own log.
+     *
+     * @param votedFor the node that has got its vote in this epoch
+     */
+    public record Own(Role.Kind role, boolean isVoter, OptionalInt votedFor, long logEndOffset, Activity activity) {
+        public static final Own UNKNOWN =
+                new Own(Role.Kind.UNATTACHED, false, OptionalInt.empty(), -1, new Activity(0, 0, 0, 0));
     }
+
+    /**
+     * The totals of a node's metadata log since its start.
+     *
+     * @param appendedRecords those that it has written as the leader
+     * @param fetchedRecords those that it has copied from a leader
+     * @param timedWrites the number of writes that were timed until their commit
+     * @param commitNsPerRecord the sum of these times, each divided by the records of its write
+     */
+    public record Activity(long appendedRecords, long fetchedRecords, long timedWrites, long commitNsPerRecord) {}
 
     /**
      * A node that has a copy of the metadata log.

@@ -4,6 +4,7 @@ import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.node.machine.Server;
 import io.ottla.broker.observe.jmx.BrokerState;
 import io.ottla.broker.observe.jmx.NodeBeans;
+import io.ottla.broker.peer.PeerProbe;
 import io.ottla.controller.Controller;
 import io.ottla.storage.dirs.LogDirs;
 import java.util.Optional;
@@ -26,6 +27,10 @@ final class JmxWiring {
     static Optional<JmxWiring> open(Node node) {
         return NodeBeans.open(node.id(), node.clockMs().getAsLong(), node.metrics())
                 .map(beans -> new JmxWiring(node, beans));
+    }
+
+    PeerProbe raftChannel() {
+        return beans.raftChannel();
     }
 
     /** Called before the node opens a log or accepts a connection. */

@@ -326,7 +326,8 @@ public final class NodeStart {
             return Optional.empty();
         }
         node.parts().add("The logins at other nodes", settings.network().ownLogins()::stop);
-        QuorumEndpoint opened = new QuorumEndpoint(node, tls, plugins);
+        QuorumEndpoint opened = new QuorumEndpoint(
+                node, tls, plugins, jmx.isPresent() ? Optional.of(jmx.get().raftChannel()) : Optional.empty());
         node.parts().add("The controller listener", opened::close);
         return Optional.of(opened);
     }

@@ -20,6 +20,7 @@ import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.node.machine.Server;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerLoop;
+import io.ottla.broker.peer.PeerProbe;
 import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.peer.PortWatches;
 import io.ottla.broker.security.sasl.ClientLogin;
@@ -95,8 +96,13 @@ final class QuorumEndpoint implements AutoCloseable {
      */
     private volatile SecurityImage users = SecurityImage.EMPTY;
 
-    /** Binds the controller listener, without accepting connections yet. */
-    QuorumEndpoint(Node node, Optional<TlsEndpoints> tls, Optional<PluginWiring> plugins) throws IOException {
+    /**
+     * Binds the controller listener, without accepting connections yet.
+     *
+     * @param ofRaft counts the requests that this node sends as a member of the quorum
+     */
+    QuorumEndpoint(Node node, Optional<TlsEndpoints> tls, Optional<PluginWiring> plugins, Optional<PeerProbe> ofRaft)
+            throws IOException {
         this.settings = node.settings();
         this.mutations = node.mutations();
         this.plugins = plugins;
@@ -115,7 +121,7 @@ final class QuorumEndpoint implements AutoCloseable {
                 .over(tls.flatMap(endpoints -> endpoints.of(listener)))
                 .withLogin(settings.network().ownLogins().atControllers());
         this.newPeers = () -> loop.connections(peerSettings, node.random());
-        this.peers = newPeers.get();
+        this.peers = loop.connections(peerSettings.countedBy(ofRaft), node.random());
         this.ports = PortWatchSettings.of(settings).isEnabled() ? Optional.of(new PortWatches(loop)) : Optional.empty();
     }
 

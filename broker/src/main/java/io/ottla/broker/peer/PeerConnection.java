@@ -142,6 +142,9 @@ final class PeerConnection {
                 int bytesMax = state instanceof State.Open ? settings.limits().responseBytes() : GREETING_BYTES_MAX;
                 ByteBuffer frame = responses.next(bytes, bytesMax);
                 if (frame != null) {
+                    if (settings.probe().isPresent()) {
+                        settings.probe().get().answered();
+                    }
                     received(state, frame, nowMs);
                 }
             }

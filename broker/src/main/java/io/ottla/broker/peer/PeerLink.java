@@ -80,6 +80,9 @@ final class PeerLink implements PeerSocket.Events {
 
     @Override
     public void received(ByteBuffer bytes) {
+        if (settings.probe().isPresent()) {
+            settings.probe().get().received(bytes.remaining());
+        }
         step(nowMs -> connection.received(bytes, nowMs));
     }
 
@@ -93,6 +96,9 @@ final class PeerLink implements PeerSocket.Events {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         PeerWork work = event.apply(nowMs);
         if (!work.frames.isEmpty()) {
+            if (settings.probe().isPresent()) {
+                work.frames.forEach(frame -> settings.probe().get().sent(frame.remaining()));
+            }
             socket.send(work.frames);
         }
         if (work.avoidsAddress) {

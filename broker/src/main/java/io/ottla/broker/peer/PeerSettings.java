@@ -10,9 +10,21 @@ import java.util.Optional;
  * @param clientId the name of this node in its requests
  * @param tls the encryption of the connections; empty if there is none
  * @param login this node's login at other nodes; empty if they need none
+ * @param probe counts the traffic; empty if nobody reads the counts
  */
 public record PeerSettings(
-        String clientId, Limits limits, Times times, Optional<TlsEndpoint> tls, Optional<ClientLogin> login) {
+        String clientId,
+        Limits limits,
+        Times times,
+        Optional<TlsEndpoint> tls,
+        Optional<ClientLogin> login,
+        Optional<PeerProbe> probe) {
+
+    /** Settings without a probe. */
+    public PeerSettings(
+            String clientId, Limits limits, Times times, Optional<TlsEndpoint> tls, Optional<ClientLogin> login) {
+        this(clientId, limits, times, tls, login, Optional.empty());
+    }
 
     /** Settings for nodes with neither TLS nor logins. */
     public PeerSettings(String clientId, Limits limits, Times times) {
@@ -51,21 +63,26 @@ public record PeerSettings(
     /** The same settings with another limit for the size of a response. */
     public PeerSettings withResponseBytes(int bytesMax) {
         return new PeerSettings(
-                clientId, new Limits(limits.calls(), limits.requestBytes(), bytesMax), times, tls, login);
+                clientId, new Limits(limits.calls(), limits.requestBytes(), bytesMax), times, tls, login, probe);
     }
 
     /** The same settings for connections with this encryption. */
     public PeerSettings over(Optional<TlsEndpoint> encryption) {
-        return new PeerSettings(clientId, limits, times, encryption, login);
+        return new PeerSettings(clientId, limits, times, encryption, login, probe);
     }
 
     /** The same settings with another client id. */
     public PeerSettings named(String id) {
-        return new PeerSettings(id, limits, times, tls, login);
+        return new PeerSettings(id, limits, times, tls, login, probe);
     }
 
     /** The same settings with a login. */
     public PeerSettings withLogin(Optional<ClientLogin> used) {
-        return new PeerSettings(clientId, limits, times, tls, used);
+        return new PeerSettings(clientId, limits, times, tls, used, probe);
+    }
+
+    /** The same settings with a probe. */
+    public PeerSettings countedBy(Optional<PeerProbe> counter) {
+        return new PeerSettings(clientId, limits, times, tls, login, counter);
     }
 }

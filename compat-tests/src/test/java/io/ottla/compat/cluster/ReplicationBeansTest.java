@@ -80,6 +80,9 @@ class ReplicationBeansTest {
             node.await("name=GlobalPartitionCount", "Value", 1);
             node.await("raft-metrics", "current-state", id == active ? "leader" : "follower");
             node.await("raft-metrics", "current-leader", active);
+            assertThat((double) node.values("raft-metrics", id == active ? "append-records-rate" : "fetch-records-rate")
+                            .getFirst())
+                    .isPositive();
             long committed =
                     (long) node.values("raft-metrics", "high-watermark").getFirst();
             assertThat(committed).isBetween(1L, (long)

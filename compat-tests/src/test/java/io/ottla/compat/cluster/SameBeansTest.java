@@ -33,7 +33,7 @@ class SameBeansTest {
                     "type=Partition,",
                     "name=(OfflineLogDirectoryCount|BrokerState|MaxLag,clientId=Replica) ",
                     "name=RequestHandlerAvgIdlePercent (EventType|RateUnit)",
-                    "raft-metrics (current-state|current-leader|number-of-voters)",
+                    "raft-metrics (current-state|current-leader|current-vote|fetch-records-rate|number-of-voters)$",
                     "group-coordinator.* (offset-commit-count|num-partitions)"))
             .asPredicate();
 

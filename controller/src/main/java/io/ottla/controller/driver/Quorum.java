@@ -1,5 +1,6 @@
 package io.ottla.controller.driver;
 
+import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.VoterChange;
 import io.ottla.controller.decide.VoterFacts;
 import io.ottla.controller.image.ListenerEndpoint;
@@ -50,6 +51,7 @@ final class Quorum {
     private final VoterReports reports = new VoterReports();
     private final QuorumAdvice advice = new QuorumAdvice();
     private final FormerLeader formerLeader = new FormerLeader();
+    private final LogActivity activity;
 
     /**
      * The voters and {@code kraft.version}, from the log. Static voters come from the settings. Take the endpoints of
@@ -84,6 +86,7 @@ final class Quorum {
         this.log = log;
         this.snapshots = snapshots;
         this.outbox = outbox;
+        this.activity = new LogActivity(log.nextOffset(), System::nanoTime);
     }
 
     /** Creates the voter entry of this node for a dynamic quorum. */
@@ -106,6 +109,7 @@ final class Quorum {
 
     /** Passes an event to the core, and does the work that the core asks for. */
     void step(RaftInput input, long nowMs) throws IOException {
+        activity.appendedUpTo(log.nextOffset());
         Ready ready = decide(input, clock.at(nowMs));
         files.follow(core);
         deadlineMs = ready.deadlineMs();
@@ -115,6 +119,7 @@ final class Quorum {
         if (ready.truncateTo().isPresent()) {
             long endOffset = ready.truncateTo().getAsLong();
             log.truncateTo(endOffset, nowMs);
+            activity.followed(0, log.nextOffset());
             history = history.truncatedTo(endOffset);
         }
         if (ready.snapshotPiece().isPresent()) {
@@ -122,6 +127,7 @@ final class Quorum {
         }
         for (LogBatch batch : ready.append()) {
             log.append(batch, nowMs);
+            activity.followed(batch.endOffset() - batch.baseOffset(), log.nextOffset());
             if (batch.voters().isPresent()) {
                 history = LogBatches.history(history, batch.bytes());
             }
@@ -137,6 +143,7 @@ final class Quorum {
             log.stage(record.build(), epoch(), nowMs);
         }
         ready.highWatermark().ifPresent(log::updateHighWatermark);
+        activity.committed(highWatermark());
         for (Envelope message : ready.messages()) {
             send(message);
         }
@@ -178,6 +185,7 @@ final class Quorum {
             log.expectSnapshot();
             snapshots.install(piece.snapshot(), nowMs);
             log.restartAt(piece.snapshot(), nowMs);
+            activity.followed(0, log.nextOffset());
             installed = Optional.of(loaded);
             // A snapshot names no static voters. They count again, even if the replaced log had raised kraft.version.
             history = loaded.quorum().latest().kraftVersion() > 0 ? loaded.quorum() : history.truncatedTo(0);
@@ -317,6 +325,7 @@ final class Quorum {
      * read the batches while this node syncs them.
      */
     void written(long nowMs) throws IOException {
+        activity.appendedUpTo(log.nextOffset());
         if (isLeader() && !isAlone()) {
             step(new RaftInput.Appended(log.nextOffset()), nowMs);
         }
@@ -416,8 +425,12 @@ final class Quorum {
                 state.voters(),
                 areVotersCommitted() ? VoterSet.EMPTY : history.removed(),
                 core.self(),
-                core.role().kind(),
-                log.nextOffset(),
+                new QuorumInfo.Own(
+                        core.role().kind(),
+                        state.voters().isVoter(core.self()),
+                        core.votedFor(),
+                        log.nextOffset(),
+                        activity.totals()),
                 core.followers(),
                 clock.settableMs(0),
                 state.kraftVersion(),

@@ -4,7 +4,6 @@ import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.controller.raft.Follower;
 import io.ottla.controller.raft.ReplicaKey;
-import io.ottla.controller.raft.Role;
 import io.ottla.controller.raft.Voter;
 import io.ottla.controller.raft.VoterSet;
 import java.util.ArrayList;
@@ -27,8 +26,7 @@ record QuorumView(
         VoterSet voters,
         VoterSet leaving,
         ReplicaKey self,
-        Role.Kind role,
-        long logEndOffset,
+        QuorumInfo.Own own,
         List<Follower> followers,
         long clockStartMs,
         short kraftVersion,
@@ -55,7 +53,7 @@ record QuorumView(
                 observers,
                 replicas(leaving, nowMs),
                 isCatchingUp,
-                new QuorumInfo.Own(role, voters.isVoter(self), logEndOffset));
+                own);
     }
 
     private List<QuorumInfo.Replica> replicas(VoterSet nodes, long nowMs) {
@@ -71,7 +69,8 @@ record QuorumView(
                 .map(endpoint -> new ListenerEndpoint(endpoint.name(), endpoint.host(), endpoint.port(), PLAINTEXT))
                 .toList();
         if (voter.key().id() == self.id() && leaderId.equals(OptionalInt.of(self.id()))) {
-            return new QuorumInfo.Replica(self.id(), voter.key().directoryId(), endpoints, logEndOffset, nowMs, nowMs);
+            return new QuorumInfo.Replica(
+                    self.id(), voter.key().directoryId(), endpoints, own.logEndOffset(), nowMs, nowMs);
         }
         return followers.stream()
                 .filter(follower -> voter.is(follower.key()))

@@ -74,6 +74,15 @@ public final class RaftCore {
         return member.knownLeader();
     }
 
+    /** The node that has got this member's vote in the present epoch. A leader has its own. */
+    public OptionalInt votedFor() {
+        if (member.role instanceof Role.Leader) {
+            return OptionalInt.of(member.self.id());
+        }
+        Optional<ReplicaKey> candidate = member.election.votedFor();
+        return candidate.isPresent() ? OptionalInt.of(candidate.get().id()) : OptionalInt.empty();
+    }
+
     /**
      * True if this member leads, and {@code observer} has fetched recently and has once had the whole log. An observer
      * is a node without a vote.

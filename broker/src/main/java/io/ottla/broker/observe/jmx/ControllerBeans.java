@@ -3,40 +3,19 @@ package io.ottla.broker.observe.jmx;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.controller.Metadata;
-import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.PartitionRegistration;
-import io.ottla.controller.raft.Role;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The beans about the cluster's metadata and its quorum. */
+/** The beans about the cluster's metadata. */
 final class ControllerBeans {
     private static final String CONTROLLER = "kafka.controller:type=KafkaController,name=";
-    private static final Shape<Metadata> RAFT = new Shape<Metadata>()
-            .with("current-state", node -> stateOf(node.quorum().own()))
-            .with("current-leader", node -> node.quorum().leaderId().orElse(-1))
-            .with("current-epoch", node -> node.quorum().leaderEpoch())
-            .with("high-watermark", node -> node.quorum().highWatermark().orElse(-1))
-            .with("log-end-offset", node -> node.quorum().own().logEndOffset())
-            .with("number-of-voters", node -> node.quorum().voters().size());
 
     private ControllerBeans() {}
-
-    /** The bean that each node has, whatever its roles. */
-    static Bean<?> ofQuorum(Metadata node) {
-        return RAFT.bean("kafka.server:type=raft-metrics", node);
-    }
-
-    private static String stateOf(QuorumInfo.Own own) {
-        return own.role() == Role.Kind.FOLLOWER && !own.isVoter()
-                ? "observer"
-                : own.role().name().toLowerCase(Locale.ROOT);
-    }
 
     /** As in Kafka, each controller counts topics, partitions and brokers, also while another one is active. */
     static List<Bean<?>> ofController(Metadata node, MetricsRegistry metrics, LongSupplier clockNs) {

@@ -6,6 +6,7 @@ import io.ottla.broker.dispatch.RequestProbe;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.net.BoundListener;
 import io.ottla.broker.net.NetworkProbe;
+import io.ottla.broker.peer.PeerProbe;
 import io.ottla.broker.shard.Shards;
 import io.ottla.broker.tier.Tiering;
 import io.ottla.broker.tier.read.TierReads;
@@ -48,6 +49,7 @@ public final class NodeBeans implements AutoCloseable {
             1, Thread.ofPlatform().name("ottla-mbeans").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
     private final Registry registry;
     private final RequestBeans requests;
+    private final RaftChannelBean raftChannel;
 
     private NodeBeans(MBeanServer server, ObjectName claim, MetricsRegistry metrics) {
         this.server = server;
@@ -55,6 +57,7 @@ public final class NodeBeans implements AutoCloseable {
         this.metrics = metrics;
         this.registry = new Registry(server, task -> thread.execute(() -> logFailure(task)), System::nanoTime);
         this.requests = new RequestBeans(registry);
+        this.raftChannel = new RaftChannelBean(registry.clockNs());
         var unused = thread.scheduleWithFixedDelay(
                 () -> logFailure(registry::tick), Ticking.PERIOD_S, Ticking.PERIOD_S, TimeUnit.SECONDS);
     }
@@ -86,6 +89,11 @@ public final class NodeBeans implements AutoCloseable {
     /** The probe for the requests of all servers. */
     public RequestProbe requests() {
         return requests;
+    }
+
+    /** The probe for the connections that this node opens as a member of the quorum. */
+    public PeerProbe raftChannel() {
+        return raftChannel;
     }
 
     /**
@@ -127,7 +135,7 @@ public final class NodeBeans implements AutoCloseable {
     }
 
     public void addQuorum(Metadata metadata) {
-        registry.add(() -> List.of(ControllerBeans.ofQuorum(metadata)));
+        registry.add(() -> List.of(new RaftBean(metadata::quorum, registry.clockNs()).bean(), raftChannel.bean()));
     }
 
     public void addController(Metadata metadata) {
