@@ -85,7 +85,7 @@
     <junit.version>6.1.3</junit.version>
     <kerby.version>2.1.2</kerby.version>
     <!-- The reference logs with this library. Its own jars ask for this version. -->
-    <log4j.version>2.25.4</log4j.version>
+    <log4j.version>2.25.5</log4j.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <reactor-kafka.version>1.3.25</reactor-kafka.version>
     <spring-boot.version>4.1.2</spring-boot.version>
@@ -120,6 +120,8 @@
     <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
   </properties>
 
+  <!-- A version here also replaces that of Kafka's POMs, for plug-ins and for the reference. So Jackson, jose4j and
+       PCollections get theirs in the modules that use them. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -182,16 +184,6 @@
         <version>${jctools.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.pcollections</groupId>
-        <artifactId>pcollections</artifactId>
-        <version>${pcollections.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.bitbucket.b_c</groupId>
-        <artifactId>jose4j</artifactId>
-        <version>${jose4j.version}</version>
-      </dependency>
-      <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-javalite</artifactId>
         <version>${protobuf.version}</version>
@@ -235,11 +227,6 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-databind</artifactId>
-        <version>${jackson.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>

@@ -60,6 +60,7 @@
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>
       <artifactId>jose4j</artifactId>
+      <version>${jose4j.version}</version>
     </dependency>
     <dependency>
       <!-- Optional, so that an embedded broker never changes the version that a project's generated code needs. -->

@@ -17,6 +17,7 @@
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
+      <version>${pcollections.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jctools</groupId>

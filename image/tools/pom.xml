@@ -88,7 +88,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <!-- The libraries that the tools load. Others, such as Connect's web server, are left out. -->
+              <!-- The libraries that the tools and plug-ins load. Others, such as Connect's web server, are left out. -->
               <includeArtifactIds>
                 kafka-clients,kafka-tools,kafka-tools-api,kafka-server-common,kafka-server,kafka-storage,kafka-storage-api,
                 kafka-metadata,kafka-raft,kafka-group-coordinator,kafka-group-coordinator-api,kafka-coordinator-common,
@@ -96,7 +96,7 @@
                 kafka_2.13,scala-library,scala-logging_2.13,
                 jopt-simple,argparse4j,jackson-core,jackson-databind,jackson-annotations,jackson-dataformat-csv,
                 jackson-datatype-jdk8,re2j,metrics-core,commons-validator,slf4j-api,slf4j-simple,log4j-api,
-                log4j-to-slf4j,jose4j,lz4-java,snappy-java,zstd-jni
+                log4j-to-slf4j,jose4j,pcollections,lz4-java,snappy-java,zstd-jni
               </includeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>

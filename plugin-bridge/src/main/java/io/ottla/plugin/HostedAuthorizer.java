@@ -36,6 +36,14 @@ public interface HostedAuthorizer extends Closeable {
     record Question(Operation operation, ResourceKind kind, String name) {}
 
     /** The request that needs a right. */
-    record Request(
-            Identity principal, InetSocketAddress client, String listener, long connectionId, RequestHeader header) {}
+    record Request(Identity principal, Connection connection, RequestHeader header) {}
+
+    /** @param client has the port 0 if a broker has forwarded the request */
+    record Connection(
+            long id,
+            String listener,
+            InetSocketAddress local,
+            InetSocketAddress client,
+            String softwareName,
+            String softwareVersion) {}
 }

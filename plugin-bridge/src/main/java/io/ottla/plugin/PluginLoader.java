@@ -11,15 +11,21 @@ import java.util.Optional;
 /**
  * The class loader of all plug-ins. A JVM has only one, since Kafka registers its SASL mechanisms for the whole JVM.
  *
- * <p>In the distribution, plug-ins see Kafka's jars and none of the broker's libraries but SLF4J and PCollections, which
- * Kafka's StandardAuthorizer needs. A program that embeds
- * the broker brings Kafka's classes itself. Its plug-ins share its class path.
+ * <p>In the distribution, plug-ins see Kafka's jars and libraries. They share the broker's SLF4J, and its libraries for
+ * compression, whose native code only one class loader can have. A program that embeds the broker brings Kafka's classes
+ * itself. Its plug-ins share its class path.
  */
 public final class PluginLoader extends URLClassLoader {
     private static final String BRIDGE = "io.ottla.plugin.kafka.";
     private static final String KAFKA = "org/apache/kafka/common/Configurable.class";
-    private static final List<String> SHARED =
-            List.of("io.ottla.plugin.", "io.ottla.controller.", "io.ottla.wire.", "org.slf4j.", "org.pcollections.");
+    private static final List<String> SHARED = List.of(
+            "io.ottla.plugin.",
+            "io.ottla.controller.",
+            "io.ottla.wire.",
+            "org.slf4j.",
+            "com.github.luben.zstd.",
+            "org.xerial.snappy.",
+            "net.jpountz.");
     private static final int FOLDER_DEPTH = 4;
     private static final ClassLoader OF_BROKER = PluginLoader.class.getClassLoader();
 
@@ -31,12 +37,20 @@ public final class PluginLoader extends URLClassLoader {
 
     private PluginLoader(boolean isEmbedded) {
         super("plugins", new URL[0], isEmbedded ? OF_BROKER : getPlatformClassLoader());
+        List<Path> tools = List.of();
         if (!isEmbedded) {
             addURL(PluginPath.own());
-            PluginPath.folder("tools").ifPresent(tools -> add(PluginPath.jarsIn(tools, 1)));
+            tools = PluginPath.folder("tools")
+                    .map(folder -> PluginPath.jarsIn(folder, 1))
+                    .orElse(tools);
         }
-        PluginPath.plugins().ifPresent(plugins -> add(PluginPath.jarsIn(plugins, FOLDER_DEPTH)));
+        // As in Kafka, a library on CLASSPATH replaces Kafka's. The bridge needs its own release of Kafka, though.
+        add(tools.stream()
+                .filter(jar -> jar.getFileName().toString().startsWith("kafka"))
+                .toList());
         add(PluginPath.entriesOf(System.getenv().getOrDefault("CLASSPATH", "")));
+        add(tools);
+        PluginPath.plugins().ifPresent(plugins -> add(PluginPath.jarsIn(plugins, FOLDER_DEPTH)));
     }
 
     private void add(List<Path> entries) {

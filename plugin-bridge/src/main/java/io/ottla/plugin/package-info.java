@@ -2,7 +2,7 @@
  * Runs plug-ins that were written for Kafka. A node loads this package only if its settings name one.
  *
  * <pre>
- *   the broker's class loader           │  PluginLoader: tools/, plugins/, CLASSPATH
+ *   the broker's class loader           │  PluginLoader: tools/, CLASSPATH, plugins/
  *   broker ──► PluginThreads ──► Bridge ┼─► io.ottla.plugin.kafka ──► the plug-in
  * </pre>
  *

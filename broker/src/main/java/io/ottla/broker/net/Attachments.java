@@ -13,6 +13,16 @@ import java.util.function.Supplier;
 public final class Attachments {
     private final Map<Class<?>, Object> byType = new HashMap<>(2);
     private final CompletableFuture<Void> end = new CompletableFuture<>();
+    private volatile ClientSoftware software = ClientSoftware.UNKNOWN;
+
+    /** For any thread. */
+    public ClientSoftware software() {
+        return software;
+    }
+
+    public void setSoftware(ClientSoftware named) {
+        software = named;
+    }
 
     /** Returns the value of this type. The first call takes it from {@code initial}. */
     public <T> T get(Class<T> type, Supplier<T> initial) {

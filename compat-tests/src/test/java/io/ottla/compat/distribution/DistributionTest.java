@@ -51,6 +51,7 @@ class DistributionTest {
             "re2j",
             "metrics-core",
             "commons-validator",
+            "pcollections",
             "jose4j",
             String.join("|", CODECS),
             "log4j-(api|to-slf4j)",

@@ -18,13 +18,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged broker has no classes of Kafka on its class path, and still runs plug-ins. */
 class PackagedPluginsTest {
     @Test
-    void aRequestPassesAnAuthorizerAndMeetsAPolicyThatAProviderHasSet(@TempDir Path folder) throws IOException {
+    void aRequestPassesAnAuthorizerAndMeetsAPolicyThatAProviderHasSet(@TempDir Path folder) throws Exception {
         TargetSettings settings = TargetSettings.in(folder)
                 .with("authorizer.class.name", "Subclass")
                 .with("super.users", "User:ANONYMOUS");
@@ -39,22 +42,38 @@ class PackagedPluginsTest {
                 assertThatThrownBy(admin.createTopics(List.of(new NewTopic("no-go", 2, (short) 1)))
                                 .all()::get)
                         .hasRootCauseMessage("2 1 null {}");
+                admin.createTopics(List.of(
+                                new NewTopic("packed", 1, (short) 1).configs(Map.of("compression.type", "zstd"))))
+                        .all()
+                        .get();
+            }
+            // The authorizer has loaded the native code of zstd, and now the broker needs it.
+            Map<String, Object> client = Map.of("bootstrap.servers", target.bootstrap());
+            try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+                producer.send(new ProducerRecord<>("packed", "a")).get();
             }
         }
     }
 
-    /** Compiled here, since these tests have only Kafka's client on their class path. */
+    /**
+     * Compiled here, since these tests have only Kafka's client on their class path. The jar is on CLASSPATH, and brings
+     * its own version of a library that Kafka has.
+     */
     private static void packSubclassOfKafkasAuthorizer(Path folder, Path jar) throws IOException {
-        Path source = Files.writeString(
-                folder.resolve("Subclass.java"),
-                "public class Subclass extends org.apache.kafka.metadata.authorizer.StandardAuthorizer {}");
+        Path source = Files.writeString(folder.resolve("Subclass.java"), """
+                public class Subclass extends org.apache.kafka.metadata.authorizer.StandardAuthorizer {
+                    final byte[] packed = com.github.luben.zstd.Zstd.compress(joptsimple.OptionParser.newer());
+                }""");
+        Path library = Files.writeString(
+                folder.resolve("OptionParser.java"),
+                "package joptsimple; public class OptionParser { public static byte[] newer() { return new byte[1]; } }");
         try (Stream<Path> tools = Files.list(Installation.ottlaHome().resolve("tools"))) {
             String kafka = tools.map(Path::toString)
-                    .filter(name -> name.matches(".*/kafka-(clients|metadata)-.*"))
+                    .filter(name -> name.matches(".*/(kafka-clients|kafka-metadata|zstd)-.*"))
                     .collect(Collectors.joining(File.pathSeparator));
-            run("javac", "-proc:none", "-cp", kafka, source.toString());
+            run("javac", "-proc:none", "-cp", kafka, "-d", folder + "/classes", source.toString(), library.toString());
         }
-        run("jar", "cf", jar.toString(), "-C", folder.toString(), "Subclass.class");
+        run("jar", "cf", jar.toString(), "-C", folder + "/classes", ".");
     }
 
     private static void run(String tool, String... arguments) {

@@ -9,6 +9,7 @@ import io.ottla.controller.image.ListenerEndpoint;
 import io.ottla.plugin.HostedAuthorizer;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -44,6 +45,7 @@ final class KafkaAuthorizer implements HostedAuthorizer {
     private final Authorizer authorizer;
     private final Map<String, SecurityProtocol> protocols = new ConcurrentHashMap<>();
     private volatile Optional<MetadataAcls> metadata = Optional.empty();
+    private volatile String betweenBrokers = "";
 
     private record ServerInfo(
             ClusterResource clusterResource,
@@ -73,6 +75,7 @@ final class KafkaAuthorizer implements HostedAuthorizer {
         if (Instances.isA(authorizer, "org.apache.kafka.metadata.authorizer.ClusterMetadataAuthorizer")) {
             metadata = Optional.of(MetadataAcls.attach(authorizer, controller));
         }
+        betweenBrokers = listeners.getFirst().listener();
         var info = new ServerInfo(new ClusterResource(clusterId), nodeId, endpoints, endpoints.getFirst(), List.of());
         return CompletableFuture.allOf(authorizer.start(info).values().stream()
                 .map(CompletionStage::toCompletableFuture)
@@ -109,20 +112,26 @@ final class KafkaAuthorizer implements HostedAuthorizer {
 
     private RequestContext context(HostedAuthorizer.Request request) {
         var header = request.header();
+        var connection = request.connection();
         return new RequestContext(
                 new RequestHeader(
                         apiOf(header.requestApiKey()),
                         header.requestApiVersion(),
                         Objects.requireNonNullElse(header.clientId(), ""),
                         header.correlationId()),
-                Long.toString(request.connectionId()),
-                request.client().getAddress(),
-                Optional.of(request.client().getPort()),
+                // Kafka's form. The 0 stands for its network thread.
+                text(connection.local()) + "-" + text(connection.client()) + "-0-" + connection.id(),
+                connection.client().getAddress(),
+                Optional.of(connection.client().getPort()).filter(port -> port != 0),
                 KafkaTypes.principal(request.principal()),
-                new ListenerName(request.listener()),
-                protocols.get(request.listener()),
-                ClientInformation.EMPTY,
-                false);
+                new ListenerName(connection.listener()),
+                protocols.get(connection.listener()),
+                new ClientInformation(connection.softwareName(), connection.softwareVersion()),
+                connection.listener().equals(betweenBrokers));
+    }
+
+    private static String text(InetSocketAddress address) {
+        return address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 
     /** Kafka lacks LogReports. It passes as a heartbeat, which has the same sender and needs the same right. */

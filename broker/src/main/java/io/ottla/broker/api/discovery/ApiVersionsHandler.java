@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.net.ClientSoftware;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
@@ -96,7 +97,9 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     public void handle(RequestContext context, ApiVersionsRequest request, Responder<ApiVersionsResponse> responder) {
         ErrorCode error = error(context.apiVersion(), request);
         if (error == ErrorCode.NONE && context.apiVersion() >= FIRST_VERSION_WITH_CLIENT_SOFTWARE) {
-            ClientSoftware.keep(context.connection(), request);
+            context.connection()
+                    .attachments()
+                    .setSoftware(new ClientSoftware(request.clientSoftwareName(), request.clientSoftwareVersion()));
         }
         responder.send(
                 error == ErrorCode.NONE

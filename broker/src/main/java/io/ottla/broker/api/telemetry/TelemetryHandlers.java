@@ -1,8 +1,8 @@
 package io.ottla.broker.api.telemetry;
 
-import io.ottla.broker.api.discovery.ClientSoftware;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.net.ClientSoftware;
 import io.ottla.broker.observe.telemetry.ClientIdentity;
 import io.ottla.broker.observe.telemetry.ClientTelemetry;
 import io.ottla.wire.io.Uuid;
@@ -19,7 +19,7 @@ public final class TelemetryHandlers {
     }
 
     static ClientIdentity sender(Uuid instanceId, RequestContext context) {
-        ClientSoftware software = ClientSoftware.of(context.connection());
+        ClientSoftware software = context.connection().attachments().software();
         return new ClientIdentity(instanceId, software.name(), software.version(), context);
     }
 }

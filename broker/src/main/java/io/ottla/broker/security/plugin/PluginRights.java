@@ -2,6 +2,7 @@ package io.ottla.broker.security.plugin;
 
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.UndecidedException;
+import io.ottla.broker.net.ClientSoftware;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.text.LogText;
@@ -51,11 +52,16 @@ final class PluginRights implements Access, AclStore {
         this.authorizer = authorizer;
         this.principal = principal;
         this.connection = connection;
+        ClientSoftware software = connection.attachments().software();
         this.request = new HostedAuthorizer.Request(
                 BuiltPrincipals.identityOf(principal),
-                connection.remote(),
-                connection.listenerName(),
-                connection.id(),
+                new HostedAuthorizer.Connection(
+                        connection.id(),
+                        connection.listenerName(),
+                        connection.local(),
+                        connection.remote(),
+                        software.name(),
+                        software.version()),
                 header);
     }
 

@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -33,6 +35,8 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.network.ClientInformation;
+import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -63,6 +67,8 @@ class EmbeddedPluginsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Map<String, Trap> TRAPS = new ConcurrentHashMap<>();
     private static final Set<String> FORBIDDEN = ConcurrentHashMap.newKeySet();
+    private static final Queue<RequestContext> OF_AUDITED = new ConcurrentLinkedQueue<>();
+    private static final Set<String> IDS_IN_SETTINGS = ConcurrentHashMap.newKeySet();
 
     private static OttlaCluster cluster;
     private static Admin admin;
@@ -85,7 +91,9 @@ class EmbeddedPluginsTest {
 
     public static final class Rules implements CreateTopicPolicy, AlterConfigPolicy {
         @Override
-        public void configure(Map<String, ?> configs) {}
+        public void configure(Map<String, ?> configs) {
+            IDS_IN_SETTINGS.add(configs.get("node.id") + " " + configs.get("broker.id"));
+        }
 
         @Override
         public void validate(CreateTopicPolicy.RequestMetadata topic) {
@@ -111,6 +119,9 @@ class EmbeddedPluginsTest {
         @Override
         public List<AuthorizationResult> authorize(AuthorizableRequestContext request, List<Action> actions) {
             Action action = actions.getFirst();
+            if (request.clientId().equals("audited")) {
+                OF_AUDITED.add((RequestContext) request);
+            }
             if (!Trap.passes(action.operation() + " " + action.resourcePattern().name())) {
                 return List.of(AuthorizationResult.DENIED);
             }
@@ -269,6 +280,43 @@ class EmbeddedPluginsTest {
         assertThatThrownBy(alter(admin, topic, "retention.ms", AlterConfigOp.OpType.SET, "1")::get)
                 .hasCauseInstanceOf(TopicAuthorizationException.class);
         assertThat(admin.deleteAcls(List.of(acl.toFilter())).all().get()).containsExactly(acl);
+    }
+
+    @Test
+    void anAuthorizerLearnsTheClientsSoftwareAndConnection() throws Exception {
+        Map<String, Object> settings = client();
+        settings.put("client.id", "audited");
+        try (Admin audited = Admin.create(settings)) {
+            for (String id : List.of("1", "2")) {
+                var broker = new ConfigResource(ConfigResource.Type.BROKER, id);
+                alter(audited, broker, "max.connections.per.ip", AlterConfigOp.OpType.SET, "999")
+                        .get();
+            }
+        }
+
+        assertThat(OF_AUDITED)
+                .filteredOn(request -> request.listenerName().equals("PLAINTEXT"))
+                .isNotEmpty()
+                .allSatisfy(request -> {
+                    assertThat(request.clientInformation.softwareName()).isEqualTo("apache-kafka-java");
+                    assertThat(request.clientInformation.softwareVersion()).matches("[0-9.]+");
+                    assertThat(request.connectionId)
+                            .matches(".+:\\d+-.+:" + request.clientPort.orElseThrow() + "-0-\\d+");
+                    assertThat(request.fromPrivilegedListener).isTrue();
+                });
+        // An envelope tells neither the client's port nor its software.
+        assertThat(OF_AUDITED)
+                .filteredOn(request -> request.listenerName().equals("CONTROLLER"))
+                .isNotEmpty()
+                .allSatisfy(forwarded -> {
+                    assertThat(forwarded.clientPort).isEmpty();
+                    assertThat(forwarded.clientInformation).isEqualTo(ClientInformation.EMPTY);
+                });
+    }
+
+    @Test
+    void aPluginFindsTheNodesIdUnderBothKeys() {
+        assertThat(IDS_IN_SETTINGS).containsExactlyInAnyOrder("1 1", "2 2");
     }
 
     @Test

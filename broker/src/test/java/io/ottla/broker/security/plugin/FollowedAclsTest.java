@@ -42,9 +42,10 @@ class FollowedAclsTest {
 
     private static boolean mayRead(HostedAuthorizer hosted) {
         var ann = new Identity("User", "ann", false, Optional.empty());
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+        var connection = new HostedAuthorizer.Connection(1, "OUT", address, address, "client", "1");
         return hosted.allows(
-                new HostedAuthorizer.Request(
-                        ann, new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), "OUT", 1, new RequestHeader()),
+                new HostedAuthorizer.Request(ann, connection, new RequestHeader()),
                 new HostedAuthorizer.Question(Operation.READ, ResourceKind.TOPIC, "t"),
                 false);
     }
