@@ -44,7 +44,12 @@ public final class FormatProgram {
         randomUuid.usageMessage().description("Prints a new random id, for a cluster or a data folder.");
         root.addSubcommand("random-uuid", randomUuid);
         try {
-            ParseResult parsed = new CommandLine(root).parseArgs(args).subcommand();
+            // Kafka's tool takes the beginning of an option's name, and the last value of a repeated option.
+            ParseResult parsed = new CommandLine(root)
+                    .setAbbreviatedOptionsAllowed(true)
+                    .setOverwrittenOptionsAllowed(true)
+                    .parseArgs(args)
+                    .subcommand();
             if (parsed.isUsageHelpRequested()) {
                 out.print(parsed.commandSpec().commandLine().getUsageMessage());
             } else if (parsed.commandSpec() == randomUuid) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the commands {@code ottla format} and {@code ottla random-uuid}: their files, messages and exit codes. */
 class FormatProgramTest {
@@ -98,6 +99,21 @@ class FormatProgramTest {
         String second = out.toString(StandardCharsets.UTF_8).strip();
 
         assertThat(Uuid.parse(first)).hasToString(first).isNotEqualTo(Uuid.parse(second));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--stand --ignore --release=4.3",
+                "-s -s -g -g -r 4.2 -r 4.3 --cluster-id one",
+                "-sg -r4.3",
+                "-s -S SCRAM-SHA-256=[name=a,password=b,]",
+                "-s -S SCRAM-SHA-256=[name=a,password=b,saltedpassword=YQ==]"
+            })
+    void eachSpellingOfKafkasToolIsTaken(String options) {
+        assertThat(format(options.split(" ", -1))).as(this::errors).isZero();
+
+        assertFormatted();
     }
 
     @Test

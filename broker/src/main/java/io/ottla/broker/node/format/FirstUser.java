@@ -24,7 +24,7 @@ public record FirstUser(ScramUser user, ScramCredential credential) {
 
     /**
      * Reads the value of {@code --add-scram}. It has a {@code name}, and either a {@code password} or a {@code
-     * saltedpassword} with its {@code salt}. The part {@code iterations} is optional.
+     * saltedpassword} with its {@code salt}. As in Kafka, the password prevails. The part {@code iterations} is optional.
      *
      * @param random draws the salt, if none is given
      * @throws SettingsException when the text is wrong. Its message quotes no secret
@@ -49,16 +49,16 @@ public record FirstUser(ScramUser user, ScramCredential credential) {
                             ? FORM + "; \"" + given.keySet().iterator().next() + "\" is unknown"
                             : FORM + "; there is an unknown part, and a password cannot have a comma");
         }
-        if (name == null || name.isEmpty() || (password == null) == (salted == null)) {
+        if (name == null || name.isEmpty() || (password == null && salted == null)) {
             throw new SettingsException(FORM);
         }
-        if (salted != null && salt == null) {
+        if (password == null && salt == null) {
             throw new SettingsException(OPTION + " needs the salt of the saltedpassword");
         }
         byte[] usedSalt = salt == null ? randomSalt(random) : base64("salt", salt);
         return new FirstUser(
                 new ScramUser(mechanism.type(), name),
-                salted == null
+                password != null
                         ? mechanism.credential(usedSalt, password, iterations)
                         : mechanism.credential(octets(usedSalt), octets(base64("saltedpassword", salted)), iterations));
     }
@@ -82,7 +82,7 @@ public record FirstUser(ScramUser user, ScramCredential credential) {
 
     private static Map<String, String> parts(String text) {
         Map<String, String> parts = new LinkedHashMap<>();
-        for (String part : text.split(",", -1)) {
+        for (String part : text.replaceFirst(",+$", "").split(",", -1)) {
             int equals = part.indexOf('=');
             if (equals < 0) {
                 throw new SettingsException(FORM);

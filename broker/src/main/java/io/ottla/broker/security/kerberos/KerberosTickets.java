@@ -1,6 +1,7 @@
 package io.ottla.broker.security.kerberos;
 
 import java.io.File;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -49,10 +50,15 @@ public final class KerberosTickets {
 
     /** @param service the first component of the other nodes' principals, such as {@code kafka} */
     KerberosTickets(String principal, File keyTab, String service) {
-        this.principal = principal;
+        this(Map.of("useKeyTab", "true", "keyTab", keyTab.getPath(), "principal", principal), service);
+    }
+
+    /** @param given the options of Java's login module, such as {@code useTicketCache} */
+    public KerberosTickets(Map<String, String> given, String service) {
+        this.principal = given.getOrDefault("principal", "the user of the ticket cache");
         this.service = service;
-        Map<String, String> options =
-                Map.of("useKeyTab", "true", "keyTab", keyTab.getPath(), "principal", principal, "doNotPrompt", "true");
+        Map<String, String> options = new HashMap<>(given);
+        options.put("doNotPrompt", "true");
         AppConfigurationEntry module = new AppConfigurationEntry(MODULE, LoginModuleControlFlag.REQUIRED, options);
         this.configuration = new Configuration() {
             @Override

@@ -1,10 +1,12 @@
 package io.ottla.broker.security.sasl;
 
 import io.ottla.broker.security.kerberos.KerberosService;
+import io.ottla.broker.security.kerberos.KerberosTickets;
 import io.ottla.broker.security.kerberos.ShortNames;
 import java.io.File;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reads the Kerberos settings of one listener. This node's principal and key tab are options of the listener's JAAS
@@ -38,13 +40,20 @@ final class KerberosSettingsReader {
      * @param mechanismKey the setting that names the mechanism, such as {@code sasl.mechanism.inter.broker.protocol}
      */
     ClientLogin ownLogin(String mechanismKey) {
-        KerberosService own = read("this node could not log in to others by GSSAPI", mechanismKey);
-        checkRuntime(ModuleLayer.boot(), "jdk.security.auth");
-        String service = (String) sasl.value(SERVICE);
-        if (service == null) {
-            service = modules.optionOfAny(SERVICE_OPTION).orElse(own.name());
+        Optional<String> service =
+                Optional.ofNullable((String) sasl.value(SERVICE)).or(() -> modules.optionOfAny(SERVICE_OPTION));
+        KerberosTickets tickets;
+        if (sasl.isOfCommand() && "true".equalsIgnoreCase(options.get("useTicketCache"))) {
+            tickets = new KerberosTickets(
+                    options,
+                    service.orElseThrow(() -> new WrongKeyException(
+                            SERVICE, "set " + SERVICE + " to the name of the brokers' service, such as kafka")));
+        } else {
+            KerberosService own = read("this node could not log in to others by GSSAPI", mechanismKey);
+            tickets = own.tickets(service.orElse(own.name()));
         }
-        return new GssapiLogin(own.tickets(service), "");
+        checkRuntime(ModuleLayer.boot(), "jdk.security.auth");
+        return new GssapiLogin(tickets, "");
     }
 
     /**

@@ -65,11 +65,13 @@ record MechanismModules(SaslMechanism mechanism, List<LoginModule> modules, Stri
      * Kafka takes any name and any password; here the mechanism's own module prevails.
      */
     Optional<Credentials> own() {
-        if (mechanism.scram().isPresent()
-                && Boolean.parseBoolean(joined().options().get("tokenauth"))) {
-            throw wrongOption("tokenauth", "a node cannot log in by a delegation token; give it a user of SCRAM");
-        }
         return joined().own().or(() -> joined(MechanismModules::hasPassword).own());
+    }
+
+    /** Tells if the name and password are those of a delegation token. */
+    boolean hasDelegationToken() {
+        return mechanism.scram().isPresent()
+                && Boolean.parseBoolean(joined().options().get("tokenauth"));
     }
 
     WrongKeyException wrongOption(String name, String why) {

@@ -60,6 +60,16 @@ final class OwnOauthSettingsReader {
         return HANDLERS.contains(handler);
     }
 
+    /** Tells if the settings ask for more than {@link #read} has: unsigned tokens, assertions, or SASL extensions. */
+    boolean needsKafkasClasses() {
+        return !RETRIEVERS.contains(sasl.value(RETRIEVER))
+                || ASSERTIONS.stream().anyMatch(key -> text(key).isPresent())
+                || options.keySet().stream()
+                        .anyMatch(option -> option.startsWith("extension_")
+                                || (option.startsWith("unsecuredLogin")
+                                        && text(ADDRESS).isEmpty()));
+    }
+
     OwnTokenSettings read() {
         String text = text(ADDRESS)
                 .orElseThrow(() -> new WrongKeyException(

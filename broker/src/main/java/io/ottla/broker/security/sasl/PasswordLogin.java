@@ -15,8 +15,14 @@ public final class PasswordLogin implements ClientLogin {
     private final SaslMechanism mechanism;
     private final Credentials credentials;
     private final Optional<SaltedPassword> salted;
+    private final boolean isDelegationToken;
 
     public PasswordLogin(SaslMechanism mechanism, Credentials credentials) {
+        this(mechanism, credentials, false);
+    }
+
+    PasswordLogin(SaslMechanism mechanism, Credentials credentials, boolean isDelegationToken) {
+        this.isDelegationToken = isDelegationToken;
         this.mechanism = mechanism;
         this.credentials = credentials;
         this.salted = mechanism.scram().map(scram -> new SaltedPassword(scram, credentials));
@@ -41,7 +47,7 @@ public final class PasswordLogin implements ClientLogin {
     @Override
     public SaslClient client(RandomGenerator random) {
         return salted.isPresent()
-                ? new ScramClient(mechanism.scram().orElseThrow(), salted.get(), nonce(random))
+                ? new ScramClient(mechanism.scram().orElseThrow(), salted.get(), nonce(random), isDelegationToken)
                 : new PlainClient(credentials);
     }
 

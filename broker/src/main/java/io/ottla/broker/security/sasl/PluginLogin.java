@@ -7,6 +7,7 @@ import io.ottla.plugin.PluginException;
 import io.ottla.plugin.PluginLoader;
 import io.ottla.plugin.PluginThreads;
 import java.net.PasswordAuthentication;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -24,14 +25,19 @@ final class PluginLogin implements ClientLogin {
     /** Begins a login with the newest credentials; null before the first ones. */
     private volatile Function<RandomGenerator, SaslClient> clients;
 
-    private PluginLogin(LoginClasses classes, SaslMechanism mechanism) {
+    private PluginLogin(LoginClasses classes, SaslMechanism mechanism, List<String> namingKeys) {
         this.classes = classes;
         this.mechanism = mechanism;
-        this.threads = PluginThreads.of(classes.given(), classes.of(mechanism));
+        this.threads = PluginThreads.of(classes.given(), namingKeys);
     }
 
     static ClientLogin of(LoginClasses classes, SaslMechanism mechanism) {
-        return new PluginLogin(classes, mechanism);
+        return new PluginLogin(classes, mechanism, classes.of(mechanism));
+    }
+
+    /** A login without a plug-in, by the classes that Kafka's clients would use. */
+    static ClientLogin byKafkasClasses(LoginClasses classes, SaslMechanism mechanism, String mechanismKey) {
+        return new PluginLogin(classes, mechanism, List.of(mechanismKey));
     }
 
     @Override

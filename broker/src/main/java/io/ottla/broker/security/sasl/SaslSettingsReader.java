@@ -121,9 +121,16 @@ public final class SaslSettingsReader {
             return new KerberosSettingsReader(this).ownLogin(key);
         }
         if (mechanism == SaslMechanism.OAUTHBEARER) {
-            return new TokenLogin(TokenSource.of(new OwnOauthSettingsReader(this).read()));
+            OwnOauthSettingsReader oauth = new OwnOauthSettingsReader(this);
+            return isOfCommand() && oauth.needsKafkasClasses()
+                    ? PluginLogin.byKafkasClasses(classes, mechanism, key)
+                    : new TokenLogin(TokenSource.of(oauth.read()));
         }
         MechanismModules modules = modules(mechanism);
+        if (modules.hasDelegationToken() && !isOfCommand()) {
+            throw modules.wrongOption(
+                    "tokenauth", "a node cannot log in by a delegation token; give it a user of SCRAM");
+        }
         Credentials own = modules.own()
                 .orElseThrow(() -> new WrongKeyException(
                         "",
@@ -131,7 +138,12 @@ public final class SaslSettingsReader {
                                 + ": set "
                                 + jaasKey(mechanism) + " to " + mechanism.moduleClass()
                                 + " required username=\"...\" password=\"...\";"));
-        return new PasswordLogin(mechanism, own);
+        return new PasswordLogin(mechanism, own, modules.hasDelegationToken());
+    }
+
+    /** A command is a client, and may log in by all that Kafka's clients may. */
+    boolean isOfCommand() {
+        return loginSection.equals(LoginFile.CLIENT_SECTION);
     }
 
     /** The mechanisms by which clients may log in. */

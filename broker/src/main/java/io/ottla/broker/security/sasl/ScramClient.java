@@ -23,11 +23,12 @@ final class ScramClient implements SaslClient {
     private boolean isComplete;
 
     /** @param nonce random text, new for each login */
-    ScramClient(ScramMechanism scram, SaltedPassword password, String nonce) {
+    ScramClient(ScramMechanism scram, SaltedPassword password, String nonce, boolean isDelegationToken) {
         this.scram = scram;
         this.password = password;
         this.nonce = nonce;
-        this.bare = "n=" + ScramMessages.escaped(password.user()) + ",r=" + nonce;
+        this.bare = "n=" + ScramMessages.escaped(password.user()) + ",r=" + nonce
+                + (isDelegationToken ? ",tokenauth=true" : "");
     }
 
     @Override

@@ -89,6 +89,15 @@ public final class TestKerberos implements AutoCloseable {
         return file;
     }
 
+    /** Adds a principal of the realm, and returns a file with its ticket, as kinit writes it. */
+    public Path ticketCache(String name) throws Exception {
+        Path file = folder.resolve(name + ".cache");
+        server.createPrincipal(name + "@" + REALM, "password");
+        var client = server.getKrbClient();
+        client.storeTicket(client.requestTgt(name + "@" + REALM, "password"), file.toFile());
+        return file;
+    }
+
     /** Adds a principal of the realm, and returns the value of {@code sasl.jaas.config} by which it logs in. */
     public String login(String name) throws Exception {
         return login(name, keyTab(name));
