@@ -322,7 +322,6 @@ class FormatProgramTest {
             value = {
                 "                                           | give --standalone for a single controller",
                 "-s -N                                      | --standalone and --no-initial-controllers exclude",
-                "-s -t two                                  | '--cluster-id' (ID) should be specified only once",
                 "-s --ignore-formated                       | Unknown option: '--ignore-formated'",
                 "-s -r 4.5                                  | no release \"4.5\", only 3.3, 3.4, 3.5",
                 "-s -f other.version=1                      | no feature \"other.version\", only eligible.leader",

@@ -30,10 +30,13 @@ final class ListenerConfigs {
                 .removeIf(entry ->
                         entry.getKey().endsWith(".class") && entry.getValue().isBlank());
         values = new HashMap<>(resolved);
-        ConfigValues typed = BrokerConfigs.of(given).values();
-        for (ConfigKey key : ConfigDefinitions.broker().keys()) {
-            Object value = typed.get(key.name());
-            values.put(key.name(), value instanceof Secret secret ? new Password(secret.value()) : value);
+        // The settings of a command are a client's, and have no roles.
+        if (given.containsKey("process.roles")) {
+            ConfigValues typed = BrokerConfigs.of(given).values();
+            for (ConfigKey key : ConfigDefinitions.broker().keys()) {
+                Object value = typed.get(key.name());
+                values.put(key.name(), value instanceof Secret secret ? new Password(secret.value()) : value);
+            }
         }
         values.putAll(new AbstractConfig(BrokerSecurityConfigs.CONFIG_DEF, resolved, false)
                 .valuesWithPrefixOverride(this.listener.configPrefix()));

@@ -120,7 +120,7 @@ public final class KerberosTickets {
         Subject subject = new Subject();
         new LoginContext("KafkaServer", subject, null, configuration).login();
         long endMs = subject.getPrivateCredentials(KerberosTicket.class).stream()
-                .mapToLong(ticket -> ticket.getEndTime().getTime())
+                .mapToLong(ticket -> ticket.getEndTime().toInstant().toEpochMilli())
                 .min()
                 .orElse(nowMs);
         return new Held(subject, nowMs + (endMs - nowMs) / 5 * 4, endMs);
