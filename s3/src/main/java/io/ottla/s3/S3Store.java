@@ -8,12 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
@@ -28,6 +24,9 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /** Keeps objects in a bucket. The SDK repeats a call that fails for a passing reason. */
 final class S3Store implements ObjectStore {
     private static final int RANGE_NOT_SATISFIABLE = 416;
+
+    /** Amazon's own limit. Other stores send longer pages unless they are asked. */
+    private static final int PAGE_KEYS = 1_000;
 
     private final S3Settings settings;
     private final String bucket;
@@ -89,10 +88,12 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
-    public List<StoredObject> list(String prefix) throws IOException {
-        return listed(
-                ListObjectsV2Request.builder().prefix(prefix),
-                page -> page.contents().stream().map(S3Store::stored));
+    public void list(String prefix, Sink<StoredObject> sink) throws IOException {
+        pages(ListObjectsV2Request.builder().prefix(prefix), page -> {
+            for (S3Object object : page.contents()) {
+                sink.accept(stored(object));
+            }
+        });
     }
 
     private static StoredObject stored(S3Object object) {
@@ -101,28 +102,26 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
-    public List<String> folders(String prefix) throws IOException {
+    public void folders(String prefix, Sink<String> sink) throws IOException {
         // SeaweedFS loses all pages but the first if the prefix ends within a name.
         String parent = prefix.substring(0, prefix.lastIndexOf('/') + 1);
-        List<CommonPrefix> found = listed(
-                ListObjectsV2Request.builder().prefix(parent).delimiter("/"), page -> page.commonPrefixes().stream());
-        return found.stream()
-                .map(CommonPrefix::prefix)
-                .filter(folder -> folder.startsWith(prefix))
-                .map(folder -> folder.substring(prefix.length(), folder.length() - 1))
-                .distinct()
-                .toList();
+        pages(ListObjectsV2Request.builder().prefix(parent).delimiter("/"), page -> {
+            for (CommonPrefix common : page.commonPrefixes()) {
+                String folder = common.prefix();
+                if (folder.startsWith(prefix)) {
+                    sink.accept(folder.substring(prefix.length(), folder.length() - 1));
+                }
+            }
+        });
     }
 
-    private <T> List<T> listed(ListObjectsV2Request.Builder request, Function<ListObjectsV2Response, Stream<T>> entries)
-            throws IOException {
-        return call("s3:ListBucket", s3 -> {
-            List<T> found = new ArrayList<>();
-            for (ListObjectsV2Response page :
-                    s3.listObjectsV2Paginator(request.bucket(bucket).build())) {
-                entries.apply(page).forEach(found::add);
+    private void pages(ListObjectsV2Request.Builder request, Sink<ListObjectsV2Response> sink) throws IOException {
+        call("s3:ListBucket", s3 -> {
+            for (ListObjectsV2Response page : s3.listObjectsV2Paginator(
+                    request.bucket(bucket).maxKeys(PAGE_KEYS).build())) {
+                sink.accept(page);
                 if (Objects.equals(page.isTruncated(), false)) {
-                    return found;
+                    return null;
                 }
             }
             // The SDK takes any web page for an empty listing, and a page without a token for the last one.
@@ -144,25 +143,26 @@ final class S3Store implements ObjectStore {
 
     @Override
     public void dropUnfinished(String prefix, Predicate<String> keys, long beforeMs) throws IOException {
-        List<MultipartUpload> unfinished = call(
-                "s3:ListBucketMultipartUploads",
-                s3 -> s3
-                        .listMultipartUploadsPaginator(
-                                list -> list.bucket(bucket).prefix(prefix))
-                        .uploads()
-                        .stream()
-                        .toList());
-        for (MultipartUpload upload : unfinished) {
-            // An upload of unknown age may still be running.
-            if (keys.test(upload.key())
-                    && upload.initiated() != null
-                    && upload.initiated().toEpochMilli() < beforeMs) {
-                call(
-                        "s3:AbortMultipartUpload",
-                        s3 -> s3.abortMultipartUpload(
-                                abort -> abort.bucket(bucket).key(upload.key()).uploadId(upload.uploadId())));
+        call("s3:ListBucketMultipartUploads", s3 -> {
+            for (MultipartUpload upload : s3.listMultipartUploadsPaginator(
+                            list -> list.bucket(bucket).prefix(prefix))
+                    .uploads()) {
+                // An upload of unknown age may still be running.
+                if (keys.test(upload.key())
+                        && upload.initiated() != null
+                        && upload.initiated().toEpochMilli() < beforeMs) {
+                    abort(upload);
+                }
             }
-        }
+            return null;
+        });
+    }
+
+    private void abort(MultipartUpload upload) throws IOException {
+        call(
+                "s3:AbortMultipartUpload",
+                s3 -> s3.abortMultipartUpload(
+                        abort -> abort.bucket(bucket).key(upload.key()).uploadId(upload.uploadId())));
     }
 
     /** @param rights the rights that the call needs, for the message if it is denied */

@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -53,12 +54,19 @@ class RealStoreCases {
         String key = "a b+ü/" + sizeBytes;
 
         store.put(key, ObjectBody.of(content));
-        assertThat(Arrays.mismatch(store.find(key).orElseThrow(), content)).isEqualTo(-1);
+        assertThat(Arrays.mismatch(store.find(key, sizeBytes).orElseThrow(), content))
+                .isEqualTo(-1);
         assertThat(store.list(key)).extracting(StoredObject::sizeBytes).containsExactly((long) sizeBytes);
 
         store.delete(key);
         store.delete(key);
         assertThat(store.find(key)).isEmpty();
+    }
+
+    private static List<String> folders(ObjectStore store, String prefix) throws IOException {
+        List<String> found = new ArrayList<>();
+        store.folders(prefix, found::add);
+        return found;
     }
 
     @Test
@@ -86,8 +94,8 @@ class RealStoreCases {
         }
 
         assertThat(store.list("many/")).hasSameSizeAs(names).doesNotHaveDuplicates();
-        assertThat(store.folders("many/t-")).containsExactlyInAnyOrderElementsOf(names);
-        assertThat(store.folders("many/u-")).isEmpty();
+        assertThat(folders(store, "many/t-")).hasSameElementsAs(names);
+        assertThat(folders(store, "many/u-")).isEmpty();
         assertThat(store.list("none/")).isEmpty();
         store.dropUnfinished("", key -> true, Long.MAX_VALUE);
     }

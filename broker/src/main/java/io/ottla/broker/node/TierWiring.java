@@ -8,6 +8,7 @@ import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.Tiering;
 import io.ottla.broker.tier.export.ExportGuard;
 import io.ottla.broker.tier.export.Exporter;
+import io.ottla.storage.object.ReadRoom;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -27,7 +28,12 @@ final class TierWiring implements BrokerPart {
     private static Tiering open(Node node, TierSettings settings, PartitionService partitions) {
         Machine machine = node.machine();
         var environment = new TierEnvironment(
-                machine.openStore(settings.store()), node.threads()::startPool, machine::steadyMs, node.random());
+                machine.openStore(settings.store()),
+                node.threads()::startPool,
+                machine::steadyMs,
+                node.random(),
+                ReadRoom.ofNode(),
+                node.budget());
         Tiering opened = new Tiering(settings, environment, partitions.partitions(), partitions.views());
         node.parts().add("Tiered storage", opened::stop);
         return opened;

@@ -32,6 +32,7 @@ final class Expiry {
     private int summarizedSegments;
     private Optional<String> gap = Optional.empty();
     private boolean isGapLogged;
+    private Optional<String> loggedFault = Optional.empty();
 
     Expiry(PartitionTier tier) {
         this.tier = tier;
@@ -70,6 +71,18 @@ final class Expiry {
         }
         skipErased(listing, Lineage.of(log));
         findGap(listing, log);
+        logFault(listing);
+    }
+
+    /** Names an unusable manifest whose records no reader misses yet. The line about a gap names it otherwise. */
+    private void logFault(RemoteListing listing) {
+        Optional<String> fault = listing.faults().stream().findFirst();
+        if (gap.isEmpty()
+                && fault.isPresent()
+                && !fault.equals(loggedFault)
+                && term.tiering().warn("Tiered storage leaves out a segment of " + term.name() + ": " + fault.get())) {
+            loggedFault = fault;
+        }
     }
 
     /** Gives up the remote records that were deleted while tiering was off, if this replica has missed that time. */

@@ -3,6 +3,7 @@ package io.ottla.broker.tier;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.budget.Account;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteListing;
 import io.ottla.storage.remote.RemotePartition;
@@ -28,6 +29,7 @@ final class PartitionTier {
     final Attempts attempts;
 
     private final Role role;
+    private final Account account;
     private final Optional<Duty> duty;
     private final List<Consumer<Optional<RemoteListing>>> askers = new ArrayList<>();
     private Optional<RemoteListing> listing = Optional.empty();
@@ -59,6 +61,7 @@ final class PartitionTier {
                 partition.name().topic(), partition.topicId(), partition.name().partition());
         term = new Term(tiering, name, partition.leadership().epoch(), new CompletableFuture<>());
         attempts = new Attempts(tiering);
+        account = tiering.openAccount();
         role = Role.of(partition);
         duty = switch (role) {
             case UPLOADS -> Optional.of(new Uploader(this));
@@ -91,6 +94,7 @@ final class PartitionTier {
 
     void end() {
         term.end().complete(null);
+        account.set(0);
         answer(askers.size(), Optional.empty());
     }
 
@@ -130,8 +134,7 @@ final class PartitionTier {
                 found -> {
                     // A later asker may know of a later change, unless it just waits for the first listing.
                     answer(listing.isEmpty() ? askers.size() : earlyAskers, Optional.of(found));
-                    listing = Optional.of(found);
-                    highestEpoch = found.highestEpoch();
+                    keep(found);
                     outdatedMs = turn.steadyMs() + term.tiering().settings().surveyIntervalMs();
                     if (duty.isEmpty()) {
                         attempts.succeeded();
@@ -141,6 +144,12 @@ final class PartitionTier {
                     answer(askers.size(), Optional.empty());
                     fail("list", Attempts.reason(failure));
                 });
+    }
+
+    private void keep(RemoteListing latest) {
+        listing = Optional.of(latest);
+        highestEpoch = latest.highestEpoch();
+        account.setStored(latest.heapBytes());
     }
 
     /** Answers by messages, so that the duty has applied the listing's start to the log before. */
@@ -167,8 +176,7 @@ final class PartitionTier {
                     return job.run(waiting);
                 },
                 changed -> {
-                    listing = Optional.of(changed);
-                    highestEpoch = changed.highestEpoch();
+                    keep(changed);
                     attempts.succeeded();
                     then.accept(changed);
                 },

@@ -39,8 +39,9 @@ record Term(Tiering tiering, RemotePartition name, int leaderEpoch, CompletableF
      */
     void checkStore(RemoteListing listing) throws IOException {
         if (listing.summaryOf(leaderEpoch).isPresent()) {
-            List<Summary> summaries = bucket().summaries(name);
-            if (summaries.isEmpty() || summaries.getLast().leaderEpoch() != leaderEpoch) {
+            if (bucket().newestSummary(name)
+                    .filter(newest -> newest.leaderEpoch() == leaderEpoch)
+                    .isEmpty()) {
                 throw new IOException("the store has lost or replaced this leader's summary");
             }
         } else {

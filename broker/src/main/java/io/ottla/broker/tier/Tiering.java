@@ -9,6 +9,8 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.NodesImage;
+import io.ottla.storage.budget.Account;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteKeys;
 import io.ottla.wire.io.Uuid;
@@ -52,7 +54,7 @@ public final class Tiering {
         this.environment = environment;
         this.partitions = partitions;
         this.views = views;
-        bucket = new Bucket(environment.store(), new RemoteKeys(settings.keyPrefix()));
+        bucket = new Bucket(environment.store(), new RemoteKeys(settings.keyPrefix()), environment.room());
         quota = new CopyQuota(environment.steadyMs());
         for (Lane lane : Lane.values()) {
             pools.put(lane, environment.pools().apply("tier-" + lane.name().toLowerCase(Locale.ROOT)));
@@ -204,6 +206,10 @@ public final class Tiering {
 
     TierListener listener() {
         return listener;
+    }
+
+    Account openAccount() {
+        return environment.budget().open(StateKind.MANIFESTS);
     }
 
     RandomGenerator random() {

@@ -44,6 +44,17 @@ class DamagedManifestTest {
     }
 
     @Test
+    void aHugeManifestIsNamedAndUploadsGoOn() throws IOException {
+        leader.freeDisk();
+        leader.bucket.store().put(key, ObjectBody.of(new byte[LeaderWithBucket.ROOM_BYTES]));
+        leader.electAgain();
+        leader.produce(1);
+
+        assertThat(leader.figures().trouble().orElseThrow()).contains(key, "too large", "OTTLA_HEAP");
+        assertThat(leader.uploaded()).containsExactly(1L);
+    }
+
+    @Test
     void anEarlierTimestampDeletesNothing() throws IOException {
         leader.set("retention.ms", 60_000);
         leader.freeDisk();

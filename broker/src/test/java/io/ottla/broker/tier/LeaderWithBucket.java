@@ -5,8 +5,10 @@ import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.shard.Pool;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.object.FolderStore;
+import io.ottla.storage.object.ReadRoom;
 import io.ottla.storage.object.StoreSettings;
 import io.ottla.storage.object.StoredObject;
 import io.ottla.storage.remote.Bucket;
@@ -31,6 +33,9 @@ import java.util.stream.Collectors;
 
 /** A simulated broker with one tiered partition, which has a segment for each record. The test's thread runs the jobs. */
 final class LeaderWithBucket implements Pool {
+    static final int ROOM_BYTES = 1 << 20;
+
+    final StateBudget budget = StateBudget.unlimited();
     final SimulatedBroker broker = SimulatedBroker.start(1, Map.of("remote.log.storage.system.enable", "true"));
 
     /** The bucket without the hooks of {@link #store}. */
@@ -49,7 +54,8 @@ final class LeaderWithBucket implements Pool {
     LeaderWithBucket() {
         var settings = new TierSettings(
                 new StoreSettings.Folder(Path.of("/bucket")), "p/", 1_000, new TierSettings.Backoff(500, 1_000, 0));
-        var environment = new TierEnvironment(store, lane -> this, broker::nowMs, new Random(2));
+        var environment = new TierEnvironment(
+                store, lane -> this, broker::nowMs, new Random(2), new ReadRoom(ROOM_BYTES), budget);
         tiering = new Tiering(settings, environment, broker.service.partitions(), broker.service.views());
         broker.follow((after, delta) -> {
             tiering.imageListener().onImage(image, after, delta);

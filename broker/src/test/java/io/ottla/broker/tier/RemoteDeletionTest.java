@@ -219,7 +219,7 @@ class RemoteDeletionTest {
         leader.pass(Bucket.ABANDONED_MS);
         leader.pass();
 
-        assertThat(leader.bucket.summaries(gone)).isEmpty();
+        assertThat(leader.bucket.newestSummary(gone)).isEmpty();
     }
 
     /** The caretaker's own metadata log may begin after the deletion. */

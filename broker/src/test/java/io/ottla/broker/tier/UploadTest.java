@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteSegment;
@@ -20,6 +21,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A segment counts as uploaded only when the bucket surely has it. */
 class UploadTest {
     private final LeaderWithBucket leader = new LeaderWithBucket();
+
+    @Test
+    void theManifestsCountAgainstTheBudgetUntilTheirTermEnds() {
+        leader.produce(2);
+        long ofOneBytes = leader.budget.usedBytes(StateKind.MANIFESTS);
+        leader.produce(3);
+        long ofFourBytes = leader.budget.usedBytes(StateKind.MANIFESTS);
+        leader.electAgain();
+
+        assertThat(ofFourBytes).isGreaterThan(3 * ofOneBytes);
+        assertThat(leader.budget.usedBytes(StateKind.MANIFESTS)).isEqualTo(ofFourBytes);
+    }
 
     @Test
     void closedSegmentsAreUploadedOnceAsTheyAre() throws IOException {

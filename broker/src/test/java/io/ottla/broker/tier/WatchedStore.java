@@ -5,7 +5,6 @@ import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.object.StoredObject;
 import java.io.IOException;
 import java.nio.channels.ReadableByteChannel;
-import java.util.List;
 import java.util.function.Predicate;
 
 /** A store that lets a test act before and after each call, such as {@code put KEY}. */
@@ -53,15 +52,15 @@ final class WatchedStore implements ObjectStore {
     }
 
     @Override
-    public List<StoredObject> list(String prefix) throws IOException {
+    public void list(String prefix, Sink<StoredObject> sink) throws IOException {
         before.at("list " + prefix);
-        return real.list(prefix);
+        real.list(prefix, sink);
     }
 
     @Override
-    public List<String> folders(String prefix) throws IOException {
+    public void folders(String prefix, Sink<String> sink) throws IOException {
         before.at("list " + prefix);
-        return real.folders(prefix);
+        real.folders(prefix, sink);
     }
 
     @Override

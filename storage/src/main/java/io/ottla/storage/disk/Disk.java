@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A file system. Changes to names (create, rename, delete) survive a power failure once {@link #forceDirectory} has
@@ -29,6 +30,11 @@ public interface Disk {
 
     /** The names of all files and folders in {@code folder}, sorted. */
     List<String> list(Path folder) throws IOException;
+
+    /** Like {@link #list}, in any order, for a folder that may have more names than the heap. The caller closes it. */
+    default Stream<String> names(Path folder) throws IOException {
+        return list(folder).stream();
+    }
 
     /** The file or folder of this name, with size and time; {@link Entry#MISSING} when there is none. */
     Entry stat(Path path) throws IOException;

@@ -90,6 +90,16 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    @SuppressWarnings("StreamResourceLeak") // The caller closes it.
+    public Stream<String> names(Path folder) throws IOException {
+        try {
+            return Files.list(folder).map(entry -> entry.getFileName().toString());
+        } catch (IOException refused) {
+            throw translated("read", folder, refused);
+        }
+    }
+
+    @Override
     public Entry stat(Path path) throws IOException {
         try {
             BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);

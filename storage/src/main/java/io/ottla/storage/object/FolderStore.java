@@ -2,17 +2,19 @@ package io.ottla.storage.object;
 
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
+import io.ottla.storage.disk.RefusalReason;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Keeps each object as a file, whose path below the root is the key. Several processes may share the folder. */
 public final class FolderStore implements ObjectStore {
@@ -88,42 +90,39 @@ public final class FolderStore implements ObjectStore {
     }
 
     private DiskFile open(String key) throws IOException {
-        try {
-            return disk.open(pathOf(key), Disk.Mode.READ);
-        } catch (NoSuchFileException missing) {
-            throw new MissingObjectException(key);
-        }
+        return lookUp(pathOf(key), file -> disk.open(file, Disk.Mode.READ))
+                .orElseThrow(() -> new MissingObjectException(key));
     }
 
     @Override
-    public List<StoredObject> list(String prefix) throws IOException {
-        return files(prefix).stream()
-                .filter(file -> !file.key().endsWith(UNFINISHED))
-                .toList();
+    public void list(String prefix, Sink<StoredObject> sink) throws IOException {
+        files(prefix, file -> {
+            if (!file.key().endsWith(UNFINISHED)) {
+                sink.accept(file);
+            }
+        });
     }
 
-    private List<StoredObject> files(String prefix) throws IOException {
-        List<StoredObject> found = new ArrayList<>();
-        for (String key : entries(prefix)) {
+    private void files(String prefix, Sink<StoredObject> sink) throws IOException {
+        entries(prefix, key -> {
             Disk.Entry entry = disk.stat(pathOf(key));
             if (entry.kind() == Disk.Kind.FOLDER) {
-                found.addAll(files(key + "/"));
+                files(key + "/", sink);
             } else if (entry.kind() == Disk.Kind.FILE) {
-                found.add(new StoredObject(key, entry.sizeBytes(), entry.modifiedMs()));
+                sink.accept(new StoredObject(key, entry.sizeBytes(), entry.modifiedMs()));
             }
-        }
-        return found;
+            return false;
+        });
     }
 
     @Override
-    public List<String> folders(String prefix) throws IOException {
-        List<String> found = new ArrayList<>();
-        for (String key : entries(prefix)) {
+    public void folders(String prefix, Sink<String> sink) throws IOException {
+        entries(prefix, key -> {
             if (isFolder(key) && hasObject(key)) {
-                found.add(key.substring(prefix.length()));
+                sink.accept(key.substring(prefix.length()));
             }
-        }
-        return found;
+            return false;
+        });
     }
 
     private boolean isFolder(String key) throws IOException {
@@ -131,25 +130,57 @@ public final class FolderStore implements ObjectStore {
     }
 
     private boolean hasObject(String folder) throws IOException {
-        for (String key : entries(folder + "/")) {
-            if (isFolder(key) ? hasObject(key) : !key.endsWith(UNFINISHED)) {
-                return true;
-            }
-        }
-        return false;
+        return entries(folder + "/", key -> isFolder(key) ? hasObject(key) : !key.endsWith(UNFINISHED));
     }
 
-    /** The paths that begin with {@code prefix} and have no further slash. */
-    private List<String> entries(String prefix) throws IOException {
+    private interface Visitor {
+        boolean stopsAt(String key) throws IOException;
+    }
+
+    /** Visits the paths that begin with {@code prefix} and have no further slash. Tells if the visitor has stopped. */
+    private boolean entries(String prefix, Visitor visitor) throws IOException {
         String folder = prefix.substring(0, prefix.lastIndexOf('/') + 1);
+        try (Stream<String> names = lookUp(pathOf(folder), disk::names).orElseGet(Stream::empty)) {
+            for (Iterator<String> each = names.iterator(); each.hasNext(); ) {
+                String key = folder + each.next();
+                // Only root may read this folder, which the top of a volume has.
+                if (key.startsWith(prefix) && !key.equals("lost+found") && visitor.stopsAt(key)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (UncheckedIOException interrupted) {
+            throw new IOException(
+                    "cannot read " + pathOf(folder) + ": " + RefusalReason.of(interrupted.getCause()), interrupted);
+        }
+    }
+
+    private interface Opening<T> {
+        T open(Path path) throws IOException;
+    }
+
+    /**
+     * Opens a file or folder; empty if it is missing. A client of NFS remembers for a minute that a name is missing, even
+     * if another machine creates it. Opening the folder above makes the client ask its server again.
+     */
+    private <T> Optional<T> lookUp(Path path, Opening<T> opening) throws IOException {
         try {
-            return disk.list(pathOf(folder)).stream()
-                    .map(name -> folder + name)
-                    // Only root may read this folder, which the top of a volume has.
-                    .filter(key -> key.startsWith(prefix) && !key.equals("lost+found"))
-                    .toList();
-        } catch (NoSuchFileException missing) {
-            return List.of();
+            return Optional.of(opening.open(path));
+        } catch (NoSuchFileException perhapsRemembered) {
+            try {
+                reopenFoldersAbove(path);
+                return Optional.of(opening.open(path));
+            } catch (NoSuchFileException missing) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    private void reopenFoldersAbove(Path path) throws IOException {
+        Path folder = path.getParent();
+        if (folder != null && folder.startsWith(root)) {
+            reopenFoldersAbove(folder);
+            disk.names(folder).close();
         }
     }
 
@@ -178,11 +209,11 @@ public final class FolderStore implements ObjectStore {
 
     @Override
     public void dropUnfinished(String prefix, Predicate<String> keys, long beforeMs) throws IOException {
-        for (StoredObject file : files(prefix)) {
+        files(prefix, file -> {
             if (file.key().endsWith(UNFINISHED) && keys.test(file.key()) && file.modifiedMs() < beforeMs) {
                 delete(file.key());
             }
-        }
+        });
     }
 
     @Override

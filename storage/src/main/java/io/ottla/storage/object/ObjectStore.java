@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,6 +21,18 @@ public interface ObjectStore extends AutoCloseable {
     /** The length that reads an object to its end. */
     long TO_THE_END = Long.MAX_VALUE;
 
+    /** The limit of {@link #find(String)}. */
+    int SMALL_BYTES_MAX = 64 * 1024;
+
+    /** The limit of {@link #list(String)}. */
+    int FEW_OBJECTS_MAX = 10_000;
+
+    /** Takes the entries of a listing, which may be longer than the heap. It may call the store. */
+    @FunctionalInterface
+    interface Sink<T> {
+        void accept(T entry) throws IOException;
+    }
+
     /** Creates or replaces an object. Returns only when exactly these bytes are durable. */
     void put(String key, ObjectBody body) throws IOException;
 
@@ -30,11 +43,11 @@ public interface ObjectStore extends AutoCloseable {
      */
     ReadableByteChannel get(String key, long position, long lengthMax) throws IOException;
 
-    /** The objects whose keys begin with {@code prefix}, in any order. Changes during the call may be missed. */
-    List<StoredObject> list(String prefix) throws IOException;
+    /** Lists the objects whose keys begin with {@code prefix}, in any order. Changes during the call may be missed. */
+    void list(String prefix, Sink<StoredObject> sink) throws IOException;
 
-    /** The distinct texts that keys have between {@code prefix} and the next slash, in any order. */
-    List<String> folders(String prefix) throws IOException;
+    /** Lists the texts that keys have between {@code prefix} and the next slash, in any order. Some may come twice. */
+    void folders(String prefix, Sink<String> sink) throws IOException;
 
     /** Deletes an object. A missing one is no error. */
     void delete(String key) throws IOException;
@@ -46,10 +59,36 @@ public interface ObjectStore extends AutoCloseable {
     @Override
     void close();
 
+    /** The objects of a prefix that has only a few. */
+    default List<StoredObject> list(String prefix) throws IOException {
+        List<StoredObject> found = new ArrayList<>();
+        list(prefix, object -> {
+            if (found.size() == FEW_OBJECTS_MAX) {
+                throw new TooLargeException("more than " + FEW_OBJECTS_MAX + " objects begin with " + prefix);
+            }
+            found.add(object);
+        });
+        return found;
+    }
+
     /** The content of a small object; empty if there is no such object. */
     default Optional<byte[]> find(String key) throws IOException {
+        return find(key, SMALL_BYTES_MAX);
+    }
+
+    /**
+     * The content of an object; empty if there is no such object.
+     *
+     * @throws TooLargeException when it has more than {@code bytesMax}
+     */
+    default Optional<byte[]> find(String key, int bytesMax) throws IOException {
         try (InputStream content = Channels.newInputStream(get(key, 0, TO_THE_END))) {
-            return Optional.of(content.readAllBytes());
+            byte[] bytes = content.readNBytes(bytesMax);
+            if (content.read() >= 0) {
+                throw new TooLargeException(
+                        "the object " + key + " is damaged: it has more than " + bytesMax + " bytes");
+            }
+            return Optional.of(bytes);
         } catch (MissingObjectException missing) {
             return Optional.empty();
         }

@@ -1,12 +1,12 @@
 package io.ottla.storage.remote;
 
+import io.ottla.storage.object.ReadRoom;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * The segments of a partition that Kafka's topic of remote segments is known to have. The note is first written when the
@@ -16,20 +16,17 @@ import java.util.stream.Collectors;
  */
 public record ExportNote(Bucket bucket, RemotePartition partition, Uuid kafkasTopicId) {
     public Set<Uuid> read() throws IOException {
-        return bucket.store().find(key()).flatMap(PackedLines::unpack).orElse(List.of()).stream()
-                .map(Uuid::parse)
-                .collect(Collectors.toCollection(TreeSet::new));
+        try (ReadRoom.Claim claim = bucket.room().forObject(key())) {
+            return new TreeSet<>(
+                    PackedLines.IDS.readOrNone(bucket.store(), key(), claim).orElse(List.of()));
+        }
     }
 
     public void write(Collection<Uuid> segmentIds) throws IOException {
         if (segmentIds.isEmpty()) {
             bucket.store().delete(key());
         } else {
-            bucket.store()
-                    .put(
-                            key(),
-                            PackedLines.pack(
-                                    segmentIds.stream().map(Uuid::toString).toList()));
+            bucket.store().put(key(), PackedLines.IDS.pack(segmentIds));
         }
     }
 

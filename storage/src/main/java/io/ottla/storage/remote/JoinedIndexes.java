@@ -1,6 +1,7 @@
 package io.ottla.storage.remote;
 
 import io.ottla.storage.object.ObjectBody;
+import io.ottla.storage.object.ReadRoom;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -61,12 +62,15 @@ public final class JoinedIndexes {
         if (place.sizeBytes() == 0) {
             return Optional.of(ByteBuffer.allocate(0));
         }
-        if (!hasChecksums(segment)) {
-            return Optional.of(download(bucket, segment, place.position(), place.sizeBytes()));
+        try (ReadRoom.Claim claim = bucket.room().forObject(bucket.keys().indexes(segment))) {
+            claim.take(HeapCost.of(kind, place.sizeBytes()));
+            if (!hasChecksums(segment)) {
+                return Optional.of(download(bucket, segment, place.position(), place.sizeBytes()));
+            }
+            ByteBuffer bytes = download(bucket, segment, place.position() - CRC_BYTES, CRC_BYTES + place.sizeBytes());
+            ByteBuffer file = bytes.slice(CRC_BYTES, place.sizeBytes());
+            return bytes.getInt() == crc(file) ? Optional.of(file) : Optional.empty();
         }
-        ByteBuffer bytes = download(bucket, segment, place.position() - CRC_BYTES, CRC_BYTES + place.sizeBytes());
-        ByteBuffer file = bytes.slice(CRC_BYTES, place.sizeBytes());
-        return bytes.getInt() == crc(file) ? Optional.of(file) : Optional.empty();
     }
 
     /** True if the object has another checksum than that of this manifest. */

@@ -17,6 +17,11 @@ public final class Manifest {
 
     private Manifest() {}
 
+    /** The form of a summary's copy of the manifests. */
+    static PackedLines<RemoteSegment> linesOf(RemotePartition partition) {
+        return new PackedLines<>(Manifest::format, line -> parse(partition, line), HeapCost::of);
+    }
+
     /** The manifest, in one line. */
     public static String format(RemoteSegment segment) {
         JsonObject indexes = new JsonObject();
@@ -117,6 +122,9 @@ public final class Manifest {
                 places.put(kind, RemoteSegment.Place.NONE);
             } else {
                 JsonFields place = indexes.object(nameOf(kind));
+                if (place.integer("position") < 0 || place.integer("size") < 0) {
+                    throw new IllegalArgumentException("it gives an index a negative place");
+                }
                 places.put(kind, new RemoteSegment.Place(place.integer("position"), place.integer("size")));
             }
         }

@@ -93,6 +93,14 @@ public record RemoteListing(
                 .toList();
     }
 
+    /** An estimate of the heap that the listing takes. */
+    public long heapBytes() {
+        return catalog.segments().stream().mapToLong(HeapCost::of).sum()
+                + orphans.stream().mapToLong(HeapCost::of).sum()
+                + faults.stream().mapToLong(HeapCost::of).sum()
+                + (long) HeapCost.ID * (summaries.size() + dropped.size() + erasures.size());
+    }
+
     /** True if no leader has left a segment or a summary. */
     public boolean isEmpty() {
         return summaries.isEmpty() && catalog.segments().isEmpty();

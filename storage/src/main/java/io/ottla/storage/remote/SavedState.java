@@ -2,14 +2,15 @@ package io.ottla.storage.remote;
 
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonFields;
-import io.ottla.storage.json.JsonObject;
-import io.ottla.storage.object.StoredObject;
+import io.ottla.storage.object.ReadRoom;
+import io.ottla.storage.object.TooLargeException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -27,78 +28,90 @@ public record SavedState(Bucket bucket) {
 
     private static final String TOPICS = "topics";
     private static final String OFFSETS = "offsets/";
+    private static final PackedLines<SavedTopic> TOPIC_LINES =
+            new PackedLines<>(topic -> topic.toJson().toString(), line -> parse(line, SavedTopic::of), HeapCost::of);
+    private static final PackedLines<SavedOffset> OFFSET_LINES =
+            new PackedLines<>(offset -> offset.toJson().toString(), line -> parse(line, SavedOffset::of), HeapCost::of);
+
+    private record Place(String groupId, RemotePartition partition) {}
 
     /** The topics, with those of the latest cluster last. */
     public List<SavedTopic> topics() throws IOException {
         String key = bucket.keys().own(TOPICS);
-        return read(key, SavedTopic::of)
-                .orElseThrow(() -> new IOException("the object " + key
-                        + " is damaged. If that lasts, delete it: it holds the topics' settings, but no records"));
+        try (ReadRoom.Claim claim = bucket.room().forObject(key)) {
+            return TOPIC_LINES
+                    .readOrNone(bucket.store(), key, claim)
+                    .orElseThrow(() -> new IOException("the object " + key
+                            + " is damaged. If that lasts, delete it: it holds the topics' settings, but no records"));
+        }
     }
 
     public void saveTopics(List<SavedTopic> topics) throws IOException {
-        write(bucket.keys().own(TOPICS), topics, SavedTopic::toJson);
+        bucket.store().put(bucket.keys().own(TOPICS), TOPIC_LINES.pack(topics));
     }
 
     /**
      * The latest offset of each group in each partition.
      *
-     * @param damaged gets the key of each object that is left out
+     * @param leftOut gets a line for each object that is left out, with its key and the reason
      */
-    public List<SavedOffset> offsets(Consumer<String> damaged) throws IOException {
-        record Place(String groupId, RemotePartition partition) {}
+    public List<SavedOffset> offsets(Consumer<String> leftOut) throws IOException {
+        String prefix = bucket.keys().own(OFFSETS);
         Map<Place, SavedOffset> latest = new LinkedHashMap<>();
-        List<StoredObject> objects = bucket.store().list(bucket.keys().own(OFFSETS));
-        for (String key : objects.stream().map(StoredObject::key).sorted().toList()) {
-            Optional<List<SavedOffset>> offsets = read(key, SavedOffset::of);
-            if (offsets.isEmpty()) {
-                damaged.accept(key);
-            }
-            for (SavedOffset offset : offsets.orElse(List.of())) {
-                latest.merge(
-                        new Place(offset.group().id(), offset.partition()),
-                        offset,
-                        (one, other) -> one.leaderEpoch() > other.leaderEpoch() ? one : other);
+        try (ReadRoom.Claim claim = bucket.room().forListing(prefix)) {
+            SortedSet<String> keys = new TreeSet<>();
+            bucket.store().list(prefix, object -> {
+                claim.take(HeapCost.of(object));
+                keys.add(object.key());
+            });
+            for (String key : keys) {
+                for (SavedOffset offset : offsetsIn(key, claim, leftOut)) {
+                    latest.merge(
+                            new Place(offset.group().id(), offset.partition()),
+                            offset,
+                            (one, other) -> one.leaderEpoch() > other.leaderEpoch() ? one : other);
+                }
             }
         }
         return List.copyOf(latest.values());
     }
 
+    private List<SavedOffset> offsetsIn(String key, ReadRoom.Claim claim, Consumer<String> leftOut) throws IOException {
+        long beforeBytes = claim.bytes();
+        try {
+            Optional<List<SavedOffset>> offsets = OFFSET_LINES.readOrNone(bucket.store(), key, claim);
+            if (offsets.isPresent()) {
+                return offsets.get();
+            }
+            leftOut.accept("the object " + key + " is damaged");
+        } catch (TooLargeException tooLarge) {
+            leftOut.accept("the object " + key + " is damaged or needs a larger OTTLA_HEAP");
+        }
+        claim.shrinkTo(beforeBytes);
+        return List.of();
+    }
+
     /** Saves the offsets in a partition of {@code __consumer_offsets}, unless the bucket has just these. */
     public void saveOffsets(RemotePartition source, List<SavedOffset> offsets) throws IOException {
         String key = bucket.keys().own(OFFSETS + source.topicId() + "/" + source.partition());
-        if (!read(key, SavedOffset::of).equals(Optional.of(offsets))) {
-            write(key, offsets, SavedOffset::toJson);
+        if (!has(key, offsets)) {
+            bucket.store().put(key, OFFSET_LINES.pack(offsets));
         }
     }
 
-    private <T> void write(String key, List<T> items, Function<T, JsonObject> toJson) throws IOException {
-        bucket.store()
-                .put(
-                        key,
-                        PackedLines.pack(items.stream()
-                                .map(toJson)
-                                .map(JsonObject::toString)
-                                .toList()));
+    private boolean has(String key, List<SavedOffset> offsets) throws IOException {
+        try (ReadRoom.Claim claim = bucket.room().forObject(key)) {
+            return OFFSET_LINES.readOrNone(bucket.store(), key, claim).equals(Optional.of(offsets));
+        } catch (TooLargeException replaceable) {
+            return false;
+        }
     }
 
-    /** Empty if the object is damaged. A missing object has no items. */
-    private <T> Optional<List<T>> read(String key, Function<JsonFields, T> reader) throws IOException {
-        Optional<byte[]> content = bucket.store().find(key);
-        return content.isEmpty()
-                ? Optional.of(List.of())
-                : PackedLines.unpack(content.get()).flatMap(lines -> parse(lines, reader));
-    }
-
-    private static <T> Optional<List<T>> parse(List<String> lines, Function<JsonFields, T> reader) {
+    private static <T> T parse(String line, Function<JsonFields, T> reader) {
         try {
-            List<T> items = new ArrayList<>();
-            for (String line : lines) {
-                items.add(reader.apply(new JsonFields(Json.object(line))));
-            }
-            return Optional.of(items);
-        } catch (Json.InvalidJsonException | IllegalArgumentException | ArithmeticException malformed) {
-            return Optional.empty();
+            return reader.apply(new JsonFields(Json.object(line)));
+        } catch (Json.InvalidJsonException | ArithmeticException malformed) {
+            throw new IllegalArgumentException(malformed);
         }
     }
 }

@@ -16,5 +16,8 @@
  * <p>The bucket is the only record of what it holds, and needs no locks or conditional writes. A leader epoch and an
  * offset name one record for ever. So each replica can tell which segments are of its own log, and the uploads of a
  * deposed leader do no harm. A missing object alone never moves a log's start, since the prefix may just be wrong.
+ *
+ * <p>The bucket may hold anything. So each read streams, or first claims its heap from a {@link
+ * io.ottla.storage.object.ReadRoom}.
  */
 package io.ottla.storage.remote;

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -26,6 +27,12 @@ class FolderStoreTest {
 
     private static ObjectStore on(Disk disk) {
         return new FolderStore(disk, ROOT, new Random(1));
+    }
+
+    private static List<String> folders(ObjectStore store, String prefix) throws IOException {
+        List<String> found = new ArrayList<>();
+        store.folders(prefix, found::add);
+        return found;
     }
 
     @Test
@@ -46,12 +53,12 @@ class FolderStoreTest {
             store.put(key, ObjectBody.of(new byte[1]));
         }
         assertThat(store.list("a")).extracting(StoredObject::key).containsExactly("ab/1/x", "ac/y", "ad");
-        assertThat(store.folders("a")).containsExactly("b", "c");
+        assertThat(folders(store, "a")).containsExactly("b", "c");
 
         store.delete("ab/1/x");
         store.delete("ab/1/x");
 
-        assertThat(store.folders("")).containsExactly("ac", "b");
+        assertThat(folders(store, "")).containsExactly("ac", "b");
     }
 
     @Test
@@ -86,7 +93,7 @@ class FolderStoreTest {
             SimulatedDisk after = failing.afterPowerLoss();
             ObjectStore left = on(after);
 
-            if (isFinished || !left.folders("").isEmpty()) {
+            if (isFinished || !folders(left, "").isEmpty()) {
                 assertThat(left.find("a/b/c").orElseThrow()).isEqualTo(content);
             }
             left.dropUnfinished("", key -> true, Long.MAX_VALUE);

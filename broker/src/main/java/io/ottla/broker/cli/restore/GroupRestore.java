@@ -31,8 +31,8 @@ final class GroupRestore {
     }
 
     void restore(SavedState state, Set<RemotePartition> restored) throws IOException, InterruptedException {
-        List<SavedOffset> all = state.offsets(key ->
-                report.problem("the object " + key + " is damaged, so the offsets of its groups are not restored"));
+        List<SavedOffset> all =
+                state.offsets(reason -> report.problem(reason + ", so the offsets of its groups are not restored"));
         Map<SavedOffset.Group, List<SavedOffset>> byGroup = all.stream()
                 .filter(offset -> restored.contains(offset.partition()))
                 .sorted(Comparator.comparing(offset -> offset.group().id()))

@@ -2,6 +2,7 @@ package io.ottla.broker.cli.restore;
 
 import io.ottla.controller.decide.RestoreTopic;
 import io.ottla.storage.log.LeaderEpochCheckpoint;
+import io.ottla.storage.object.TooLargeException;
 import io.ottla.storage.producer.ProducerSnapshot;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.IndexKind;
@@ -36,6 +37,14 @@ record StoredPartition(
     record Gap(long fromOffset, long toOffset) {}
 
     static StoredPartition read(Bucket bucket, RemotePartition name) throws IOException {
+        try {
+            return outline(bucket, name);
+        } catch (TooLargeException ofThisTopic) {
+            throw new RestoreException(ofThisTopic.getMessage());
+        }
+    }
+
+    private static StoredPartition outline(Bucket bucket, RemotePartition name) throws IOException {
         RemoteListing listing = bucket.list(name, RemoteCatalog.EMPTY);
         if (!listing.faults().isEmpty()) {
             // Its leader would not serve, since the segment may be the last one.

@@ -65,6 +65,13 @@ final class CheckedBatches {
             ByteBuffer bytes = window.peek(RecordBatch.LENGTH_PREFIX_SIZE);
             int length = stored.wrap(bytes, bytes.position()).length();
             if (length >= LegacyMessage.V0_LENGTH_MIN && length <= lengthMax) {
+                if (length > window.bytesMax()) {
+                    throw new BadBatchException(
+                            window.key(),
+                            next,
+                            "its length of " + length + " bytes is wrong, or needs a larger OTTLA_HEAP",
+                            Optional.empty());
+                }
                 return stored.sizeInBytes();
             }
         }

@@ -48,6 +48,11 @@ final class ObjectWindow implements AutoCloseable {
         return downloader.bucket().keys().log(segment);
     }
 
+    /** The most that a caller may peek at: half of the heap, which by default is also the limit of direct memory. */
+    long bytesMax() {
+        return 2 * downloader.bucket().room().limitBytes();
+    }
+
     /** Returns a buffer with at least the next {@code count} bytes, which the segment must have. */
     ByteBuffer peek(int count) throws IOException {
         if (bytes.remaining() < count) {

@@ -126,9 +126,15 @@ record SimulatedStore(SimulatedCluster cluster, int node, LongConsumer sleep, Bo
         return Channels.newChannel(new ByteArrayInputStream(part));
     }
 
-    /** Lists in two pages, between which the objects may change. */
     @Override
-    public List<StoredObject> list(String prefix) throws IOException {
+    public void list(String prefix, Sink<StoredObject> sink) throws IOException {
+        for (StoredObject object : listed(prefix)) {
+            sink.accept(object);
+        }
+    }
+
+    /** Lists in two pages, between which the objects may change. */
+    private List<StoredObject> listed(String prefix) throws IOException {
         Fault fault = begin(prefix);
         List<StoredObject> before = listNow(prefix);
         int delayMs = delayMs(fault);
@@ -154,13 +160,13 @@ record SimulatedStore(SimulatedCluster cluster, int node, LongConsumer sleep, Bo
     }
 
     @Override
-    public List<String> folders(String prefix) throws IOException {
-        return list(prefix).stream()
-                .map(object -> object.key().substring(prefix.length()))
-                .filter(rest -> rest.contains("/"))
-                .map(rest -> rest.substring(0, rest.indexOf('/')))
-                .distinct()
-                .toList();
+    public void folders(String prefix, Sink<String> sink) throws IOException {
+        for (StoredObject object : listed(prefix)) {
+            int slash = object.key().indexOf('/', prefix.length());
+            if (slash >= 0) {
+                sink.accept(object.key().substring(prefix.length(), slash));
+            }
+        }
     }
 
     @Override

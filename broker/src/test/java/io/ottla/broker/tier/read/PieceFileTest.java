@@ -1,6 +1,7 @@
 package io.ottla.broker.tier.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.api.Records;
 import io.ottla.storage.disk.Disk;
@@ -9,6 +10,7 @@ import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.storage.object.FolderStore;
 import io.ottla.storage.object.ObjectBody;
+import io.ottla.storage.object.ReadRoom;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteKeys;
 import io.ottla.storage.remote.RemotePartition;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +33,22 @@ class PieceFileTest {
 
     @TempDir
     Path folder;
+
+    @Test
+    void aBatchThatIsTooLargeForTheHeapIsNamed() throws IOException {
+        ByteBuffer batch = Records.builder(1, "a".repeat(1_000)).build();
+        byte[] log = ByteBuffer.allocate(batch.remaining()).put(batch).array();
+        var bucket = new Bucket(
+                new FolderStore(new SimulatedDisk(1), folder, new Random(1)), new RemoteKeys(""), new ReadRoom(400));
+        Uuid id = new Uuid(1, 2);
+        var segment =
+                new RemoteSegment(new RemotePartition("t", id, 0), id, 0, 1, log.length, 1, List.of(), Map.of(), 1, 1);
+        bucket.store().put(bucket.keys().log(segment), ObjectBody.of(log));
+
+        assertThatThrownBy(() -> new Downloader(bucket, disk)
+                        .piece(segment, Cut.startOf(segment), new Cut(1, log.length, true), log.length, folder))
+                .hasMessageContainingAll(bucket.keys().log(segment), "OTTLA_HEAP");
+    }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

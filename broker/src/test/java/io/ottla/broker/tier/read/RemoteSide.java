@@ -9,10 +9,12 @@ import io.ottla.broker.tier.TierEnvironment;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.Tiering;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.log.ClosedSegment;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.object.FolderStore;
+import io.ottla.storage.object.ReadRoom;
 import io.ottla.storage.object.StoreSettings;
 import io.ottla.storage.remote.Bucket;
 import java.nio.file.Path;
@@ -45,7 +47,12 @@ public final class RemoteSide implements Pool {
         var settings =
                 new TierSettings(new StoreSettings.Folder(ROOT), "", 1_000, new TierSettings.Backoff(500, 1_000, 0));
         var environment = new TierEnvironment(
-                new FolderStore(disk, ROOT, new Random(1)), lane -> this, broker::nowMs, new Random(2));
+                new FolderStore(disk, ROOT, new Random(1)),
+                lane -> this,
+                broker::nowMs,
+                new Random(2),
+                ReadRoom.ofNode(),
+                StateBudget.unlimited());
         Tiering tiering = new Tiering(settings, environment, broker.service.partitions(), broker.service.views());
         bucket = tiering.bucket();
         reads = new TierReads(

@@ -96,6 +96,6 @@ class SavingTest {
         List<String> damaged = new ArrayList<>();
 
         assertThat(saved.offsets(damaged::add)).containsExactly(offset("a", 50, 2_000_000), offset("b", 80, 4));
-        assertThat(damaged).containsExactly("ottla/offsets/x/0");
+        assertThat(damaged).containsExactly("the object ottla/offsets/x/0 is damaged");
     }
 }
