@@ -184,7 +184,7 @@ public final class FileDisk implements Disk {
         if (WINDOWS || !Files.isReadable(bootId)) {
             return Optional.empty();
         }
-        // A copy may get the inode of a deleted file, but no tool can set its ctime.
+        // A copy may get the inode of a deleted file, but no tool can set its ctime. A volume's snapshot keeps both.
         return Optional.of(Files.readString(bootId).strip() + " "
                 + new TreeMap<>(Files.readAttributes(file, "unix:dev,ino,ctime")));
     }
