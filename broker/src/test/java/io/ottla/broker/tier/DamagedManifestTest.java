@@ -2,6 +2,7 @@ package io.ottla.broker.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.net.LogLines;
 import io.ottla.storage.object.ObjectBody;
 import io.ottla.storage.remote.RemoteSegment;
 import java.io.IOException;
@@ -52,6 +53,18 @@ class DamagedManifestTest {
 
         assertThat(leader.figures().trouble().orElseThrow()).contains(key, "too large", "OTTLA_HEAP");
         assertThat(leader.uploaded()).containsExactly(1L);
+    }
+
+    @Test
+    void aHugeManifestOfNoNeededSegmentIsLoggedOnce() throws IOException {
+        String stray = key.replace(segment.id().toString(), "A".repeat(22));
+        leader.bucket.store().put(stray, ObjectBody.of(new byte[LeaderWithBucket.ROOM_BYTES]));
+        try (var log = new LogLines(Tiering.class.getName())) {
+            leader.electAgain();
+            leader.pass(120_000);
+
+            assertThat(log.warnings()).singleElement().asString().contains(stray, "too large");
+        }
     }
 
     @Test

@@ -66,7 +66,7 @@ final class AbortedSearches {
     AbortedSearches(ReadLoop loop, Spans spans) {
         this.loop = loop;
         this.spans = spans;
-        indexes = Cache.inHeap(loop);
+        indexes = Cache.inHeap(loop, Cache.Kind.TRANSACTIONS);
     }
 
     /** Searches for a range of a piece, which must end at the last stable offset or before. */

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -23,6 +24,9 @@ import java.util.function.Predicate;
  *
  * <p>Values that their readers have {@linkplain #pass passed} are evicted first, and then the least recently used. A new
  * value stays long enough to be read. So in a full cache, readers take turns. An empty cache takes a value of any size.
+ *
+ * <p>The limits are those of the whole broker. The shards whose caches of this kind hold anything have equal parts of
+ * them. So a lone reader has the whole cache on a machine with any number of cores.
  */
 final class Cache<K, V> implements ReadLoop.Expiring {
     private static final long KEPT_MS = 1_000;
@@ -31,6 +35,7 @@ final class Cache<K, V> implements ReadLoop.Expiring {
 
     private final ReadLoop loop;
     private final Limits limits;
+    private final AtomicInteger sharers;
     private final Consumer<V> onDrop;
     /** The least recently used first. */
     private final LinkedHashMap<K, Entry> entries = new LinkedHashMap<>();
@@ -38,8 +43,16 @@ final class Cache<K, V> implements ReadLoop.Expiring {
     private final Queue<Entry> queued = new ArrayDeque<>();
     private final AtomicLong sizeBytes = new AtomicLong();
     private int pending;
+    private boolean isSharer;
 
-    /** @param fits tells if the cache may grow to this many bytes, for a download of this partition */
+    enum Kind {
+        PIECES,
+        CUTS,
+        TRANSACTIONS,
+        SEARCHES
+    }
+
+    /** @param fits tells if the caches of all shards may grow to this many bytes, for a download of this partition */
     record Limits(int entriesMax, long idleMaxMs, BiPredicate<Partition, Long> fits) {}
 
     /** @param sizeBytes the expected size of the value */
@@ -77,19 +90,20 @@ final class Cache<K, V> implements ReadLoop.Expiring {
         }
     }
 
-    Cache(ReadLoop loop, Limits limits, Consumer<V> onDrop) {
+    Cache(ReadLoop loop, Kind kind, Limits limits, Consumer<V> onDrop) {
         this.loop = loop;
+        sharers = loop.reads.sharersOf(kind);
         this.limits = limits;
         this.onDrop = onDrop;
         loop.add(this);
     }
 
     /** A cache of small values, such as indexes. */
-    static <K, V> Cache<K, V> inHeap(ReadLoop loop) {
-        int shards = loop.reads.shardCount();
+    static <K, V> Cache<K, V> inHeap(ReadLoop loop, Kind kind) {
         return new Cache<>(
                 loop,
-                new Limits(HEAP_ENTRIES / shards, Long.MAX_VALUE, (partition, bytes) -> bytes <= HEAP_BYTES / shards),
+                kind,
+                new Limits(HEAP_ENTRIES, Long.MAX_VALUE, (partition, bytes) -> bytes <= HEAP_BYTES),
                 value -> {});
     }
 
@@ -149,13 +163,34 @@ final class Cache<K, V> implements ReadLoop.Expiring {
     @Override
     public boolean expire() {
         entries.values().stream().filter(Entry::isExpired).toList().forEach(this::drop);
+        shrinkToPart();
         beginQueued();
+        share(!entries.isEmpty());
         return !entries.isEmpty();
+    }
+
+    /** Gives up values when further shards have begun to read. The last one stays. */
+    private void shrinkToPart() {
+        for (int held = entries.size() - queued.size();
+                held > 1 && !fits(entries.lastEntry().getValue().order, held, sizeBytes());
+                held--) {
+            if (!evictOne()) {
+                return;
+            }
+        }
+    }
+
+    private void share(boolean holdsAny) {
+        if (isSharer != holdsAny) {
+            isSharer = holdsAny;
+            sharers.addAndGet(holdsAny ? 1 : -1);
+        }
     }
 
     private void add(K key, Order<V> order) {
         if (pending < loop.reads.settings().pendingMax()) {
             Entry entry = new Entry(key, order);
+            share(true);
             pending++;
             entries.put(key, entry);
             queued.add(entry);
@@ -185,17 +220,22 @@ final class Cache<K, V> implements ReadLoop.Expiring {
         for (int held = entries.size() - queued.size();
                 held > 0 && !fits(order, held + 1L, sizeBytes() + order.sizeBytes());
                 held--) {
-            Optional<Entry> evicted = first(entry -> entry.isPassed).or(() -> first(Entry::isSettled));
-            if (evicted.isEmpty()) {
+            if (!evictOne()) {
                 return false;
             }
-            drop(evicted.get());
         }
         return true;
     }
 
+    private boolean evictOne() {
+        Optional<Entry> evicted = first(entry -> entry.isPassed).or(() -> first(Entry::isSettled));
+        evicted.ifPresent(this::drop);
+        return evicted.isPresent();
+    }
+
     private boolean fits(Order<V> order, long count, long bytes) {
-        return count <= limits.entriesMax() && limits.fits().test(order.partition(), bytes);
+        int parts = sharers.get() + (isSharer ? 0 : 1);
+        return parts * count <= limits.entriesMax() && limits.fits().test(order.partition(), parts * bytes);
     }
 
     private Optional<Entry> first(Predicate<Entry> isWanted) {

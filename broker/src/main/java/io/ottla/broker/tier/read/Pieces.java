@@ -49,15 +49,15 @@ final class Pieces {
         this.loop = loop;
         this.spans = spans;
         aborted = new AbortedSearches(loop, spans);
-        cuts = Cache.inHeap(loop);
+        cuts = Cache.inHeap(loop, Cache.Kind.CUTS);
         pieces = new Cache<>(
-                loop, new Cache.Limits(OPEN_FILES_MAX / loop.reads.shardCount(), IDLE_MAX_MS, this::fits), this::close);
+                loop, Cache.Kind.PIECES, new Cache.Limits(OPEN_FILES_MAX, IDLE_MAX_MS, this::fits), this::close);
     }
 
     /** Producers come first: the caches of all shards take at most half of the room that is left for them. */
     private boolean fits(Partition partition, long bytes) {
         return bytes <= loop.reads.settings().cacheBytes()
-                && partition.log().space().hasRoomFor(2 * bytes * loop.reads.shardCount(), loop.turn.nowMs());
+                && partition.log().space().hasRoomFor(2 * bytes, loop.turn.nowMs());
     }
 
     /** The kernel takes milliseconds to free a file. */

@@ -7,8 +7,11 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.broker.tier.Tiering;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.storage.disk.Disk;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -20,6 +23,7 @@ public final class TierReads {
     private final Partitions partitions;
     private final AtomicReference<TokenBucket> quota = new AtomicReference<>(TokenBucket.FULL);
     private final Queue<ShardReads> shards = new ConcurrentLinkedQueue<>();
+    private final Map<Cache.Kind, AtomicInteger> sharers = new ConcurrentHashMap<>();
     private volatile ReadSettings settings;
 
     /** @param disk holds the data folders */
@@ -31,7 +35,7 @@ public final class TierReads {
     }
 
     public void configure(BrokerConfigs configs) {
-        settings = ReadSettings.of(configs, shardCount());
+        settings = ReadSettings.of(configs, partitions.shards().size());
     }
 
     public void start() {
@@ -61,8 +65,9 @@ public final class TierReads {
         return settings;
     }
 
-    int shardCount() {
-        return partitions.shards().size();
+    /** The number of shards whose cache of this kind holds anything. */
+    AtomicInteger sharersOf(Cache.Kind kind) {
+        return sharers.computeIfAbsent(kind, unused -> new AtomicInteger());
     }
 
     boolean isOverQuota(long nowMs) {

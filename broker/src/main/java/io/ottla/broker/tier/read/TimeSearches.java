@@ -30,7 +30,7 @@ final class TimeSearches {
     TimeSearches(ReadLoop loop, Spans spans) {
         this.loop = loop;
         this.spans = spans;
-        answers = Cache.inHeap(loop);
+        answers = Cache.inHeap(loop, Cache.Kind.SEARCHES);
     }
 
     Arrival<TimestampSearch> firstAtOrAfter(Partition partition, long timestampMs, long fromOffset) {

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 public final class RemoteSide implements Pool {
     public static final String CACHE_BYTES = "remote.log.index.file.cache.total.size.bytes";
 
-    /** With one shard, pieces have 15,000 bytes. */
+    /** With up to 16 shards, pieces have 15,000 bytes. */
     public static final Map<String, String> SETTINGS =
             Map.of("remote.log.storage.system.enable", "true", CACHE_BYTES, "240000");
 

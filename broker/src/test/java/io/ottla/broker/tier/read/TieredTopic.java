@@ -32,10 +32,21 @@ final class TieredTopic {
 
     static final int BATCH_BYTES = Records.batch(0, "a", FILLER).sizeInBytes();
 
-    final SimulatedBroker broker = SimulatedBroker.start(1, RemoteSide.SETTINGS);
-    final RemoteSide remote = new RemoteSide(broker);
-    final Requests requests = new Requests(broker);
-    final Uuid id = broker.createTopic(NAME, 2);
+    final SimulatedBroker broker;
+    final RemoteSide remote;
+    final Requests requests;
+    final Uuid id;
+
+    TieredTopic() {
+        this(1);
+    }
+
+    TieredTopic(int shards) {
+        broker = SimulatedBroker.start(shards, RemoteSide.SETTINGS);
+        remote = new RemoteSide(broker);
+        requests = new Requests(broker);
+        id = broker.createTopic(NAME, 2);
+    }
 
     PartitionLog log() {
         return broker.partition(NAME, 0).log();
