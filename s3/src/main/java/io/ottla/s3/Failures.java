@@ -1,5 +1,6 @@
 package io.ottla.s3;
 
+import static io.ottla.s3.ForeignText.harmless;
 import static io.ottla.s3.S3Settings.ACCESS_KEY;
 import static io.ottla.s3.S3Settings.BUCKET;
 import static io.ottla.s3.S3Settings.ENDPOINT;
@@ -25,8 +26,8 @@ import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Turns the SDK's exceptions into one line for an operator: the cause, and the setting or right to check. */
-record Failures(S3Settings settings) {
-    private static final int FOREIGN_CHARS_MAX = 200;
+record Failures(S3Settings settings, Routes routes) {
+    private static final int PROXY_LOGIN_REQUIRED = 407;
 
     /** The result has no cause, since a store may quote the request, and so the access key. */
     IOException refused(S3Exception refusal, String rights) {
@@ -39,22 +40,45 @@ record Failures(S3Settings settings) {
             case "SignatureDoesNotMatch" -> "the secret key does not match the access key; " + checkLogin(SECRET_KEY);
             case "ExpiredToken", "InvalidToken" ->
                 "the session token is wrong or has expired; " + checkLogin(SESSION_TOKEN) + quoted(details);
-            case "AccessDenied" -> "access is denied; grant " + rights + " for this bucket" + quoted(details);
+            case "AccessDenied" -> "access is denied; grant " + missing(rights, details) + quoted(details);
             case "PermanentRedirect", "AuthorizationHeaderMalformed", "IllegalLocationConstraintException" ->
                 "the region seems wrong; " + check(REGION) + quoted(details);
             case "RequestTimeTooSkewed" -> "the clocks of this machine and of the store differ; set them right";
             case "InvalidObjectState" -> "an object is archived; restore it, and remove the rule that archives objects";
             case "BadDigest" -> "bytes were damaged on their way to " + place();
             default ->
-                details.errorCode() == null && refusal.statusCode() < HttpStatusCode.INTERNAL_SERVER_ERROR
-                        ? notS3()
+                details.errorCode() == null
+                        ? withoutCode(refusal.statusCode())
                         : place() + " cannot serve the request" + quoted(details);
         };
-        return new IOException(reason + " (" + harmless(code) + ")");
+        return new IOException(withRoute(reason + " (" + harmless(code) + ")"));
+    }
+
+    /** A bucket whose objects are encrypted with a key in KMS denies access for want of that key too. */
+    private static String missing(String rights, AwsErrorDetails details) {
+        return Objects.requireNonNullElse(details.errorMessage(), "").contains("kms:")
+                ? "kms:GenerateDataKey and kms:Decrypt for the bucket's key"
+                : rights + " for this bucket";
+    }
+
+    private String withoutCode(int status) {
+        if (routes.last().isPresent() && status == PROXY_LOGIN_REQUIRED) {
+            return "the proxy needs a user and a password, or has refused them";
+        }
+        if (routes.last().isPresent() && status == HttpStatusCode.FORBIDDEN) {
+            return "the proxy seems to forbid " + place() + "; allow it there, or add its host to NO_PROXY";
+        }
+        return status < HttpStatusCode.INTERNAL_SERVER_ERROR ? notS3() : place() + " cannot serve the request";
+    }
+
+    private String withRoute(String reason) {
+        return routes.last()
+                .map(proxy -> reason + ". Requests go through " + proxy)
+                .orElse(reason);
     }
 
     IOException foreignAnswer() {
-        return new IOException(notS3());
+        return new IOException(withRoute(notS3()));
     }
 
     IOException unanswered(Exception failure) {
@@ -65,17 +89,18 @@ record Failures(S3Settings settings) {
                 .flatMap(cause -> Stream.ofNullable(explain(cause, detail)))
                 .findFirst()
                 .orElse("a request to " + place() + " has failed: " + detail);
-        return new IOException(reason, failure);
+        return new IOException(withRoute(reason), failure);
     }
 
     /** Returns null for a cause that has no advice. */
     private String explain(Throwable cause, String detail) {
         return switch (cause) {
             case FoundCredentials.MissingException missing -> missing.getMessage();
-            case UnknownHostException unknown ->
-                "a host is unknown (" + detail + "); "
-                        + (settings.endpoint().isPresent() ? checkAddress() : check(REGION));
-            case ConnectException refused -> place() + " accepts no connection; start the store, or " + check(ENDPOINT);
+            case UnknownHostException unknown -> "a host is unknown (" + detail + "); " + checkFirstHost();
+            case ConnectException refused ->
+                routes.last().isPresent()
+                        ? "the proxy accepts no connection"
+                        : place() + " accepts no connection; start the store, or " + check(ENDPOINT);
             case SSLException tls ->
                 "TLS to " + place() + " has failed (" + detail
                         + "); add the store's authority to Java's trust store, or " + check(ENDPOINT);
@@ -85,6 +110,14 @@ record Failures(S3Settings settings) {
             case CancellationException beforeConnecting -> late();
             default -> null;
         };
+    }
+
+    /** Only the host to which the client connects is resolved here. */
+    private String checkFirstHost() {
+        if (routes.last().isPresent()) {
+            return "check the proxy's address";
+        }
+        return settings.endpoint().isPresent() ? checkAddress() : check(REGION);
     }
 
     private String late() {
@@ -119,12 +152,6 @@ record Failures(S3Settings settings) {
         return ". The store says: \""
                 + harmless(without(ACCESS_KEY, without(SECRET_KEY, without(SESSION_TOKEN, details.errorMessage()))))
                 + "\"";
-    }
-
-    /** Makes a foreign text one short line. */
-    private static String harmless(String text) {
-        String line = text.replaceAll("[\\p{C}\\p{Z}]+", " ");
-        return line.length() > FOREIGN_CHARS_MAX ? line.substring(0, FOREIGN_CHARS_MAX) + "..." : line;
     }
 
     private String without(String key, String text) {

@@ -1,18 +1,15 @@
 package io.ottla.s3;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.retry.RetryMode;
-import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsRegionProvider;
 import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
@@ -23,16 +20,17 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /** Builds the SDK's client at its first use, since that takes seconds. Safe from any thread. */
 final class LazyClient implements AutoCloseable {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(20);
+    /** An answer may take this part of the heap, and at least what the longest page of a listing needs. */
+    private static final int ANSWERS_IN_HEAP = 32;
 
-    /** The callers' threads are the real limit. With a lower one, readers would wait for uploads. */
-    private static final int CONNECTIONS_MAX = 1_000;
+    private static final long ANSWER_HEAP_BYTES_MIN = 12 << 20;
 
     private final S3Settings settings;
+    private final Routes routes;
     private final CompletableFuture<S3Client> built = new CompletableFuture<>();
 
-    LazyClient(S3Settings settings) {
+    LazyClient(S3Settings settings, Routes routes) {
+        this.routes = routes;
         this.settings = settings;
     }
 
@@ -55,11 +53,10 @@ final class LazyClient implements AutoCloseable {
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
-                .httpClientBuilder(Apache5HttpClient.builder()
-                        .connectionTimeout(CONNECT_TIMEOUT)
-                        .socketTimeout(SILENCE_TIMEOUT)
-                        .maxConnections(CONNECTIONS_MAX))
+                .httpClientBuilder(routes.client())
                 .overrideConfiguration(calls -> calls.retryStrategy(RetryMode.STANDARD)
+                        .addExecutionInterceptor(new BoundedAnswers(Math.max(
+                                ANSWER_HEAP_BYTES_MIN, Runtime.getRuntime().maxMemory() / ANSWERS_IN_HEAP)))
                         .apiCallAttemptTimeout(settings.attemptTimeout())
                         .apiCallTimeout(settings.callTimeout().orElse(null)));
         settings.endpoint().ifPresent(builder::endpointOverride);
@@ -83,10 +80,9 @@ final class LazyClient implements AutoCloseable {
                             : AwsBasicCredentials.create(accessKey.get(), secretKey));
         }
         Optional<String> named = settings.text(S3Settings.PROVIDER);
-        return new FoundCredentials(
-                named.isPresent()
-                        ? provider(named.get())
-                        : DefaultCredentialsProvider.builder().build());
+        return named.isPresent()
+                ? FoundCredentials.of(named.get(), provider(named.get()))
+                : FoundCredentials.ofMachine(routes);
     }
 
     private static AwsCredentialsProvider provider(String className) throws IOException {

@@ -11,6 +11,7 @@ import java.nio.channels.ReadableByteChannel;
 import java.util.Objects;
 import java.util.function.Predicate;
 import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
@@ -38,11 +39,11 @@ final class S3Store implements ObjectStore {
         T with(S3Client s3) throws IOException;
     }
 
-    S3Store(S3Settings settings) {
+    S3Store(S3Settings settings, Routes routes) {
         this.settings = settings;
         bucket = settings.bucket();
-        client = new LazyClient(settings);
-        failures = new Failures(settings);
+        client = new LazyClient(settings, routes);
+        failures = new Failures(settings, routes);
     }
 
     @Override
@@ -65,9 +66,24 @@ final class S3Store implements ObjectStore {
                 if (refused.statusCode() == RANGE_NOT_SATISFIABLE) {
                     return Channels.newChannel(InputStream.nullInputStream());
                 }
+                if (refused.statusCode() == HttpStatusCode.FORBIDDEN && isUnlisted(s3, key)) {
+                    throw new MissingObjectException(key);
+                }
                 throw refused;
             }
         });
+    }
+
+    /** True if a listing proves an object missing. Ceph answers 403 for one if the right to list has a prefix. */
+    private boolean isUnlisted(S3Client s3, String key) {
+        try {
+            ListObjectsV2Response page =
+                    s3.listObjectsV2(list -> list.bucket(bucket).prefix(key).maxKeys(PAGE_KEYS));
+            return Objects.equals(page.isTruncated(), false)
+                    && page.contents().stream().noneMatch(object -> key.equals(object.key()));
+        } catch (S3Exception alsoRefused) {
+            return false;
+        }
     }
 
     private InputStream download(S3Client s3, String key, long position, long lengthMax) throws IOException {

@@ -7,6 +7,6 @@ import io.ottla.storage.object.StoreSettings;
 public final class S3Stores implements StoreSettings.S3Provider {
     @Override
     public ObjectStore open(StoreSettings.S3 settings) {
-        return new S3Store(new S3Settings(settings));
+        return new S3Store(new S3Settings(settings), new Routes(System::getenv));
     }
 }

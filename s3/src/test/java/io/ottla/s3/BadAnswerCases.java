@@ -110,6 +110,38 @@ class BadAnswerCases {
         store.delete("k");
     }
 
+    @Test
+    void aDeniedObjectIsMissingOnlyIfAListingLacksIt() throws IOException {
+        handler = exchange -> {
+            boolean isListing = requests.getLast().contains("list-type");
+            String page = "<R><IsTruncated>false</IsTruncated><Contents><Key>owner2</Key></Contents></R>";
+            answer(exchange, isListing ? 200 : 403, isListing ? page : error("AccessDenied"));
+        };
+
+        assertThat(store.find("owner")).isEmpty();
+        assertThatThrownBy(() -> store.find("owner2")).hasMessageContaining("access is denied");
+    }
+
+    @Test
+    void aMissingRightToTheBucketsKeyIsNamed() {
+        String words = "User: arn:aws:sts::1:assumed-role/" + "r".repeat(150) + " is not authorized to perform:"
+                + " kms:GenerateDataKey on resource: arn:aws:kms:eu-west-1:1:key/k because no policy allows it";
+        handler = exchange ->
+                answer(exchange, 403, "<Error><Code>AccessDenied</Code><Message>" + words + "</Message></Error>");
+
+        assertThatThrownBy(() -> store.put("k", ObjectBody.of(new byte[1])))
+                .hasMessageContainingAll("grant kms:GenerateDataKey and kms:Decrypt", words)
+                .hasMessageNotContaining("s3:PutObject");
+    }
+
+    @Test
+    void anAnswerThatIsTooLargeForTheHeapEndsTheCall() {
+        String page = "<R><IsTruncated>false</IsTruncated>" + "<a/>".repeat(200_000) + "</R>";
+        handler = exchange -> answer(exchange, 200, page);
+
+        assertThatIOException().isThrownBy(() -> store.list("")).withMessageContaining("too large");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {200, 404})
     void aWebServerIsNotTakenForAStore(int status) {

@@ -16,6 +16,11 @@ class S3StoreTest {
     }
 
     @Test
+    void findsProxiesAndCredentials() throws Exception {
+        OwnNetwork.run(RouteCases.class, AT_MOST);
+    }
+
+    @Test
     @Tag("long")
     void worksWithARealStore() throws Exception {
         SeaweedFs.assumeInstalled();

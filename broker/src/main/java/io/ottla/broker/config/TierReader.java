@@ -126,6 +126,10 @@ final class TierReader {
                     TierKeys.BUCKET + " must be a name alone, without s3:// or quotes; a path goes into "
                             + TierKeys.PREFIX);
         }
+        refuse(
+                TierKeys.BUCKET,
+                ".*--xa?-s3",
+                "a general purpose bucket; Ottla cannot use a directory bucket (S3 Express)");
         // The value is not shown, since an address may hold a password.
         if (has(TierKeys.ENDPOINT) && !isPlainAddress(text(TierKeys.ENDPOINT))) {
             throw SettingsException.about(

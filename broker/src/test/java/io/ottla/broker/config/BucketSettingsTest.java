@@ -13,6 +13,7 @@ class BucketSettingsTest {
     @ParameterizedTest
     @CsvSource({
         "s3.multipart.upload.part.size, 5242880, 5242879",
+        "s3.bucket.name, logs-s3, logs--use1-az4--x-s3",
         "s3.api.call.timeout, 1, 0",
         "s3.api.call.attempt.timeout, 30000, 30s",
         "s3.storage.class, GLACIER_IR, GLACIER",
