@@ -1,5 +1,6 @@
 package io.ottla.broker.dispatch;
 
+import io.ottla.broker.net.Pipeline;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
@@ -25,6 +26,11 @@ public interface ApiHandler<Q extends ApiMessage, R extends ApiMessage> {
     /** The supported versions. By default, these are all versions that are stable in Kafka. */
     default VersionRange versions() {
         return key().versions();
+    }
+
+    /** The requests that may be in flight together with one of this API, on the same connection. */
+    default Pipeline pipeline(int version) {
+        return Pipelines.of(key(), version);
     }
 
     /** Reads a request body. A handler must override this if {@code Q} is not the request class of its API. */

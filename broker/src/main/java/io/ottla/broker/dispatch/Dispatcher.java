@@ -3,6 +3,7 @@ package io.ottla.broker.dispatch;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.Answer;
 import io.ottla.broker.net.Exchange;
+import io.ottla.broker.net.Pipeline;
 import io.ottla.broker.net.RequestHandler;
 import io.ottla.broker.net.ResponseBody;
 import io.ottla.broker.net.session.Principal;
@@ -61,6 +62,14 @@ public final class Dispatcher implements RequestHandler {
         } catch (MalformedMessage e) {
             refuseToRead(exchange, e);
         }
+    }
+
+    /** A request begins with the id of its API and its version, in two bytes each. */
+    @Override
+    public Pipeline pipelineOf(int head) {
+        ApiKey key = ApiKey.find(head >> Short.SIZE);
+        ApiHandler<?, ?> handler = key == null ? null : handlers.find(key);
+        return handler == null ? Pipeline.NONE : handler.pipeline((short) head);
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * Stands in for the handler of an API that many brokers never use. The handlers of its family are made at the first
- * request to one of them. They must support all versions of their APIs.
+ * request to one of them. They must support all versions of their APIs, and keep the default pipeline.
  */
 public final class LazyHandler<Q extends ApiMessage, R extends ApiMessage> implements ApiHandler<Q, R> {
     private final ApiKey key;

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * {@link #begin} in {@linkplain #offload offloaded} work.
  *
  * <p>The connection reads only while there is room for more requests. There is no room while too many requests or
- * responses are in memory, or while the threads that own the partitions are overloaded.
+ * responses are in memory, or while the threads that own the partitions are overloaded. It also pauses while a request
+ * waits for the answers to earlier ones: see {@link Pipeline}.
  *
  * <pre>
  *   reading ──no room, or throttled──► paused ──room again, time over──► reading
@@ -43,6 +44,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private final IoLoop loop;
     private final FrameReader reader;
     private final ResponseWriter writer;
+    private final Watchdog watchdog;
     /** Null on a listener without logins. */
     private final Login login;
     /** Null on a listener with encryption. */
@@ -54,10 +56,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private Session session = Session.ANONYMOUS;
     private boolean mustLogIn;
     private long requestBytes;
-    private long idleChecks;
-    private long loginChecks;
     /** The throttle times and the steps of a request that are not over. Nothing is read while there is one. */
     private int holds;
+    /** A request that was read, and waits for the answers to those of another pipeline. Usually null. */
+    private ByteBuf waitingFrame;
 
     private boolean paused;
     private boolean endsWhenAnswered;
@@ -73,6 +75,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         this.loop = loop;
         this.reader = new FrameReader(this, channel.alloc(), loop.scratch(), network.maxFrameBytes());
         this.writer = new ResponseWriter(channel, network, loop::responseBuffer, this::responsesSent);
+        this.watchdog = new Watchdog(this, inFlight, writer, network.backpressure());
         this.login = login;
         this.mustLogIn = login != null;
         if (mustLogIn) {
@@ -122,12 +125,26 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         return reader;
     }
 
+    Watchdog watchdog() {
+        return watchdog;
+    }
+
+    boolean isPaused() {
+        return paused;
+    }
+
     // Reading.
 
     @Override
     public boolean wantsFrames() {
         if (endsWhenAnswered || ended) {
             return false;
+        }
+        if (holds == 0 && inFlight.admitsNone()) {
+            // The wait may be long, so the next request takes no memory yet.
+            beginBurst();
+            inFlight.announceNext();
+            inFlight.holdNext();
         }
         if (holds > 0 || !hasRoom(1)) {
             pause();
@@ -170,10 +187,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     @Override
     public void frame(ByteBuf frame) {
         beginBurst();
+        inFlight.announceNext();
+        Pipeline pipeline = network.handler().pipelineOf(frame.readableBytes() < Integer.BYTES ? -1 : frame.getInt(0));
+        if (!inFlight.admits(pipeline)) {
+            waitingFrame = frame;
+            inFlight.holdNext();
+            return;
+        }
         network.metrics().bytesIn().add(frame.readableBytes());
         Exchange exchange = new Exchange(this, frame, System.currentTimeMillis(), System.nanoTime());
-        inFlight.announceNext();
-        inFlight.add(exchange);
+        inFlight.add(exchange, pipeline);
         handle(exchange, () -> {
             if (login == null || login.admits(exchange, network.handler())) {
                 network.handler().handle(exchange);
@@ -198,6 +221,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     void endHold() {
         holds--;
+        if (holds == 0 && waitingFrame != null && !endsWhenAnswered && !ended) {
+            ByteBuf next = waitingFrame;
+            waitingFrame = null;
+            frame(next);
+            endBurst();
+        }
         resumeReading();
     }
 
@@ -217,15 +246,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     }
 
     /** Closes the connection once earlier requests have been answered. */
-    private void closeWhenAnswered(String why) {
+    void closeWhenAnswered(String why) {
         Exchange last = new Exchange(this, Unpooled.EMPTY_BUFFER, System.currentTimeMillis(), System.nanoTime());
-        inFlight.add(last);
+        inFlight.add(last, Pipeline.NONE);
         last.answer(new Answer.Close(why));
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        idleChecks = 0;
+        watchdog.noteTraffic();
         endBurst();
     }
 
@@ -384,12 +413,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     }
 
     private void sentDirectly() {
-        idleChecks = 0;
+        watchdog.noteTraffic();
         sendAnswers();
     }
 
     private void responsesSent() {
-        idleChecks = 0;
+        watchdog.noteTraffic();
         resumeReading();
         endIfAnswered();
     }
@@ -409,42 +438,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         reader.stop();
         pause();
         endIfAnswered();
-    }
-
-    void closeIfIdleFor(long checksMax) {
-        if (++idleChecks > checksMax && inFlight.isEmpty()) {
-            LOG.debug("Closed the idle connection of {}", info);
-            closeNow();
-        }
-    }
-
-    /** Closes the connection if its client has not logged in within {@code checksMax} calls. */
-    void closeIfNotLoggedInFor(long checksMax) {
-        if (mustLogIn && ++loginChecks > checksMax) {
-            // Not worth a warning: other nodes keep silent connections in order to notice the end of this process.
-            LOG.debug("Closed the connection of {}: it has not logged in in time", info);
-            closeNow();
-        }
-    }
-
-    /**
-     * Closes the connection if memory is short and the client makes no progress: it either hardly sends more of a large
-     * frame, or does not read its responses. Called at regular intervals.
-     */
-    void closeIfStalled() {
-        if (writer.checkForStall() && network.backpressure().isFullOfResponses()) {
-            LOG.info(
-                    "Closed the connection of {}: it does not read its responses of {} bytes, and memory is short",
-                    info,
-                    writer.unsentBytes());
-            closeNow();
-            return;
-        }
-        int frameBytes = reader.checkForStalledFrame();
-        if (frameBytes > 0 && !paused && network.backpressure().isShort()) {
-            reader.stop();
-            closeWhenAnswered("it sends a frame of " + frameBytes + " bytes too slowly, while others wait for memory");
-        }
     }
 
     /** Closes the connection at once. Responses that were not sent are lost. */
@@ -468,6 +461,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         ended = true;
         endBurst();
         reader.discard();
+        if (waitingFrame != null) {
+            giveBack(waitingFrame.readableBytes());
+            waitingFrame.release();
+            waitingFrame = null;
+        }
         writer.discard();
         loop.remove(this);
         network.metrics().connectionsClosed().increment();

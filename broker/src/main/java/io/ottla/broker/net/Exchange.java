@@ -58,12 +58,12 @@ public final class Exchange {
         connection.begin(next);
     }
 
-    /** The time at which the last byte of the request was read, in milliseconds since the epoch. */
+    /** The time at which the request was read whole and had its turn, in milliseconds since the epoch. */
     public long receivedAtMs() {
         return receivedAtMs;
     }
 
-    /** The value of {@link System#nanoTime} when the last byte of the request was read. */
+    /** The value of {@link System#nanoTime} at {@link #receivedAtMs}. */
     public long receivedAtNs() {
         return receivedAtNs;
     }
@@ -152,8 +152,10 @@ public final class Exchange {
 
     /** Makes the connection's next request wait for the answer to this one. Called on the I/O loop, before the answer. */
     public void holdNext() {
-        holdsNext = true;
-        connection.hold();
+        if (!holdsNext) {
+            holdsNext = true;
+            connection.hold();
+        }
     }
 
     void nextArrived() {

@@ -149,7 +149,8 @@ final class IoLoop {
                 periodMs,
                 TimeUnit.MILLISECONDS,
                 () -> connections()
-                        .forEach(connection -> connection.closeIfIdleFor(Math.ceilDiv(maxIdleMs, periodMs))));
+                        .forEach(
+                                connection -> connection.watchdog().closeIfIdleFor(Math.ceilDiv(maxIdleMs, periodMs))));
     }
 
     /** From now on, closes connections that make no progress for {@code patienceMs} while memory is short. */
@@ -158,7 +159,7 @@ final class IoLoop {
                 eventLoop,
                 patienceMs / FrameAssembler.STALLED_CHECKS,
                 TimeUnit.MILLISECONDS,
-                () -> connections().forEach(Connection::closeIfStalled));
+                () -> connections().forEach(connection -> connection.watchdog().closeIfStalled()));
     }
 
     /** From now on, closes each connection whose client has not logged in within {@code patienceMs}. */
@@ -167,7 +168,7 @@ final class IoLoop {
                 eventLoop,
                 patienceMs / LOGIN_CHECKS,
                 TimeUnit.MILLISECONDS,
-                () -> connections().forEach(connection -> connection.closeIfNotLoggedInFor(LOGIN_CHECKS)));
+                () -> connections().forEach(connection -> connection.watchdog().closeIfNotLoggedInFor(LOGIN_CHECKS)));
     }
 
     /** Frees the loop's memory when the server closes. */

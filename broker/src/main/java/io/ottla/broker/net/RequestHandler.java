@@ -10,6 +10,15 @@ public interface RequestHandler {
     void handle(Exchange exchange);
 
     /**
+     * Returns the pipeline of a request, before it is handled. By default, all requests overlap.
+     *
+     * @param head the first four bytes of the request; -1 if it is shorter
+     */
+    default Pipeline pipelineOf(int head) {
+        return Pipeline.NODES;
+    }
+
+    /**
      * Returns the response that refuses a request with {@code error}. The request is neither handled nor answered.
      * Empty if there is no such response, or if it would take much work.
      */

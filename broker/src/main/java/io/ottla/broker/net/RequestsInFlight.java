@@ -1,14 +1,17 @@
 package io.ottla.broker.net;
 
 import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.Deque;
 
 /**
  * The requests of one connection whose answers have not been encoded, in the order of their arrival. Only the oldest
  * may have the socket, and only while it is alone. Owned by the connection's I/O loop.
  */
 final class RequestsInFlight {
-    private final Queue<Exchange> exchanges = new ArrayDeque<>();
+    private final Deque<Exchange> exchanges = new ArrayDeque<>();
+
+    /** The pipeline of the newest request. */
+    private Pipeline pipeline = Pipeline.NONE;
 
     int size() {
         return exchanges.size();
@@ -33,7 +36,25 @@ final class RequestsInFlight {
         }
     }
 
-    void add(Exchange exchange) {
+    /** True if a request of this pipeline may be handled now. */
+    boolean admits(Pipeline next) {
+        return exchanges.isEmpty() || (next == pipeline && next != Pipeline.NONE);
+    }
+
+    /** True if the next request has to wait, whatever its pipeline is. */
+    boolean admitsNone() {
+        return !admits(pipeline);
+    }
+
+    /** Makes the connection's next request wait until all are answered. */
+    void holdNext() {
+        if (!exchanges.isEmpty()) {
+            exchanges.getLast().holdNext();
+        }
+    }
+
+    void add(Exchange exchange, Pipeline its) {
+        pipeline = its;
         recallSocket();
         exchanges.add(exchange);
     }

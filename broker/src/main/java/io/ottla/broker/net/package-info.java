@@ -6,8 +6,8 @@
  * passing the answer to the loop, or write a small one to the socket themselves ({@link
  * io.ottla.broker.net.DirectSender}).
  *
- * <p>The broker reads further requests from a connection while earlier ones are in flight, within
- * {@link io.ottla.broker.net.InFlightLimits}. At a limit, it stops reading until there is room again. The client
- * notices this as a socket that takes no more bytes.
+ * <p>The broker handles further requests of a connection while earlier ones of the same
+ * {@link io.ottla.broker.net.Pipeline} are in flight, within {@link io.ottla.broker.net.InFlightLimits}. At a limit, it
+ * stops reading until there is room again. The client notices this as a socket that takes no more bytes.
  */
 package io.ottla.broker.net;

@@ -36,6 +36,6 @@ class LazyHandlerTest {
         assertThat(LazyHandler.class.getMethods())
                 .filteredOn(Method::isDefault)
                 .extracting(Method::getName)
-                .containsExactly("versions");
+                .containsExactlyInAnyOrder("versions", "pipeline");
     }
 }

@@ -5,6 +5,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.net.Pipeline;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.quorum.BeginQuorumEpochMessages;
 import io.ottla.controller.quorum.CheckedRequest;
@@ -64,6 +65,12 @@ public final class RaftHandler implements ApiHandler<ApiMessage, ApiMessage> {
     @Override
     public ApiKey key() {
         return api.key;
+    }
+
+    /** A vote must take effect at once, also while a fetch waits on the same connection. */
+    @Override
+    public Pipeline pipeline(int version) {
+        return Pipeline.NODES;
     }
 
     @Override

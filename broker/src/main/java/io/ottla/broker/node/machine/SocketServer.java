@@ -13,6 +13,7 @@ import io.ottla.broker.net.Exchange;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.NetworkProbe;
 import io.ottla.broker.net.NetworkServer;
+import io.ottla.broker.net.Pipeline;
 import io.ottla.broker.net.RequestHandler;
 import io.ottla.broker.net.ResponseBody;
 import io.ottla.broker.net.ServerSettings;
@@ -121,6 +122,11 @@ final class SocketServer implements Server, RequestHandler {
     @Override
     public void handle(Exchange exchange) {
         handler.handle(exchange);
+    }
+
+    @Override
+    public Pipeline pipelineOf(int head) {
+        return dispatcher.pipelineOf(head);
     }
 
     @Override

@@ -1,0 +1,68 @@
+package io.ottla.broker.net;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Closes a connection whose client is idle, does not log in, or makes no progress. The connection's I/O loop owns it,
+ * and calls each check at regular intervals.
+ */
+final class Watchdog {
+    private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+
+    private final Connection connection;
+    private final RequestsInFlight inFlight;
+    private final ResponseWriter writer;
+    private final Backpressure backpressure;
+    private long idleChecks;
+    private long loginChecks;
+
+    Watchdog(Connection connection, RequestsInFlight inFlight, ResponseWriter writer, Backpressure backpressure) {
+        this.connection = connection;
+        this.inFlight = inFlight;
+        this.writer = writer;
+        this.backpressure = backpressure;
+    }
+
+    /** Notes that bytes were read or sent. */
+    void noteTraffic() {
+        idleChecks = 0;
+    }
+
+    void closeIfIdleFor(long checksMax) {
+        if (++idleChecks > checksMax && inFlight.isEmpty()) {
+            LOG.debug("Closed the idle connection of {}", connection.info());
+            connection.closeNow();
+        }
+    }
+
+    /** Closes the connection if its client has not logged in within {@code checksMax} calls. */
+    void closeIfNotLoggedInFor(long checksMax) {
+        if (connection.mustLogIn() && ++loginChecks > checksMax) {
+            // Not worth a warning: other nodes keep silent connections in order to notice the end of this process.
+            LOG.debug("Closed the connection of {}: it has not logged in in time", connection.info());
+            connection.closeNow();
+        }
+    }
+
+    /**
+     * Closes the connection if memory is short and the client makes no progress: it either hardly sends more of a large
+     * frame, or does not read its responses.
+     */
+    void closeIfStalled() {
+        if (writer.checkForStall() && backpressure.isFullOfResponses()) {
+            LOG.info(
+                    "Closed the connection of {}: it does not read its responses of {} bytes, and memory is short",
+                    connection.info(),
+                    writer.unsentBytes());
+            connection.closeNow();
+            return;
+        }
+        int frameBytes = connection.reader().checkForStalledFrame();
+        if (frameBytes > 0 && !connection.isPaused() && backpressure.isShort()) {
+            connection.reader().stop();
+            connection.closeWhenAnswered(
+                    "it sends a frame of " + frameBytes + " bytes too slowly, while others wait for memory");
+        }
+    }
+}
