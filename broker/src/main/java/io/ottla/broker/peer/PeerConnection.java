@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
  *   Connecting, Greeted, LoggingIn ─failed─► Paused ─call after the pause─► Connecting
  *   Open ─lost with calls─► Paused
  *   Open ─lost without calls─► Idle
- *   Open ─login ends soon, or host has moved─► Connecting, or Idle without calls
+ *   Open ─login ends soon, key is worn, or host has moved─► Connecting, or Idle without calls
  *   any ─close─► Closed
  * </pre>
  *

@@ -91,6 +91,11 @@ final class PeerLink implements PeerSocket.Events {
         step(nowMs -> connection.lost(why, nowMs));
     }
 
+    @Override
+    public void keyWorn() {
+        step(connection::renew);
+    }
+
     /** Passes an event to the connection, and does the work that the connection returns. */
     private void step(LongFunction<PeerWork> event) {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());

@@ -57,6 +57,9 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
         void received(ByteBuffer bytes);
 
         void lost(String why);
+
+        /** The connection has encrypted so much that it must be replaced. Only with TLS. */
+        default void keyWorn() {}
     }
 
     /** Finds the addresses of a host; usually {@link InetAddress#getAllByName}. */
@@ -232,6 +235,12 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
     void connected() {
         if (!isClosed) {
             events.connected();
+        }
+    }
+
+    void keyWorn() {
+        if (!isClosed) {
+            events.keyWorn();
         }
     }
 

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.ottla.broker.net.tls.HandshakeFailure;
+import io.ottla.broker.net.tls.KeyWear;
 import io.ottla.broker.net.tls.TlsEndpoint;
 
 /**
@@ -27,6 +28,8 @@ final class TlsInitializer extends ChannelInitializer<Channel> {
 
     @Override
     protected void initChannel(Channel channel) {
+        // Also with Java's TLS, since the other node may use BoringSSL.
+        channel.pipeline().addLast(KeyWear.toNode(socket::keyWorn));
         // The host name is for the check of the node's certificate.
         channel.pipeline().addLast(tls.toNode(channel.alloc(), node.host(), node.port()), new Handshake(), socket);
     }

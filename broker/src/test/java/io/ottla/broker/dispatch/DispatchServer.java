@@ -7,9 +7,11 @@ import io.ottla.broker.net.FrameClient;
 import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.NetworkServer;
 import io.ottla.broker.net.ServerSettings;
+import io.ottla.broker.net.tls.TlsEndpoint;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * For tests: a server that answers requests with the given handlers. Listens on a free port of the loopback address.
@@ -24,8 +26,19 @@ public final class DispatchServer implements AutoCloseable {
         this(handlers, new ScriptedQuota(false, 0));
     }
 
+    public DispatchServer(List<ApiHandler<?, ?>> handlers, TlsEndpoint tls) throws IOException {
+        this(
+                handlers,
+                new ScriptedQuota(false, 0),
+                new ListenAddress("SSL", "127.0.0.1", 0, false, Optional.of(tls), Optional.empty()));
+    }
+
     DispatchServer(List<ApiHandler<?, ?>> handlers, RequestQuota quota) throws IOException {
-        List<ListenAddress> listeners = List.of(new ListenAddress("PLAINTEXT", "127.0.0.1", 0));
+        this(handlers, quota, new ListenAddress("PLAINTEXT", "127.0.0.1", 0));
+    }
+
+    private DispatchServer(List<ApiHandler<?, ?>> handlers, RequestQuota quota, ListenAddress listener)
+            throws IOException {
         ServerSettings settings = new ServerSettings(
                 1,
                 new ServerSettings.Sockets(-1, -1, 50),
@@ -34,7 +47,7 @@ public final class DispatchServer implements AutoCloseable {
                 new ServerSettings.Requests(1 << 20, -1));
         Dispatcher dispatcher =
                 new Dispatcher(new HandlerTable(handlers), Authorizer.NONE, quota, metrics, RequestProbe.NONE);
-        this.server = NetworkServer.bind(listeners, settings, dispatcher, () -> false, metrics);
+        this.server = NetworkServer.bind(List.of(listener), settings, dispatcher, () -> false, metrics);
         server.accept();
     }
 
@@ -52,6 +65,10 @@ public final class DispatchServer implements AutoCloseable {
                 .filter(sample -> value.equals(sample.name().labels().get(label)))
                 .mapToLong(sample -> ((Sample.Count) sample).sum())
                 .sum();
+    }
+
+    public long connectionsAccepted() {
+        return metrics.counter(MetricName.of("connections_accepted_total")).sum();
     }
 
     long timesRecorded(String api) {

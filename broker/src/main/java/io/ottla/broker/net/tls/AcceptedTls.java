@@ -15,11 +15,14 @@ import javax.net.ssl.SSLSession;
  */
 public final class AcceptedTls extends ByteToMessageDecoder {
     private final TlsEndpoint tls;
+    private final Runnable keyWorn;
     private ScheduledFuture<?> deadline;
     private SslHandler encryption;
 
-    public AcceptedTls(TlsEndpoint tls) {
+    /** @param keyWorn ends the connection, when its key has encrypted too much and cannot be changed */
+    public AcceptedTls(TlsEndpoint tls, Runnable keyWorn) {
         this.tls = tls;
+        this.keyWorn = keyWorn;
     }
 
     /** Called only after the handshake. */
@@ -43,6 +46,9 @@ public final class AcceptedTls extends ByteToMessageDecoder {
         encryption = tls.forClient(context.alloc(), received);
         // Zero would turn the limit off.
         encryption.setHandshakeTimeoutMillis(Math.max(1, deadline.getDelay(TimeUnit.MILLISECONDS)));
+        if (BoringSsl.serves(encryption)) {
+            context.pipeline().addBefore(context.name(), null, KeyWear.ofAccepted(keyWorn));
+        }
         context.pipeline().replace(this, null, encryption);
     }
 

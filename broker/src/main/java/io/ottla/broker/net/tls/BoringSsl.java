@@ -9,6 +9,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.ReferenceCountUtil;
+import io.netty.util.ReferenceCounted;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -99,6 +100,11 @@ final class BoringSsl {
         } finally {
             ReferenceCountUtil.release(engine);
         }
+    }
+
+    /** True if the handler encrypts with BoringSSL. Only its engines have native memory to release. */
+    static boolean serves(SslHandler handler) {
+        return handler.engine() instanceof ReferenceCounted;
     }
 
     SslHandler forClient(ByteBufAllocator buffers, Executor handshakes) {

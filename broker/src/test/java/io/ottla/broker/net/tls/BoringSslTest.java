@@ -129,7 +129,7 @@ class BoringSslTest {
     void anUnfinishedHelloHasTenSecondsInAll(byte recordBytes) throws Exception {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
-        channel.pipeline().addLast(new AcceptedTls(open()));
+        channel.pipeline().addLast(new AcceptedTls(open(), () -> {}));
         channel.advanceTimeBy(9, TimeUnit.SECONDS);
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {22, 3, 3, 0, recordBytes, 1}));
         assertThat(channel.isOpen()).isTrue();

@@ -22,7 +22,7 @@ final class MemoryConnection implements AutoCloseable {
     /** Connects, and runs the handshake. */
     MemoryConnection(SslHandler from, TlsEndpoint to) {
         client = new EmbeddedChannel(from, new Failures());
-        server = new EmbeddedChannel(new AcceptedTls(to), new Failures());
+        server = new EmbeddedChannel(new AcceptedTls(to, () -> {}), new Failures());
         exchange();
     }
 
