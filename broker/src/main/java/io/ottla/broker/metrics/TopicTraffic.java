@@ -59,6 +59,11 @@ public final class TopicTraffic {
         of(topic).readBytes.add(bytes);
     }
 
+    /** Drops the counts of a deleted topic. They would otherwise stay until the next scrape, which may never come. */
+    public void forget(String topic) {
+        topics.remove(topic);
+    }
+
     private Counts of(String topic) {
         Counts known = topics.get(topic);
         return known != null ? known : topics.computeIfAbsent(topic, unused -> new Counts());

@@ -6,11 +6,13 @@ import io.ottla.broker.api.produce.ProduceHandler;
 import io.ottla.broker.config.BrokerSettings;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
+import io.ottla.broker.data.fetchsession.FetchSessionCache;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
+import io.ottla.storage.budget.StateBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -29,14 +31,19 @@ final class DataHandlers {
             TransactionGuards guards,
             ClientQuotas quotas,
             Settings settings,
-            RandomGenerator random) {
+            RandomGenerator random,
+            StateBudget budget) {
         Partitions partitions = service.partitions();
         ClusterViews views = service.views();
         BrokerSettings broker = settings.broker();
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(LogHandlers.of(service));
         handlers.add(new ProduceHandler(partitions, views, guards, quotas, settings.compressionCheck()));
         handlers.add(new FetchHandler(
-                partitions, views, quotas, broker.fetchMaxBytes(), broker.fetchSessionSlots(), random));
+                partitions,
+                views,
+                quotas,
+                broker.fetchMaxBytes(),
+                FetchSessionCache.ofShards(partitions.shards().size(), broker.fetchSessionSlots(), random, budget)));
         return handlers;
     }
 }

@@ -75,7 +75,8 @@ final class NetworkWiring implements BrokerPart {
     @Override
     public void follow(ControllerAccess cluster) {
         controller = cluster.controller();
-        var quotas = new ConnectionQuotas(QuotaWindow.of(settings.configs().values()), node.machine()::steadyMs);
+        var quotas = new ConnectionQuotas(
+                QuotaWindow.of(settings.configs().values()), node.machine()::steadyMs, node.budget());
         controller.addListener(quotas);
         server.enforce(quotas);
         cluster.whenConfigured(node, configs -> server.limit(ConnectionLimits.of(configs)));

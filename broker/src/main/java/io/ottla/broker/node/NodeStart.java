@@ -31,6 +31,7 @@ import io.ottla.controller.driver.ControllerStart;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.controller.raft.OtherHistoryException;
 import io.ottla.controller.raft.ReplicaKey;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
@@ -82,6 +83,7 @@ public final class NodeStart {
 
     NodeStart(Settings settings, Machine machine, Consumer<Throwable> onFatal) {
         MetricsRegistry metrics = new MetricsRegistry();
+        StateBudget budget = BudgetMetrics.publishedBudget(settings.stateBytesMax(), metrics);
         this.node = new Node(
                 settings,
                 machine,
@@ -89,8 +91,8 @@ public final class NodeStart {
                 metrics,
                 new StartedParts(machine.threads()),
                 new StartProgress(machine.threads()),
-                new MutationQuotas(settings.configs()),
-                BudgetMetrics.publishedBudget(settings.stateBytesMax(), metrics));
+                new MutationQuotas(settings.configs(), budget),
+                budget);
         this.settings = settings;
     }
 

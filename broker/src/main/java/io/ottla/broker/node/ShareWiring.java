@@ -31,7 +31,8 @@ final class ShareWiring implements BrokerPart {
                 service.partitions(),
                 service.views(),
                 states.states(),
-                new Lazy<>(() -> deadLetters.letters(cluster))));
+                new Lazy<>(() -> deadLetters.letters(cluster)),
+                node.budget()));
         node.metrics()
                 .gauge(
                         MetricName.of("share_sessions"),

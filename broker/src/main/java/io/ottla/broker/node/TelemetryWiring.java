@@ -43,7 +43,8 @@ final class TelemetryWiring implements BrokerPart {
                 this::startShard,
                 () -> cluster.controller().image().configs(),
                 node.settings().configs().values().intValue("telemetry.max.bytes"),
-                node.metrics()));
+                node.metrics(),
+                node.budget()));
         node.parts().add("The metrics of clients", () -> telemetry.ifMade().ifPresent(ClientTelemetry::close));
         return LazyHandler.family(
                 () -> TelemetryHandlers.of(telemetry.get(), node.random()),

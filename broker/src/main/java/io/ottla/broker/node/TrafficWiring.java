@@ -20,7 +20,7 @@ final class TrafficWiring implements BrokerPart {
         this.service = service;
         this.guards = guards;
         this.quotas = new ClientQuotas(
-                shards.all(), QuotaWindow.of(node.settings().configs().values()));
+                shards.all(), QuotaWindow.of(node.settings().configs().values()), node.budget());
         service.register(node.metrics());
         if (node.settings().metricsListener().isPresent()) {
             service.partitions().countTraffic();
@@ -38,6 +38,6 @@ final class TrafficWiring implements BrokerPart {
 
     @Override
     public List<ApiHandler<?, ?>> handlers(ControllerAccess cluster) {
-        return DataHandlers.of(service, guards, quotas, node.settings(), node.random());
+        return DataHandlers.of(service, guards, quotas, node.settings(), node.random(), node.budget());
     }
 }

@@ -4,6 +4,7 @@ import io.ottla.broker.api.fetch.FetchHandler;
 import io.ottla.broker.api.produce.ProduceHandler;
 import io.ottla.broker.coordinator.guard.ScriptedTransactions;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
+import io.ottla.broker.data.fetchsession.FetchSessionCache;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.data.partition.CompressionCheck;
@@ -11,6 +12,7 @@ import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.dispatch.quota.QuotaWindow;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.transaction.GuardSettings;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.io.Records;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
@@ -44,11 +46,15 @@ public final class Requests {
         this.transactions = new ScriptedTransactions();
         this.guards = new TransactionGuards(
                 broker.service.partitions(), transactions, GuardSettings.DEFAULTS, new MetricsRegistry());
-        this.quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000));
+        this.quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited());
         broker.follow((image, delta) -> quotas.onImage(image, image, delta));
         this.produce = new ProduceHandler(broker.service.partitions(), broker.service.views(), guards, quotas, check);
         this.fetch = new FetchHandler(
-                broker.service.partitions(), broker.service.views(), quotas, 55 * 1024 * 1024, 100, new Random(5));
+                broker.service.partitions(),
+                broker.service.views(),
+                quotas,
+                55 * 1024 * 1024,
+                FetchSessionCache.ofShards(broker.shards.all().size(), 100, new Random(5), StateBudget.unlimited()));
     }
 
     /** Sets a limit for all clients of the simulated broker. */

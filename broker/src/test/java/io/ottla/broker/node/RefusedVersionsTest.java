@@ -31,6 +31,7 @@ import io.ottla.broker.dispatch.quota.QuotaWindow;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.raft.ReplicaKey;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.header.HeaderVersions;
@@ -73,10 +74,11 @@ class RefusedVersionsTest {
                 BrokerCommands.to(controller),
                 new NodeAddresses(1, Set.of()),
                 Optional.empty(),
-                new MutationQuotas(settings.configs()));
-        ClientQuotas quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000));
+                new MutationQuotas(settings.configs(), StateBudget.unlimited()));
+        ClientQuotas quotas =
+                new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited());
         GroupRequests groups = new GroupRequests(null);
-        handlers.add(DataHandlers.of(broker.service, null, quotas, settings, new Random(1)));
+        handlers.add(DataHandlers.of(broker.service, null, quotas, settings, new Random(1), StateBudget.unlimited()));
         handlers.add(ShareGroupHandlers.of(groups, () -> null, null, controller::image));
         handlers.add(ShareHandlers.of(() -> null, quotas, 1));
         handlers.add(GroupHandlers.of(groups, settings.configs(), controller::image));
@@ -95,8 +97,8 @@ class RefusedVersionsTest {
 
     @Test
     void aControllerCanRefuseEveryVersion() throws Exception {
-        assertThat(unanswerable(
-                        ControllerHandlers.table(settings, controller, quorum, new MutationQuotas(settings.configs()))))
+        assertThat(unanswerable(ControllerHandlers.table(
+                        settings, controller, quorum, new MutationQuotas(settings.configs(), StateBudget.unlimited()))))
                 .isEmpty();
     }
 

@@ -14,6 +14,7 @@ import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.io.ApiMessage;
@@ -72,8 +73,8 @@ class RightsAtControllersTest {
         InboundRequests quorum = new InboundRequests(Runnable::run, listener -> null);
 
         Set<ApiKey> unasked = EnumSet.noneOf(ApiKey.class);
-        for (ApiHandler<?, ?> handler : Calls.handlers(
-                ControllerHandlers.table(settings, controller, quorum, new MutationQuotas(settings.configs())))) {
+        for (ApiHandler<?, ?> handler : Calls.handlers(ControllerHandlers.table(
+                settings, controller, quorum, new MutationQuotas(settings.configs(), StateBudget.unlimited())))) {
             if (isOpen(handler)) {
                 unasked.add(handler.key());
             }

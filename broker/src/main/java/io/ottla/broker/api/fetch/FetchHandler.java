@@ -32,8 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 
 /**
  * Fetch, versions 4 to 18: long polling, sessions (KIP-227), isolation levels, truncation detection (KIP-595) and hints
@@ -68,15 +66,14 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
 
     /**
      * @param maxBytes {@code fetch.max.bytes}: the most that one response contains
-     * @param sessionSlots {@code max.incremental.fetch.session.cache.slots}
+     * @param sessions a cache for each shard
      */
     public FetchHandler(
             Partitions partitions,
             ClusterViews views,
             ClientQuotas quotas,
             int maxBytes,
-            int sessionSlots,
-            RandomGenerator random) {
+            List<FetchSessionCache> sessions) {
         this.partitions = partitions;
         this.views = views;
         this.quotas = quotas;
@@ -84,11 +81,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         this.maxBytes = maxBytes;
         this.isRackAware = RackAwareSelector.CLASS_NAME.equals(
                 views.current().fileConfigs().get("replica.selector.class"));
-        int shards = partitions.shards().size();
-        this.sessions = IntStream.range(0, shards)
-                .mapToObj(index -> new FetchSessionCache(
-                        Math.ceilDiv(sessionSlots, shards), FetchSessionCache.IdRange.share(index, shards), random))
-                .toList();
+        this.sessions = sessions;
     }
 
     @Override

@@ -110,6 +110,10 @@ final class ShareFetchSteps implements ShardMessage, ShareFetch.Reply {
 
     private void run(ShareSession session, ShardTurn turn) {
         update(session);
+        if (!call.sessions().keep(session)) {
+            refuseAfterWait(turn);
+            return;
+        }
         for (ShareTarget target : call.targets(added, (refused, error) -> {})) {
             call.shares().noteNewReader(call.groupId(), target);
         }

@@ -14,6 +14,17 @@ import java.util.function.Function;
  * by the thread of the {@link FetchSessionCache}.
  */
 final class FetchSession {
+    /** A session without partitions, with its places in the cache. */
+    private static final int EMPTY_BYTES = 600;
+
+    private static final int PARTITION_BYTES = 240;
+    /** A partition's place in {@link FollowerReads}. */
+    private static final int DUE_BYTES = 48;
+    /** The hash tables keep their size when partitions are forgotten. */
+    private static final int SLOT_BYTES = 16;
+    /** Each request brings its own copy of a topic's name, and a partition may refer to several of them. */
+    private static final int NAME_CHAR_BYTES = 4;
+
     private final int id;
     private final boolean privileged;
     private final boolean usesTopicIds;
@@ -35,6 +46,11 @@ final class FetchSession {
      * sorted by this number. So only the cache may change it.
      */
     private int filedSize;
+    /** The heap that the cache has counted for this session. */
+    private long filedBytes;
+
+    private long nameChars;
+    private int peakSize;
 
     FetchSession(int id, FetchSessionRequest request, long nowMs) {
         this.id = id;
@@ -77,8 +93,21 @@ final class FetchSession {
         return filedSize;
     }
 
-    void fileAs(int size) {
+    /** An estimate of the heap that the session takes. */
+    long heapBytes() {
+        return EMPTY_BYTES
+                + (long) size() * (reads == null ? PARTITION_BYTES : PARTITION_BYTES + DUE_BYTES)
+                + (long) peakSize * SLOT_BYTES
+                + nameChars * NAME_CHAR_BYTES;
+    }
+
+    long filedBytes() {
+        return filedBytes;
+    }
+
+    void fileAs(int size, long bytes) {
         filedSize = size;
+        filedBytes = bytes;
     }
 
     void use(long nowMs) {
@@ -91,7 +120,7 @@ final class FetchSession {
 
     void update(List<FetchPartition> changed, List<FetchTarget> forgotten, HomeChanges changes) {
         for (FetchPartition partition : changed) {
-            Tracked tracked = partitions.computeIfAbsent(partition.target(), target -> new Tracked());
+            Tracked tracked = track(partition.target());
             // A known name is kept. After a deletion, the client then gets UNKNOWN_TOPIC_OR_PARTITION, not
             // UNKNOWN_TOPIC_ID.
             String known = tracked.asked == null ? null : tracked.asked.topicName();
@@ -102,7 +131,9 @@ final class FetchSession {
             noteDue(tracked.asked, changes);
         }
         for (FetchTarget target : forgotten) {
-            partitions.remove(target);
+            if (partitions.remove(target) != null) {
+                nameChars -= target.topicName().length();
+            }
             if (reads != null) {
                 reads.forget(target);
             }
@@ -128,11 +159,22 @@ final class FetchSession {
     /** Adds a partition to a new session. {@code sent} is its part of the answer that opens the session. */
     void remember(FetchPartition asked, FetchedPartition sent, HomeChanges changes) {
         noteDue(asked, changes);
-        Tracked tracked = new Tracked();
+        Tracked tracked = track(asked.target());
         tracked.asked = asked.told(sent.highWatermark());
         tracked.highWatermark = sent.highWatermark();
         tracked.logStartOffset = sent.logStartOffset();
-        partitions.put(asked.target(), tracked);
+    }
+
+    /** Finds or adds a partition. */
+    private Tracked track(FetchTarget target) {
+        Tracked tracked = partitions.get(target);
+        if (tracked == null) {
+            tracked = new Tracked();
+            partitions.put(target, tracked);
+            nameChars += target.topicName().length();
+            peakSize = Math.max(peakSize, size());
+        }
+        return tracked;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.fetchsession;
 
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ import java.util.random.RandomGenerator;
  *   <li>The smallest session of the same kind, follower or consumer, is evicted if it is smaller than the new session.
  *       Sessions younger than {@link #EVICTION_MS} are spared.
  * </ol>
+ *
+ * <p>A session also needs heap in the {@link SessionRoom}. Only the first rule makes room there. A session that outgrows
+ * the room is evicted.
  */
 public final class FetchSessionCache {
     /** How long a session must be idle (rule 1) or exist (rule 3) before it can be evicted. */
@@ -39,6 +43,7 @@ public final class FetchSessionCache {
     private final int slots;
     private final IdRange ids;
     private final RandomGenerator random;
+    private final SessionRoom room;
     private final Map<Integer, FetchSession> sessions = new HashMap<>();
     private final LinkedHashMap<Integer, FetchSession> idlestFirst = new LinkedHashMap<>();
     private final TreeSet<FetchSession> evictableByAll = new TreeSet<>(EVICTION_ORDER);
@@ -60,10 +65,21 @@ public final class FetchSessionCache {
         }
     }
 
-    public FetchSessionCache(int slots, IdRange ids, RandomGenerator random) {
+    public FetchSessionCache(int slots, IdRange ids, RandomGenerator random, SessionRoom room) {
+        this.room = room;
         this.slots = slots;
         this.ids = ids;
         this.random = random;
+    }
+
+    /** Makes a cache for each shard. They share the slots and the budget. */
+    public static List<FetchSessionCache> ofShards(int shards, int slots, RandomGenerator random, StateBudget budget) {
+        SessionRoom room = SessionRoom.in(budget);
+        List<FetchSessionCache> caches = new ArrayList<>();
+        for (int index = 0; index < shards; index++) {
+            caches.add(new FetchSessionCache(Math.ceilDiv(slots, shards), IdRange.share(index, shards), random, room));
+        }
+        return List.copyOf(caches);
     }
 
     public int size() {
@@ -90,6 +106,10 @@ public final class FetchSessionCache {
     /** @param changes tells which partitions have changed. A follower's fetch can then skip the unchanged ones */
     public FetchContext place(
             FetchSessionRequest request, Function<Uuid, String> topicNames, HomeChanges changes, long nowMs) {
+        if (room.ofConsumers().isBudgetShort()) {
+            // Other state needs the heap of sessions whose clients have gone.
+            evictIdlest(nowMs);
+        }
         if (request.isFull()) {
             remove(sessions.get(request.sessionId()));
             List<FetchPartition> partitions = lastOfEach(request.partitions());
@@ -112,13 +132,18 @@ public final class FetchSessionCache {
             remove(session);
             return new FetchContext.Sessionless(lastOfEach(request.partitions()));
         }
+        session.use(nowMs);
+        if (!makeRoom(session, nowMs)) {
+            evict(session);
+            return new FetchContext.Refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+        }
         touch(session, nowMs);
         session.advanceEpoch();
         return new FetchContext.Incremental(
                 session, session.nextEpoch(), true, session.toRead(topicNames, changes, nowMs));
     }
 
-    /** Opens a session with the partitions that were just fetched. Returns its id, or 0 if there is no slot for it. */
+    /** Opens a session with the partitions that were just fetched. Returns its id, or 0 if there is no room for it. */
     <P extends FetchedPartition> int tryOpen(FetchContext.Opening opening, List<P> fetched, long nowMs) {
         FetchSessionRequest request = opening.request();
         if (request.fromFollower() && opening.partitions().stream().allMatch(asked -> asked.topicName() == null)) {
@@ -135,6 +160,9 @@ public final class FetchSessionCache {
         for (P partition : fetched) {
             session.remember(askedOf.get(partition.target()), partition, opening.changes());
         }
+        if (!makeRoom(session, nowMs)) {
+            return FetchSessionRequest.NO_SESSION_ID;
+        }
         sessions.put(session.id(), session);
         touch(session, nowMs);
         return session.id();
@@ -148,13 +176,31 @@ public final class FetchSessionCache {
         return id;
     }
 
-    private boolean evictFor(boolean privileged, int size, long nowMs) {
+    /** Tells if there is heap for what a session has grown by. */
+    private boolean makeRoom(FetchSession session, long nowMs) {
+        long moreBytes = session.heapBytes() - session.filedBytes();
+        while (!room.of(session).fits(moreBytes)) {
+            if (!evictIdlest(nowMs)) {
+                return room.of(session).admits(moreBytes);
+            }
+        }
+        return true;
+    }
+
+    private boolean evictIdlest(long nowMs) {
         if (idlestFirst.isEmpty()) {
             return false;
         }
         FetchSession idlest = idlestFirst.firstEntry().getValue();
-        if (nowMs - idlest.lastUsedMs() > EVICTION_MS) {
-            evict(idlest);
+        if (nowMs - idlest.lastUsedMs() <= EVICTION_MS) {
+            return false;
+        }
+        evict(idlest);
+        return true;
+    }
+
+    private boolean evictFor(boolean privileged, int size, long nowMs) {
+        if (evictIdlest(nowMs)) {
             return true;
         }
         TreeSet<FetchSession> evictable = privileged ? evictableByFollowers : evictableByAll;
@@ -181,6 +227,7 @@ public final class FetchSessionCache {
             return;
         }
         unfile(session);
+        room.of(session).add(-session.filedBytes());
         idlestFirst.remove(session.id());
         sessions.remove(session.id());
     }
@@ -190,7 +237,8 @@ public final class FetchSessionCache {
         idlestFirst.remove(session.id());
         idlestFirst.put(session.id(), session);
         unfile(session);
-        session.fileAs(session.size());
+        room.of(session).add(session.heapBytes() - session.filedBytes());
+        session.fileAs(session.size(), session.heapBytes());
         partitionCount += session.filedSize();
         boolean settled = nowMs - session.createdMs() > EVICTION_MS;
         if (settled || !session.privileged()) {
@@ -206,7 +254,6 @@ public final class FetchSessionCache {
         partitionCount -= session.filedSize();
         evictableByFollowers.remove(session);
         evictableByAll.remove(session);
-        session.fileAs(0);
     }
 
     /** Removes duplicates. A partition that is named twice keeps its first place and its last values. */

@@ -1,6 +1,6 @@
 /**
  * Incremental fetch sessions (KIP-227). A client that fetches many partitions names them once. After that it sends only
- * what has changed, and gets only partitions that have news. There is a fixed number of slots, so a session may be
+ * what has changed, and gets only partitions that have news. Slots and heap are limited, so a session may be
  * refused or evicted at any time. The client then names all its partitions again. A client without a session is served
  * as well.
  *

@@ -131,6 +131,9 @@ public final class LogsImageListener {
     }
 
     private void delete(TopicImage topic, ClusterView view) {
+        if (partitions.traffic() != null) {
+            partitions.traffic().forget(topic.name());
+        }
         for (Map.Entry<Integer, PartitionRegistration> entry :
                 topic.partitions().entrySet()) {
             if (entry.getValue().replicas().contains(view.nodeId())) {

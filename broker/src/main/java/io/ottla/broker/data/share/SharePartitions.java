@@ -10,6 +10,8 @@ import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Shard;
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,14 +28,18 @@ public final class SharePartitions {
 
     /** @param letters is asked only when a group has a dead letter */
     public SharePartitions(
-            Partitions partitions, ClusterViews views, ShareStates states, Supplier<DeadLetters> letters) {
+            Partitions partitions,
+            ClusterViews views,
+            ShareStates states,
+            Supplier<DeadLetters> letters,
+            StateBudget budget) {
         this.partitions = partitions;
         this.views = views;
         int sessionsMax = (Integer) views.current().fileConfigs().get("group.share.max.share.sessions");
         for (Shard shard : partitions.shards()) {
             ShareTable table = new ShareTable(partitions.tableOf(shard), views, states, letters);
             tables.add(table);
-            sessions.add(new ShareSessions(sessionCount, sessionsMax, this::release));
+            sessions.add(new ShareSessions(sessionCount, sessionsMax, budget.open(StateKind.SESSIONS), this::release));
             shard.sendEvenIfFull(table::begin);
         }
     }

@@ -8,6 +8,9 @@ import io.ottla.controller.ImageListener;
 import io.ottla.controller.image.ClientQuotaKey;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.storage.budget.CacheShare;
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +25,12 @@ import java.util.function.LongSupplier;
 
 /** Enforces {@code connection_creation_rate} (KIP-612) for all listeners of a broker together. Safe from any thread. */
 public final class ConnectionQuotas implements ImageListener, AddressQuota {
+    /** An address, and its place in a hash map. */
+    private static final int ADDRESS_BYTES = 160;
+
     private final QuotaWindow window;
+    private final CacheShare room;
+    private final long rateBytes;
     private final LongSupplier steadyMs;
     private final BiConsumer<String, Consumer<InetAddress>> lookup;
     /** A rate is touched only inside the map's atomic operations. */
@@ -37,11 +45,18 @@ public final class ConnectionQuotas implements ImageListener, AddressQuota {
 
     private volatile long sweptMs;
 
-    public ConnectionQuotas(QuotaWindow window, LongSupplier steadyMs) {
-        this(window, steadyMs, HostLookup::addressOf);
+    public ConnectionQuotas(QuotaWindow window, LongSupplier steadyMs, StateBudget budget) {
+        this(window, steadyMs, budget, HostLookup::addressOf);
     }
 
-    ConnectionQuotas(QuotaWindow window, LongSupplier steadyMs, BiConsumer<String, Consumer<InetAddress>> lookup) {
+    ConnectionQuotas(
+            QuotaWindow window,
+            LongSupplier steadyMs,
+            StateBudget budget,
+            BiConsumer<String, Consumer<InetAddress>> lookup) {
+        this.room = new CacheShare(
+                budget, StateKind.SESSIONS, 1, 5, "The connection_creation_rate of some addresses is not enforced");
+        this.rateBytes = ADDRESS_BYTES + WindowedRate.heapBytes(window);
         this.lookup = lookup;
         this.window = window;
         this.steadyMs = steadyMs;
@@ -96,7 +111,7 @@ public final class ConnectionQuotas implements ImageListener, AddressQuota {
         rates.compute(address, (any, last) -> {
             WindowedRate rate = last == null ? new WindowedRate(window) : last;
             excessMs.set(rate.noteIfWithin(1, limit, nowMs));
-            return rate;
+            return last != null || takeRoom() ? rate : null;
         });
         return Math.min(excessMs.get(), window.sampleMs());
     }
@@ -104,9 +119,21 @@ public final class ConnectionQuotas implements ImageListener, AddressQuota {
     private void forgetIdle(long nowMs) {
         if (Math.abs(nowMs - sweptMs) >= window.totalMs()) {
             sweptMs = nowMs;
-            rates.keySet()
-                    .forEach(address ->
-                            rates.computeIfPresent(address, (any, rate) -> rate.isIdle(nowMs) ? null : rate));
+            rates.keySet().forEach(address -> rates.computeIfPresent(address, (any, rate) -> unlessIdle(rate, nowMs)));
         }
+    }
+
+    private boolean takeRoom() {
+        boolean isAdmitted = room.admits(rateBytes);
+        room.add(isAdmitted ? rateBytes : 0);
+        return isAdmitted;
+    }
+
+    private WindowedRate unlessIdle(WindowedRate rate, long nowMs) {
+        if (!rate.isIdle(nowMs)) {
+            return rate;
+        }
+        room.add(-rateBytes);
+        return null;
     }
 }

@@ -9,6 +9,9 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.storage.budget.CacheShare;
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -30,9 +33,11 @@ public final class ClientQuotas implements ImageListener, RequestQuota {
     private final QuotaWindow window;
     private volatile QuotaBook book = QuotaBook.EMPTY;
 
-    public ClientQuotas(List<Shard> shards, QuotaWindow window) {
+    public ClientQuotas(List<Shard> shards, QuotaWindow window, StateBudget budget) {
+        CacheShare room =
+                new CacheShare(budget, StateKind.SESSIONS, 1, 10, "The quotas of some client ids are not enforced");
         this.shards = shards;
-        this.ledgers = shards.stream().map(any -> new QuotaLedger(window)).toList();
+        this.ledgers = shards.stream().map(any -> new QuotaLedger(window, room)).toList();
         this.window = window;
     }
 

@@ -5,6 +5,9 @@ import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.decide.Mutation;
 import io.ottla.controller.image.ClientQuotaKey;
 import io.ottla.controller.image.ClientQuotasImage;
+import io.ottla.storage.budget.CacheShare;
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +18,10 @@ import java.util.concurrent.TimeUnit;
  * requests and direct ones use the same credit. Its state is owned by the controller's thread.
  */
 public final class MutationQuotas {
+    private static final int CREDIT_BYTES = 56;
+
     private final long windowMs;
+    private final CacheShare room;
     private final Map<Holder, Credit> credits = new HashMap<>();
     private ClientQuotasImage image = ClientQuotasImage.EMPTY;
     private Limits limits = Limits.of(image, ClientQuotaKey.CONTROLLER_MUTATION_RATE);
@@ -24,7 +30,9 @@ public final class MutationQuotas {
     /** @param fullAtMs from this time on, the bucket is like a new one */
     private record Credit(TokenBucket bucket, long fullAtMs) {}
 
-    public MutationQuotas(BrokerConfigs configs) {
+    public MutationQuotas(BrokerConfigs configs, StateBudget budget) {
+        this.room = new CacheShare(
+                budget, StateKind.SESSIONS, 1, 2, "The controller_mutation_rate of some client ids is not enforced");
         this.windowMs = (Integer) configs.get("controller.quota.window.num")
                 * TimeUnit.SECONDS.toMillis((Integer) configs.get("controller.quota.window.size.seconds"));
     }
@@ -49,10 +57,25 @@ public final class MutationQuotas {
     private TokenBucket bucketOf(Limit limit, long nowMs) {
         if (Math.abs(nowMs - sweptMs) >= windowMs) {
             sweptMs = nowMs;
-            credits.values().removeIf(credit -> credit.fullAtMs() <= nowMs);
+            credits.entrySet().removeIf(entry -> {
+                boolean isFull = entry.getValue().fullAtMs() <= nowMs;
+                room.add(isFull ? -bytesOf(entry.getKey()) : 0);
+                return isFull;
+            });
         }
         Credit credit = credits.get(limit.holder());
         return (credit == null ? TokenBucket.FULL : credit.bucket()).refilled(limit.perSecond(), windowMs, nowMs);
+    }
+
+    private void keep(Holder holder, Credit credit) {
+        if (credits.replace(holder, credit) == null && holder.hasRoomIn(room, bytesOf(holder))) {
+            credits.put(holder, credit);
+            room.add(bytesOf(holder));
+        }
+    }
+
+    private static long bytesOf(Holder holder) {
+        return holder.heapBytes() + CREDIT_BYTES;
     }
 
     /** Charges the topics of one request. */
@@ -80,7 +103,7 @@ public final class MutationQuotas {
             boolean isRefused = refuses && before.isOverdrawn();
             TokenBucket after = isRefused ? before : before.minus(partitions);
             int debtMs = after.debtMs(limit.perSecond());
-            credits.put(limit.holder(), new Credit(after, nowMs + debtMs + windowMs));
+            keep(limit.holder(), new Credit(after, nowMs + debtMs + windowMs));
             if (isRefused || !refuses) {
                 throttleTimeMs = debtMs;
             }

@@ -1,5 +1,6 @@
 package io.ottla.broker.dispatch.quota;
 
+import io.ottla.storage.budget.CacheShare;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,10 +22,12 @@ final class QuotaLedger {
     }
 
     private final QuotaWindow window;
+    private final CacheShare room;
     private final Map<Kind, Map<Holder, WindowedRate>> rates = new EnumMap<>(Kind.class);
     private long sweptMs;
 
-    QuotaLedger(QuotaWindow window) {
+    QuotaLedger(QuotaWindow window, CacheShare room) {
+        this.room = room;
         this.window = window;
         for (Kind kind : Kind.values()) {
             rates.put(kind, new HashMap<>());
@@ -51,18 +54,36 @@ final class QuotaLedger {
         return rates.values().stream().mapToInt(Map::size).sum();
     }
 
+    /** Without room, a new holder gets a rate that is not kept. Each of its uses is then judged alone. */
     private WindowedRate rateOf(Kind kind, Holder holder, long nowMs) {
         if (nowMs - sweptMs >= window.totalMs()) {
             sweptMs = nowMs;
             forgetIdle(nowMs);
         }
-        return rates.get(kind).computeIfAbsent(holder, any -> new WindowedRate(window));
+        WindowedRate rate = rates.get(kind).get(holder);
+        if (rate == null) {
+            rate = new WindowedRate(window);
+            if (holder.hasRoomIn(room, bytesOf(holder))) {
+                rates.get(kind).put(holder, rate);
+                room.add(bytesOf(holder));
+            }
+        }
+        return rate;
+    }
+
+    private long bytesOf(Holder holder) {
+        return holder.heapBytes() + WindowedRate.heapBytes(window);
     }
 
     /**
      * Removes rates whose uses no longer count. Otherwise clients that keep changing their ids could fill the memory.
      */
     private void forgetIdle(long nowMs) {
-        rates.values().forEach(byHolder -> byHolder.values().removeIf(rate -> rate.isIdle(nowMs)));
+        rates.values()
+                .forEach(byHolder -> byHolder.entrySet().removeIf(entry -> {
+                    boolean isIdle = entry.getValue().isIdle(nowMs);
+                    room.add(isIdle ? -bytesOf(entry.getKey()) : 0);
+                    return isIdle;
+                }));
     }
 }

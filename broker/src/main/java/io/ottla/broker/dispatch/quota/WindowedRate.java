@@ -16,6 +16,8 @@ package io.ottla.broker.dispatch.quota;
  */
 public final class WindowedRate {
     private static final double MS_PER_SECOND = 1000;
+    private static final int ARRAYS = 3;
+    private static final int EMPTY_BYTES = 80;
 
     private final QuotaWindow window;
     private final double[] amounts;
@@ -29,6 +31,11 @@ public final class WindowedRate {
         this.amounts = new double[window.samples() + 1];
         this.begunMs = new long[window.samples() + 1];
         this.notedMs = new long[window.samples() + 1];
+    }
+
+    /** The heap that a rate with this window takes. */
+    public static long heapBytes(QuotaWindow window) {
+        return EMPTY_BYTES + ARRAYS * Long.BYTES * (window.samples() + 1L);
     }
 
     /** Records a use. A negative amount takes back an earlier one. */

@@ -1,6 +1,10 @@
 package io.ottla.broker.observe.telemetry;
 
 import io.ottla.controller.image.ConfigsImage;
+import io.ottla.storage.budget.CacheShare;
+import io.ottla.storage.budget.HeapBytes;
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.batch.UnpackedSizeException;
@@ -22,6 +26,9 @@ final class ClientInstances {
     /** Beyond this number, the client that has been silent longest is forgotten. Kafka has the same limit. */
     static final int INSTANCES_MAX = 16_384;
 
+    /** A client without its series, and with labels of the greatest length. */
+    private static final int INSTANCE_BYTES = 1_000;
+
     private static final int SILENT_INTERVALS_MAX = 3;
 
     /** Keeps the counters of a client with a short interval through a pause of its process. */
@@ -35,7 +42,8 @@ final class ClientInstances {
     private final Supplier<ConfigsImage> configs;
     private final int payloadBytesMax;
     private final TelemetryMetrics metrics;
-    private final SeriesPool pool = new SeriesPool();
+    private final CacheShare room;
+    private final SeriesPool pool;
 
     /** In the order of their latest requests. */
     private final LinkedHashMap<Uuid, Instance> byId = new LinkedHashMap<>();
@@ -54,9 +62,17 @@ final class ClientInstances {
             this.subscriptionId = subscriptionId;
             this.sender = sender;
         }
+
+        long heapBytes() {
+            return INSTANCE_BYTES + HeapBytes.of(sender);
+        }
     }
 
-    ClientInstances(Supplier<ConfigsImage> configs, int payloadBytesMax, TelemetryMetrics metrics) {
+    ClientInstances(Supplier<ConfigsImage> configs, int payloadBytesMax, TelemetryMetrics metrics, StateBudget budget) {
+        this.room =
+                new CacheShare(budget, StateKind.METRICS, 1, 10, "Some clients that push metrics are forgotten early");
+        this.pool = new SeriesPool(
+                new CacheShare(budget, StateKind.METRICS, 1, 15, "Some series that clients push are left out"));
         this.configs = configs;
         this.payloadBytesMax = payloadBytesMax;
         this.metrics = metrics;
@@ -123,9 +139,12 @@ final class ClientInstances {
         Instance instance = byId.get(client.instanceId());
         if (instance == null) {
             instance = new Instance(subscriptionId, sender);
+            forgetSilentFor(instance);
+            room.add(instance.heapBytes());
         } else if (instance.subscriptionId != subscriptionId || !instance.sender.equals(sender)) {
             release(instance);
             instance = new Instance(subscriptionId, sender);
+            room.add(instance.heapBytes());
         }
         long connectionId = client.request().connection().id();
         if (instance.pace == null || instance.connectionId != connectionId) {
@@ -137,10 +156,14 @@ final class ClientInstances {
             instance.expiresAtMs = steadyMs + keptMs(terms);
         }
         byId.putLast(client.instanceId(), instance);
-        if (byId.size() > INSTANCES_MAX) {
+        return instance;
+    }
+
+    /** Makes room for a new client. */
+    private void forgetSilentFor(Instance newcomer) {
+        while (!byId.isEmpty() && (byId.size() >= INSTANCES_MAX || !room.admits(newcomer.heapBytes()))) {
             release(byId.pollFirstEntry().getValue());
         }
-        return instance;
     }
 
     /** Checks a push, in Kafka's order, and keeps its values. */
@@ -180,6 +203,7 @@ final class ClientInstances {
     }
 
     private void release(Instance instance) {
+        room.add(-instance.heapBytes());
         for (Series series : instance.shown.series()) {
             pool.release(instance.sender, series);
         }

@@ -10,6 +10,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ConfigsImage;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.GetTelemetrySubscriptionsResponse;
 import io.ottla.wire.message.PushTelemetryRequest;
@@ -39,11 +40,15 @@ public final class ClientTelemetry implements AutoCloseable {
 
     /** @param startOwner starts one shard; called when there is first something to keep */
     public ClientTelemetry(
-            Supplier<Shards> startOwner, Supplier<ConfigsImage> configs, int payloadBytesMax, Metrics metrics) {
+            Supplier<Shards> startOwner,
+            Supplier<ConfigsImage> configs,
+            int payloadBytesMax,
+            Metrics metrics,
+            StateBudget budget) {
         this.owner = new Lazy<>(startOwner);
         this.configs = configs;
         this.payloadBytesMax = payloadBytesMax;
-        this.instances = new ClientInstances(configs, payloadBytesMax, new TelemetryMetrics(metrics));
+        this.instances = new ClientInstances(configs, payloadBytesMax, new TelemetryMetrics(metrics), budget);
     }
 
     /** Tells a client what to push. While the cluster has no subscription, nothing is kept about the client. */

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.telemetry;
 
+import io.ottla.storage.budget.CacheShare;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -27,6 +28,10 @@ final class SeriesPool {
     /** The heap for a distinct series, without its characters. */
     private static final int ENTRY_BYTES = 160;
 
+    /** A client's reference to a series, and its value. */
+    private static final int USE_BYTES = 16;
+
+    private final CacheShare room;
     private final Map<Series, Shared> distinct = new HashMap<>();
     private final Map<String, Integer> usesBySender = new HashMap<>();
     private int uses;
@@ -39,6 +44,10 @@ final class SeriesPool {
         Shared(Series series) {
             this.series = series;
         }
+    }
+
+    SeriesPool(CacheShare room) {
+        this.room = room;
     }
 
     /** Exchanges the series that a client holds for those that it wants, as far as they fit. Returns these. */
@@ -67,16 +76,21 @@ final class SeriesPool {
 
     private boolean hasRoomFor(String sender, Series series) {
         int quarters = usesBySender.getOrDefault(sender, 0) < MANY_SERIES ? 4 : 3;
+        int distinctBytes = distinct.containsKey(series) ? 0 : bytesOf(series);
+        long reservedBytes = room.bytesMax() / 4 * (4 - quarters);
         return uses < USES_MAX / 4 * quarters
                 && series.chars() <= SERIES_CHARS_MAX
-                && (distinct.containsKey(series) || bytes + bytesOf(series) <= BYTES_MAX / 4 * quarters);
+                && (distinctBytes == 0 || bytes + distinctBytes <= BYTES_MAX / 4 * quarters)
+                && room.admits(USE_BYTES + distinctBytes + reservedBytes);
     }
 
     private Series take(String sender, Series series) {
         Shared shared = distinct.computeIfAbsent(series, Shared::new);
         if (shared.uses++ == 0) {
             bytes += bytesOf(series);
+            room.add(bytesOf(series));
         }
+        room.add(USE_BYTES);
         uses++;
         usesBySender.merge(sender, 1, Integer::sum);
         return shared.series;
@@ -86,7 +100,9 @@ final class SeriesPool {
         if (--distinct.get(series).uses == 0) {
             distinct.remove(series);
             bytes -= bytesOf(series);
+            room.add(-bytesOf(series));
         }
+        room.add(-USE_BYTES);
         uses--;
         usesBySender.compute(sender, (same, count) -> count == 1 ? null : count - 1);
     }

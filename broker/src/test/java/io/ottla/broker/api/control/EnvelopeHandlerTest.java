@@ -18,6 +18,7 @@ import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.decide.ApiError;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.header.HeaderVersions;
@@ -182,7 +183,9 @@ class EnvelopeHandlerTest {
     /** Handles CreateTopics, and keeps the context of each request. */
     private final class NotingHandler implements ApiHandler<CreateTopicsRequest, CreateTopicsResponse> {
         private final CreateTopicsHandler topics = new CreateTopicsHandler(
-                controller, new MutationQuotas(BrokerConfigs.of(Map.of())), () -> BrokerConfigs.of(Map.of()));
+                controller,
+                new MutationQuotas(BrokerConfigs.of(Map.of()), StateBudget.unlimited()),
+                () -> BrokerConfigs.of(Map.of()));
 
         @Override
         public ApiKey key() {

@@ -13,6 +13,7 @@ import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
@@ -59,6 +60,10 @@ final class SimulatedQueue {
 
     /** @param coordinator takes the place of {@link #states} */
     SimulatedQueue(SimulatedBroker broker, Optional<ShareStates> coordinator) {
+        this(broker, coordinator, StateBudget.unlimited());
+    }
+
+    SimulatedQueue(SimulatedBroker broker, Optional<ShareStates> coordinator, StateBudget ofSessions) {
         this.broker = broker;
         requests = new Requests(broker);
         topicId = broker.createTopic(TOPIC, 2);
@@ -66,7 +71,8 @@ final class SimulatedQueue {
                 broker.service.partitions(),
                 broker.service.views(),
                 coordinator.orElse(states),
-                () -> (group, source, records, turn, done) -> letters.add(() -> done.done(1, turn)));
+                () -> (group, source, records, turn, done) -> letters.add(() -> done.done(1, turn)),
+                ofSessions);
         handler = new ShareFetchHandler(shares, requests.quotas, 1 << 20);
         setShareVersion(2);
     }

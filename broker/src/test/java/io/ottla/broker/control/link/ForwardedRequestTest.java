@@ -11,6 +11,7 @@ import io.ottla.broker.security.acl.GivenRights;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.decide.ApiError;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DeleteTopicsRequest;
 import io.ottla.wire.message.DeleteTopicsRequest.DeleteTopicState;
@@ -50,7 +51,8 @@ class ForwardedRequestTest {
                 .timeoutMs(1_000);
         return new ForwardedRequest<>(
                 null,
-                new DeleteTopicsHandler(controller, new MutationQuotas(BrokerConfigs.of(Map.of())), true),
+                new DeleteTopicsHandler(
+                        controller, new MutationQuotas(BrokerConfigs.of(Map.of()), StateBudget.unlimited()), true),
                 Calls.context(VERSION, rights),
                 request,
                 answer);

@@ -41,6 +41,7 @@ import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.raft.RaftTimeouts;
 import io.ottla.controller.raft.ReplicaKey;
 import io.ottla.controller.record.Checkpoint;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -120,7 +121,9 @@ public final class ControllerNode implements AutoCloseable {
 
     private ApiHandler<?, ?> createTopics() {
         return new CreateTopicsHandler(
-                controller, new MutationQuotas(BrokerConfigs.of(Map.of())), () -> BrokerConfigs.of(Map.of()));
+                controller,
+                new MutationQuotas(BrokerConfigs.of(Map.of()), StateBudget.unlimited()),
+                () -> BrokerConfigs.of(Map.of()));
     }
 
     private List<ApiHandler<?, ?>> forNodes(InboundRequests inbound) {

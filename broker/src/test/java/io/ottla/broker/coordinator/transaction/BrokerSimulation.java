@@ -22,6 +22,7 @@ import io.ottla.broker.dispatch.quota.QuotaWindow;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.transaction.GuardSettings;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.io.Uuid;
@@ -97,7 +98,7 @@ final class BrokerSimulation implements SimulatedProducer.Environment {
                 broker.service.partitions(),
                 broker.service.views(),
                 guards,
-                new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000)),
+                new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited()),
                 CompressionCheck.SAMPLE);
         if (clusterVersion > 0) {
             broker.apply(new FeatureLevelRecord().name("transaction.version").featureLevel((short) clusterVersion));

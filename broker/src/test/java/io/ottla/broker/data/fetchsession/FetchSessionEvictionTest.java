@@ -2,6 +2,7 @@ package io.ottla.broker.data.fetchsession;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Random;
@@ -89,7 +90,8 @@ class FetchSessionEvictionTest {
         for (int index = 0; index < 3; index++) {
             var range = FetchSessionCache.IdRange.share(index, 3);
             assertThat(range.first()).isPositive();
-            FetchSessionCache cache = new FetchSessionCache(100, range, new Random(index));
+            FetchSessionCache cache =
+                    new FetchSessionCache(100, range, new Random(index), SessionRoom.in(StateBudget.unlimited()));
             for (int i = 0; i < 100; i++) {
                 var request = new FetchSessionRequest(0, 0, false, false, List.of(), List.of());
                 int id = cache.place(request, any -> null, 0)

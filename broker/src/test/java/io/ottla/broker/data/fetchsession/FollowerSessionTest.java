@@ -3,6 +3,7 @@ package io.ottla.broker.data.fetchsession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.fetchsession.SessionRequests.Fetched;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,8 @@ class FollowerSessionTest {
     private static final Uuid ID = new Uuid(7, 9);
     private static final int PARTITIONS = 5;
 
-    private final FetchSessionCache cache =
-            new FetchSessionCache(10, FetchSessionCache.IdRange.share(0, 1), new Random(1));
+    private final FetchSessionCache cache = new FetchSessionCache(
+            10, FetchSessionCache.IdRange.share(0, 1), new Random(1), SessionRoom.in(StateBudget.unlimited()));
     private final Changes changes = new Changes();
     private long nowMs = 1_000;
     private int session;

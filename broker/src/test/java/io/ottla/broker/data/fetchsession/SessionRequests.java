@@ -1,5 +1,6 @@
 package io.ottla.broker.data.fetchsession;
 
+import io.ottla.storage.budget.StateBudget;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -13,7 +14,12 @@ final class SessionRequests {
     long nowMs = 1_000;
 
     SessionRequests(int slots) {
-        cache = new FetchSessionCache(slots, FetchSessionCache.IdRange.share(0, 1), new Random(1));
+        this(slots, StateBudget.unlimited());
+    }
+
+    SessionRequests(int slots, StateBudget budget) {
+        cache = new FetchSessionCache(
+                slots, FetchSessionCache.IdRange.share(0, 1), new Random(1), SessionRoom.in(budget));
     }
 
     FetchAnswer<Fetched> full(int sessionId, int epoch, String... topics) {

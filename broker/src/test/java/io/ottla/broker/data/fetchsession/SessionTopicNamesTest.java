@@ -3,6 +3,7 @@ package io.ottla.broker.data.fetchsession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.fetchsession.SessionRequests.Fetched;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.Random;
@@ -12,8 +13,8 @@ import org.junit.jupiter.api.Test;
 class SessionTopicNamesTest {
     private static final Uuid ID = new Uuid(7, 9);
 
-    private final FetchSessionCache cache =
-            new FetchSessionCache(10, FetchSessionCache.IdRange.share(0, 1), new Random(1));
+    private final FetchSessionCache cache = new FetchSessionCache(
+            10, FetchSessionCache.IdRange.share(0, 1), new Random(1), SessionRoom.in(StateBudget.unlimited()));
 
     @Test
     void aNameThatBecomesKnownLaterIsFound() {

@@ -3,6 +3,9 @@ package io.ottla.broker.dispatch.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.dispatch.quota.QuotaLedger.Kind;
+import io.ottla.storage.budget.CacheShare;
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the use of quotas is recorded, and how long a client must wait after too much use. */
@@ -11,7 +14,8 @@ class QuotaLedgerTest {
     private static final QuotaWindow WINDOW = new QuotaWindow(11, 1_000);
     private static final Limit LIMIT = new Limit(new Holder("u", ""), 100);
 
-    private final QuotaLedger ledger = new QuotaLedger(WINDOW);
+    private final QuotaLedger ledger =
+            new QuotaLedger(WINDOW, new CacheShare(StateBudget.unlimited(), StateKind.SESSIONS, 0, 10, "Full"));
 
     @Test
     void aHolderAboveItsLimitMustWait() {

@@ -8,6 +8,9 @@ import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
+import io.ottla.storage.budget.CacheShare;
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.telemetry.internals.SinglePointMetric;
@@ -50,7 +53,8 @@ class ClientLimitsTest {
         Shards shards = Shards.withoutThreads(1, 10);
         Shard shard = shards.all().getFirst();
         MetricsRegistry metrics = new MetricsRegistry();
-        new ClientTelemetry(() -> shards, broker::configs, 100, metrics).get(client.identity(), new Answered<>(0));
+        new ClientTelemetry(() -> shards, broker::configs, 100, metrics, StateBudget.unlimited())
+                .get(client.identity(), new Answered<>(0));
         shard.turn(0);
         shard.turn(PushedTo.INTERVAL_MS);
         assertThat(metrics.snapshot()).contains(level("instances", 1));
@@ -113,7 +117,7 @@ class ClientLimitsTest {
 
     @Test
     void aFullPoolServesOnlyTheSeriesThatItHas() {
-        SeriesPool pool = new SeriesPool();
+        SeriesPool pool = unlimitedPool();
         Series old = new Series("old", "");
         for (int i = 0; i < SeriesPool.USES_MAX; i++) {
             pool.exchange("sender " + i, NO_SERIES, Map.of(old, 1.0));
@@ -125,7 +129,7 @@ class ClientLimitsTest {
 
     @Test
     void distinctSeriesAreLimitedByTheirSize() {
-        SeriesPool pool = new SeriesPool();
+        SeriesPool pool = unlimitedPool();
         String labels = "t".repeat(900);
         int tooMany = SeriesPool.BYTES_MAX / labels.length();
         for (int i = 0; i < tooMany; i++) {
@@ -136,6 +140,10 @@ class ClientLimitsTest {
         Series[] held = {new Series("x0", labels)};
         assertThat(pool.exchange("sender 0", held, Map.of(new Series("y0", labels), 1.0)))
                 .hasSize(1);
+    }
+
+    private static SeriesPool unlimitedPool() {
+        return new SeriesPool(new CacheShare(StateBudget.unlimited(), StateKind.METRICS, 0, 50, "Full"));
     }
 
     private static Sample level(String name, int value) {

@@ -15,6 +15,7 @@ import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.observe.prometheus.PageSection;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ConfigsImage;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.GetTelemetrySubscriptionsResponse;
@@ -34,7 +35,7 @@ final class PushedTo {
     private final DecidingController controller =
             new DecidingController(Settings.embedded().configs());
     private final MetricsRegistry metrics = new MetricsRegistry();
-    final ClientInstances instances = new ClientInstances(this::configs, BYTES_MAX, new TelemetryMetrics(metrics));
+    final ClientInstances instances;
     private long nowMs = 1_000_000;
     private int clients;
 
@@ -81,6 +82,11 @@ final class PushedTo {
     }
 
     PushedTo() {
+        this(StateBudget.unlimited());
+    }
+
+    PushedTo(StateBudget budget) {
+        instances = new ClientInstances(this::configs, BYTES_MAX, new TelemetryMetrics(metrics), budget);
         subscribe("all", "*", INTERVAL_MS, "");
     }
 

@@ -6,6 +6,7 @@ import io.ottla.broker.api.telemetry.TelemetryHandlers;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.shard.Shards;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Compression;
@@ -33,8 +34,12 @@ class ToleratedClientsTest {
         ByteBuffer bytes = Encoder.encode(empty, 0);
         // The length of the metrics stands before the number of tagged fields.
         bytes.put(bytes.limit() - 2, (byte) 0);
-        var telemetry =
-                new ClientTelemetry(() -> Shards.withoutThreads(1, 10), broker::configs, 100, new MetricsRegistry());
+        var telemetry = new ClientTelemetry(
+                () -> Shards.withoutThreads(1, 10),
+                broker::configs,
+                100,
+                new MetricsRegistry(),
+                StateBudget.unlimited());
         var handlers = new HandlerTable(TelemetryHandlers.of(telemetry, new Random(1)));
 
         var read = (PushTelemetryRequest) handlers.find(ApiKey.PUSH_TELEMETRY).read(new WireReader(bytes), 0);

@@ -2,6 +2,7 @@ package io.ottla.broker.data.share.session;
 
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.storage.budget.HeapBytes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Predicate;
@@ -14,11 +15,22 @@ public final class ShareSession {
     /** The epoch of the request that ends a session. */
     public static final int FINAL_EPOCH = -1;
 
+    /** Without its ids and partitions. */
+    private static final int EMPTY_BYTES = 400;
+
+    private static final int PARTITION_BYTES = 100;
+    /** The hash table keeps its size when partitions are forgotten. */
+    private static final int SLOT_BYTES = 8;
+
     private final String groupId;
     private final String memberId;
     private final ConnectionInfo connection;
     private final LinkedHashSet<ReplicaId> partitions = new LinkedHashSet<>();
     private int nextEpoch = 1;
+    private int peakSize;
+    /** The heap that {@link ShareSessions} has counted for this session. */
+    private long countedBytes;
+
     private volatile boolean isOpen = true;
 
     ShareSession(String groupId, String memberId, ConnectionInfo connection) {
@@ -62,7 +74,26 @@ public final class ShareSession {
 
     /** Returns false if the session has the partition already. */
     public boolean add(ReplicaId partition) {
-        return partitions.add(partition);
+        boolean isNew = partitions.add(partition);
+        peakSize = Math.max(peakSize, partitions.size());
+        return isNew;
+    }
+
+    /** An estimate of the heap that the session takes. */
+    long heapBytes() {
+        return EMPTY_BYTES
+                + HeapBytes.of(groupId)
+                + HeapBytes.of(memberId)
+                + (long) partitions.size() * PARTITION_BYTES
+                + (long) peakSize * SLOT_BYTES;
+    }
+
+    long countedBytes() {
+        return countedBytes;
+    }
+
+    void countAs(long bytes) {
+        countedBytes = bytes;
     }
 
     public void forget(ReplicaId partition) {

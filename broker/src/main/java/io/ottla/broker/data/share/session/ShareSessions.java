@@ -1,6 +1,7 @@
 package io.ottla.broker.data.share.session;
 
 import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.storage.budget.Account;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ public final class ShareSessions {
     private final Map<String, Map<String, ShareSession>> byGroup = new LinkedHashMap<>();
     private final AtomicInteger countOfBroker;
     private final int countMax;
+    private final Account account;
     private final Listener listener;
 
     /** Learns of the ends of sessions. */
@@ -25,7 +27,8 @@ public final class ShareSessions {
      * @param countOfBroker counts the sessions of all shards
      * @param countMax {@code group.share.max.share.sessions}
      */
-    public ShareSessions(AtomicInteger countOfBroker, int countMax, Listener listener) {
+    public ShareSessions(AtomicInteger countOfBroker, int countMax, Account account, Listener listener) {
+        this.account = account;
         this.countOfBroker = countOfBroker;
         this.countMax = countMax;
         this.listener = listener;
@@ -44,7 +47,7 @@ public final class ShareSessions {
         if (earlier.isEmpty() && !takePlace()) {
             return Optional.empty();
         }
-        earlier.ifPresent(ShareSession::close);
+        earlier.ifPresent(this::close);
         ShareSession session = new ShareSession(groupId, memberId, connection);
         byGroup.computeIfAbsent(groupId, any -> new LinkedHashMap<>()).put(memberId, session);
         if (connection.attachments().isClosed()) {
@@ -52,6 +55,33 @@ public final class ShareSessions {
             end(session);
         }
         return Optional.of(session);
+    }
+
+    /**
+     * Counts a session against the budget, after a request has opened or changed it. If there is no room, ends the
+     * session and returns false.
+     */
+    public boolean keep(ShareSession session) {
+        long moreBytes = session.isOpen() ? session.heapBytes() - session.countedBytes() : 0;
+        boolean hasRoom = session.countedBytes() == 0
+                ? account.admitsNew(moreBytes)
+                : account.admitsGrowth(session.countedBytes(), moreBytes);
+        if (!hasRoom) {
+            end(session);
+            return false;
+        }
+        count(session, moreBytes);
+        return true;
+    }
+
+    private void count(ShareSession session, long moreBytes) {
+        session.countAs(session.countedBytes() + moreBytes);
+        account.set(account.bytes() + moreBytes);
+    }
+
+    private void close(ShareSession session) {
+        session.close();
+        count(session, -session.countedBytes());
     }
 
     private boolean takePlace() {
@@ -63,7 +93,7 @@ public final class ShareSessions {
         if (!session.isOpen()) {
             return;
         }
-        session.close();
+        close(session);
         Map<String, ShareSession> members = byGroup.get(session.groupId());
         members.remove(session.memberId());
         if (members.isEmpty()) {
