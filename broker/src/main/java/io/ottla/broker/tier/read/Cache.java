@@ -8,10 +8,9 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -35,15 +34,13 @@ final class Cache<K, V> implements ReadLoop.Expiring {
 
     private final ReadLoop loop;
     private final Limits limits;
-    private final AtomicInteger sharers;
+    private final CacheParts.Part part;
     private final Consumer<V> onDrop;
     /** The least recently used first. */
     private final LinkedHashMap<K, Entry> entries = new LinkedHashMap<>();
 
     private final Queue<Entry> queued = new ArrayDeque<>();
-    private final AtomicLong sizeBytes = new AtomicLong();
     private int pending;
-    private boolean isSharer;
 
     enum Kind {
         PIECES,
@@ -52,8 +49,8 @@ final class Cache<K, V> implements ReadLoop.Expiring {
         SEARCHES
     }
 
-    /** @param fits tells if the caches of all shards may grow to this many bytes, for a download of this partition */
-    record Limits(int entriesMax, long idleMaxMs, BiPredicate<Partition, Long> fits) {}
+    /** @param hasRoom tells if the caches of all shards may grow to this many bytes, for a download of this partition */
+    record Limits(int entriesMax, LongSupplier bytesMax, long idleMaxMs, BiPredicate<Partition, Long> hasRoom) {}
 
     /** @param sizeBytes the expected size of the value */
     record Order<V>(
@@ -92,7 +89,7 @@ final class Cache<K, V> implements ReadLoop.Expiring {
 
     Cache(ReadLoop loop, Kind kind, Limits limits, Consumer<V> onDrop) {
         this.loop = loop;
-        sharers = loop.reads.sharersOf(kind);
+        part = loop.reads.partsOf(kind).open();
         this.limits = limits;
         this.onDrop = onDrop;
         loop.add(this);
@@ -103,7 +100,7 @@ final class Cache<K, V> implements ReadLoop.Expiring {
         return new Cache<>(
                 loop,
                 kind,
-                new Limits(HEAP_ENTRIES, Long.MAX_VALUE, (partition, bytes) -> bytes <= HEAP_BYTES),
+                new Limits(HEAP_ENTRIES, () -> HEAP_BYTES, Long.MAX_VALUE, (partition, bytes) -> true),
                 value -> {});
     }
 
@@ -157,7 +154,7 @@ final class Cache<K, V> implements ReadLoop.Expiring {
 
     /** Safe from any thread. */
     long sizeBytes() {
-        return sizeBytes.get();
+        return part.bytes();
     }
 
     @Override
@@ -165,7 +162,7 @@ final class Cache<K, V> implements ReadLoop.Expiring {
         entries.values().stream().filter(Entry::isExpired).toList().forEach(this::drop);
         shrinkToPart();
         beginQueued();
-        share(!entries.isEmpty());
+        part.setInUse(!entries.isEmpty());
         return !entries.isEmpty();
     }
 
@@ -180,17 +177,10 @@ final class Cache<K, V> implements ReadLoop.Expiring {
         }
     }
 
-    private void share(boolean holdsAny) {
-        if (isSharer != holdsAny) {
-            isSharer = holdsAny;
-            sharers.addAndGet(holdsAny ? 1 : -1);
-        }
-    }
-
     private void add(K key, Order<V> order) {
         if (pending < loop.reads.settings().pendingMax()) {
             Entry entry = new Entry(key, order);
-            share(true);
+            part.setInUse(true);
             pending++;
             entries.put(key, entry);
             queued.add(entry);
@@ -202,7 +192,7 @@ final class Cache<K, V> implements ReadLoop.Expiring {
         while (!loop.isStopped() && !queued.isEmpty() && makeRoom(queued.element().order)) {
             Entry entry = queued.remove();
             Order<V> order = entry.order;
-            sizeBytes.addAndGet(order.sizeBytes());
+            part.add(1, order.sizeBytes());
             loop.download(order.partition(), order.segment(), order.job(), (arrival, failure) -> {
                 pending--;
                 entry.arrival = arrival;
@@ -224,7 +214,7 @@ final class Cache<K, V> implements ReadLoop.Expiring {
                 return false;
             }
         }
-        return true;
+        return !part.mustWait(order.sizeBytes(), limits.bytesMax().getAsLong());
     }
 
     private boolean evictOne() {
@@ -234,8 +224,10 @@ final class Cache<K, V> implements ReadLoop.Expiring {
     }
 
     private boolean fits(Order<V> order, long count, long bytes) {
-        int parts = sharers.get() + (isSharer ? 0 : 1);
-        return parts * count <= limits.entriesMax() && limits.fits().test(order.partition(), parts * bytes);
+        int parts = part.count();
+        return parts * count <= limits.entriesMax()
+                && parts * bytes <= limits.bytesMax().getAsLong()
+                && limits.hasRoom().test(order.partition(), parts * bytes);
     }
 
     private Optional<Entry> first(Predicate<Entry> isWanted) {
@@ -244,7 +236,7 @@ final class Cache<K, V> implements ReadLoop.Expiring {
 
     private void drop(Entry entry) {
         entries.remove(entry.key);
-        sizeBytes.addAndGet(-entry.order.sizeBytes());
+        part.add(-1, -entry.order.sizeBytes());
         if (entry.arrival.isReady()) {
             onDrop.accept(entry.arrival.value());
         }

@@ -51,13 +51,15 @@ final class Pieces {
         aborted = new AbortedSearches(loop, spans);
         cuts = Cache.inHeap(loop, Cache.Kind.CUTS);
         pieces = new Cache<>(
-                loop, Cache.Kind.PIECES, new Cache.Limits(OPEN_FILES_MAX, IDLE_MAX_MS, this::fits), this::close);
+                loop,
+                Cache.Kind.PIECES,
+                new Cache.Limits(OPEN_FILES_MAX, () -> loop.reads.settings().cacheBytes(), IDLE_MAX_MS, this::hasRoom),
+                this::close);
     }
 
     /** Producers come first: the caches of all shards take at most half of the room that is left for them. */
-    private boolean fits(Partition partition, long bytes) {
-        return bytes <= loop.reads.settings().cacheBytes()
-                && partition.log().space().hasRoomFor(2 * bytes, loop.turn.nowMs());
+    private boolean hasRoom(Partition partition, long bytes) {
+        return partition.log().space().hasRoomFor(2 * bytes, loop.turn.nowMs());
     }
 
     /** The kernel takes milliseconds to free a file. */

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -23,7 +22,7 @@ public final class TierReads {
     private final Partitions partitions;
     private final AtomicReference<TokenBucket> quota = new AtomicReference<>(TokenBucket.FULL);
     private final Queue<ShardReads> shards = new ConcurrentLinkedQueue<>();
-    private final Map<Cache.Kind, AtomicInteger> sharers = new ConcurrentHashMap<>();
+    private final Map<Cache.Kind, CacheParts> parts = new ConcurrentHashMap<>();
     private volatile ReadSettings settings;
 
     /** @param disk holds the data folders */
@@ -65,9 +64,8 @@ public final class TierReads {
         return settings;
     }
 
-    /** The number of shards whose cache of this kind holds anything. */
-    AtomicInteger sharersOf(Cache.Kind kind) {
-        return sharers.computeIfAbsent(kind, unused -> new AtomicInteger());
+    CacheParts partsOf(Cache.Kind kind) {
+        return parts.computeIfAbsent(kind, unused -> new CacheParts());
     }
 
     boolean isOverQuota(long nowMs) {

@@ -24,6 +24,22 @@ class SharedCacheTest {
     }
 
     @Test
+    void aSecondShardWaitsForItsPartOfAFullCache() {
+        topic.addSegment(52);
+        topic.move();
+        topic.requests.appendAll(TieredTopic.NAME, 1, "b".repeat(2 * PIECE_BYTES));
+        topic.remote.moveAll(TieredTopic.NAME, 1);
+        topic.readFrom(0);
+
+        var fetch = topic.requests.sendFetch(
+                Requests.fetchRequest(TieredTopic.NAME, Requests.at(1, 0)).maxWaitMs(5_000));
+        topic.remote.work();
+
+        assertThat(cacheBytes()).isLessThanOrEqualTo(Long.parseLong(RemoteSide.SETTINGS.get(RemoteSide.CACHE_BYTES)));
+        assertThat(Requests.only(topic.await(fetch)).records().sizeInBytes()).isGreaterThan(PIECE_BYTES);
+    }
+
+    @Test
     void aLoneReaderHasTheWholeCacheUntilAnotherShardReads() {
         topic.addSegment(52);
         topic.move();
