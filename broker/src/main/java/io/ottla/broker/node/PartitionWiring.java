@@ -52,7 +52,8 @@ final class PartitionWiring implements BrokerPart, ImageListener {
                 node.random(),
                 shards.all().size(),
                 node.machine().segmentFilesMax(),
-                node.machine().pageCacheBytes());
+                node.machine().pageCacheBytes(),
+                node.budget());
         PartitionStore store = new PartitionStore(
                 emptyView(node.settings(), Ids.random(node.random()), dirs.clusterId()),
                 shards,

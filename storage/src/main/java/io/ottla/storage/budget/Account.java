@@ -21,6 +21,16 @@ public final class Account {
         return budget.admitsGrowth(kind, sizeBytes, moreBytes);
     }
 
+    /** Asks for a new thing if {@code sizeBytes} is 0, and for growth otherwise. */
+    public boolean admits(long sizeBytes, long moreBytes) {
+        return sizeBytes == 0 ? admitsNew(moreBytes) : admitsGrowth(sizeBytes, moreBytes);
+    }
+
+    /** See {@link StateBudget#fits}. */
+    public boolean fits(long moreBytes) {
+        return budget.fits(moreBytes);
+    }
+
     /** See {@link StateBudget#refusal}. */
     public String refusal() {
         return budget.refusal(kind);

@@ -4,10 +4,8 @@ import java.util.Locale;
 
 /** The kinds of state that count against a {@link StateBudget}. */
 public enum StateKind {
-    /** Groups of all types, with their members, topologies and offsets. */
+    /** Groups of all types, with their members, topologies and offsets, and the states of share partitions. */
     GROUPS("groups", "Delete groups that are not in use"),
-    /** What share coordinators and partitions' leaders know of the records of share groups. */
-    SHARE_STATE("the state of share groups", "Delete share groups that are not in use"),
     /** Transactional ids, with the partitions of their open transactions. */
     TRANSACTIONS("transactional ids", "Lower transactional.id.expiration.ms"),
     /** The idempotent and transactional producers of each partition. */

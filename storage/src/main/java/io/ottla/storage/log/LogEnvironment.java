@@ -1,5 +1,6 @@
 package io.ottla.storage.log;
 
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.segment.FilePool;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ public final class LogEnvironment {
     private final PendingDeletions deletions;
     private final RandomGenerator random;
     private final SpaceReserve reserve;
+    private final StateBudget budget;
     private final AppendMemory appends = new AppendMemory();
     private final CacheClock cacheClock;
     /** The space of the data folders. Each gauge is created when a log first needs it. */
@@ -22,7 +24,7 @@ public final class LogEnvironment {
 
     /** An environment with defaults for the reserve and the size of the page cache. */
     public LogEnvironment(FilePool files, PendingDeletions deletions, RandomGenerator random) {
-        this(files, deletions, random, SpaceReserve.DEFAULT, CACHED_BYTES);
+        this(files, deletions, random, SpaceReserve.DEFAULT, CACHED_BYTES, StateBudget.unlimited());
     }
 
     /**
@@ -30,13 +32,16 @@ public final class LogEnvironment {
      * @param random generates each segment's jitter ({@code segment.jitter.ms})
      * @param reserve how much disk space is kept free of records
      * @param cachedBytes how much data of these logs the kernel can keep in memory
+     * @param budget the node's budget for state, such as the producers of these logs
      */
     public LogEnvironment(
             FilePool files,
             PendingDeletions deletions,
             RandomGenerator random,
             SpaceReserve reserve,
-            long cachedBytes) {
+            long cachedBytes,
+            StateBudget budget) {
+        this.budget = budget;
         this.files = files;
         this.deletions = deletions;
         this.random = random;
@@ -58,6 +63,10 @@ public final class LogEnvironment {
 
     public RandomGenerator random() {
         return random;
+    }
+
+    public StateBudget budget() {
+        return budget;
     }
 
     AppendMemory appends() {

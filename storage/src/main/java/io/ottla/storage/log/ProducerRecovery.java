@@ -136,6 +136,7 @@ final class ProducerRecovery {
         compacted |= batch.baseOffset() > producers.endOffset();
         Optional<ProducerAppend> append = ProducerAppends.read(segment, batch, position);
         Optional<CompletedTransaction> completed = append.flatMap(producers::apply);
+        producers.thinOut(request.nowMs());
         if (completed.isPresent() && completed.get().aborted()) {
             segment.noteAborted(ProducerAppends.aborted(completed.get()));
         }

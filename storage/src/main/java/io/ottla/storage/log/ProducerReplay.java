@@ -18,6 +18,7 @@ import java.util.Optional;
 final class ProducerReplay implements BatchVisitor {
     private final ProducerStateTable producers;
     private final ProducerSnapshotFiles snapshots;
+    private long nowMs;
 
     ProducerReplay(ProducerStateTable producers, ProducerSnapshotFiles snapshots) {
         this.producers = producers;
@@ -33,6 +34,7 @@ final class ProducerReplay implements BatchVisitor {
 
     /** Replaces the producer state by the one at {@code endOffset}. */
     void rebuild(List<LogSegment> segments, long logStartOffset, long endOffset, long nowMs) throws IOException {
+        this.nowMs = nowMs;
         Optional<ProducerSnapshotFiles.Loaded> snapshot = snapshots.newest(endOffset);
         if (snapshot.isPresent()) {
             producers.restore(snapshot.get().snapshot(), snapshot.get().offset(), nowMs);
@@ -55,6 +57,7 @@ final class ProducerReplay implements BatchVisitor {
     public void visit(LogSegment segment, RecordBatch batch, int position) throws IOException {
         Optional<ProducerAppend> append = ProducerAppends.read(segment, batch, position);
         append.ifPresent(producers::apply);
+        producers.thinOut(nowMs);
         producers.advanceTo(batch.nextOffset());
     }
 

@@ -1,6 +1,9 @@
 package io.ottla.storage.producer;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.Account;
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,6 +24,11 @@ import java.util.stream.Stream;
  * without a producer, call {@link #advanceTo}.
  */
 public final class ProducerStateTable {
+    /** The heap of a producer with all its remembered batches. One that waits for its verification takes less. */
+    private static final int PRODUCER_BYTES = 384;
+    /** A table that is read from the log is first thinned out at this size, and again whenever it has doubled. */
+    private static final int THINNED_FROM = 16_384;
+
     private final TopicPartition partition;
     /** Created for the first producer, since most partitions of a large broker are idle. */
     private Map<Long, ProducerState> producers = Collections.emptyMap();
@@ -30,6 +38,10 @@ public final class ProducerStateTable {
     private final UndoLog undoLog = new UndoLog();
     private ProducerSettings settings;
     private long endOffset;
+    private int thinnedAt = THINNED_FROM;
+
+    /** Null unless the partition is online. */
+    private Account account;
 
     public ProducerStateTable(TopicPartition partition, ProducerSettings settings) {
         this.partition = partition;
@@ -39,6 +51,43 @@ public final class ProducerStateTable {
     /** Replaces the settings. */
     public void configure(ProducerSettings newSettings) {
         this.settings = newSettings;
+    }
+
+    // The budget.
+
+    /** Counts the producers against a budget from now on, and refuses new ones for which it has no room. */
+    public void countIn(StateBudget budget) {
+        account = budget.open(StateKind.PRODUCERS);
+        account.setStored(heapBytes());
+    }
+
+    /** Gives back all that {@link #countIn} has counted. */
+    public void endCounting() {
+        if (account != null) {
+            account.set(0);
+            account = null;
+        }
+    }
+
+    private long heapBytes() {
+        return PRODUCER_BYTES * ((long) producers.size() + verifications.size());
+    }
+
+    private void count() {
+        if (account != null) {
+            account.set(heapBytes());
+        }
+    }
+
+    /**
+     * True for a new producer for which the budget has no room. The table is the thing that grows, so a flood of
+     * producers on one partition leaves the reserve to the other partitions.
+     */
+    private boolean isOverBudget(ProducerState known, long producerId) {
+        return known == null
+                && account != null
+                && verifications.find(producerId) == null
+                && !account.admitsGrowth(heapBytes(), PRODUCER_BYTES);
     }
 
     // Appends.
@@ -75,6 +124,9 @@ public final class ProducerStateTable {
         }
         if (rejected == null) {
             rejected = AppendRules.outsideTransaction(known, records, partition);
+        }
+        if (rejected == null && origin == AppendOrigin.CLIENT && isOverBudget(known, records.producerId())) {
+            rejected = new AppendVerdict.Rejected(ErrorCode.POLICY_VIOLATION, account.refusal());
         }
         return rejected == null ? AppendVerdict.Accepted.INSTANCE : rejected;
     }
@@ -117,6 +169,14 @@ public final class ProducerStateTable {
         ProducerState before = known == null ? null : known.copy();
         Optional<CompletedTransaction> completed = update(append);
         undoLog.add(new UndoLog.Entry(endOffset, append.producerId(), before));
+        if (known == null
+                && append instanceof ProducerAppend.Marker
+                && account != null
+                && !account.fits(PRODUCER_BYTES)) {
+            // A marker cannot be refused. This producer has no records here, and its coordinator fences it anyway.
+            producers.remove(append.producerId());
+        }
+        count();
         return completed;
     }
 
@@ -125,6 +185,19 @@ public final class ProducerStateTable {
         Optional<CompletedTransaction> completed = update(append);
         undoLog.restartAt(endOffset);
         return completed;
+    }
+
+    /**
+     * Keeps a table small while it is read from the log. A segment may have many more producers than its broker ever
+     * knew at once: those that have expired, and those of which it has only markers.
+     */
+    public void thinOut(long nowMs) {
+        if (producers.size() >= thinnedAt) {
+            producers
+                    .values()
+                    .removeIf(state -> isExpired(state, nowMs) || (state.isEmpty() && !state.inTransaction()));
+            thinnedAt = Math.max(THINNED_FROM, 2 * producers.size());
+        }
     }
 
     private Optional<CompletedTransaction> update(ProducerAppend append) {
@@ -189,7 +262,12 @@ public final class ProducerStateTable {
         if (isOpen(known, request.producerEpoch())) {
             return new Verification.NotNeeded();
         }
-        return new Verification.Needed(verifications.begin(request, nowMs));
+        if (isOverBudget(known, request.producerId())) {
+            return new Verification.Refused(ErrorCode.POLICY_VIOLATION, account.refusal());
+        }
+        long ticket = verifications.begin(request, nowMs);
+        count();
+        return new Verification.Needed(ticket);
     }
 
     /**
@@ -256,6 +334,7 @@ public final class ProducerStateTable {
     public void removeExpired(long nowMs) {
         producers.values().removeIf(state -> isExpired(state, nowMs));
         verifications.removeOlderThan(settings.producerIdExpirationMs(), nowMs);
+        count();
     }
 
     private boolean isExpired(ProducerState state, long nowMs) {
@@ -281,6 +360,7 @@ public final class ProducerStateTable {
             undo(last);
         }
         endOffset = offset;
+        count();
         return true;
     }
 
@@ -306,6 +386,7 @@ public final class ProducerStateTable {
         transactions.clear();
         undoLog.restartAt(startOffset);
         endOffset = startOffset;
+        count();
     }
 
     /**
@@ -323,6 +404,7 @@ public final class ProducerStateTable {
                         .ifPresent(firstOffset -> transactions.begin(state.producerId(), firstOffset));
             }
         }
+        count();
     }
 
     // Views.

@@ -49,6 +49,10 @@ final class VerificationTable {
         return pending.get(producerId);
     }
 
+    int size() {
+        return pending.size();
+    }
+
     boolean holds(long producerId, long ticket) {
         Pending known = pending.get(producerId);
         return ticket != Verification.NO_TICKET && known != null && known.ticket() == ticket;

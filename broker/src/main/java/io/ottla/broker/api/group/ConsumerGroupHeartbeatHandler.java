@@ -59,7 +59,10 @@ public final class ConsumerGroupHeartbeatHandler
                 request.groupId(),
                 request,
                 new GroupRequests.Answering<>(
-                        ConsumerGroupHeartbeatResponse.class, error -> failed(error), responder::send));
+                        ConsumerGroupHeartbeatResponse.class,
+                        error -> failed(error),
+                        ConsumerGroupHeartbeatResponse::errorMessage,
+                        responder::send));
     }
 
     @Override

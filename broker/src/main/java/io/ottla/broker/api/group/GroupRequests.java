@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -37,9 +38,21 @@ public final class GroupRequests {
      *
      * @param type the class of the response
      * @param refused returns the response for an error
+     * @param explained adds a message to such a response
      */
-    public record Answering<R>(Class<R> type, Function<ErrorCode, R> refused, Consumer<R> send)
+    public record Answering<R>(
+            Class<R> type, Function<ErrorCode, R> refused, BiFunction<R, String, R> explained, Consumer<R> send)
             implements CoordinatorReply<ApiMessage> {
+        /** For a response without a field for a message. */
+        public Answering(Class<R> type, Function<ErrorCode, R> refused, Consumer<R> send) {
+            this(type, refused, (response, message) -> response, send);
+        }
+
+        @Override
+        public void rejectOverBudget(String reason) {
+            send.accept(explained.apply(refused.apply(ErrorCode.POLICY_VIOLATION), reason));
+        }
+
         @Override
         public void reply(ApiMessage response) {
             send.accept(type.cast(response));

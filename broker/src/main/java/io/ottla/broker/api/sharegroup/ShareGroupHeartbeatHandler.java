@@ -64,7 +64,10 @@ record ShareGroupHeartbeatHandler(GroupRequests groups, ShareProtocol protocol)
                 request.groupId(),
                 request,
                 new GroupRequests.Answering<>(
-                        ShareGroupHeartbeatResponse.class, error -> failed(error), responder::send));
+                        ShareGroupHeartbeatResponse.class,
+                        error -> failed(error),
+                        ShareGroupHeartbeatResponse::errorMessage,
+                        responder::send));
     }
 
     private static Optional<String> faultOf(ShareGroupHeartbeatRequest request) {

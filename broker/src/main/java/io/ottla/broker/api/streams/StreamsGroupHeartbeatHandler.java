@@ -77,7 +77,10 @@ final class StreamsGroupHeartbeatHandler
                 new StreamsCommand.Heartbeat(
                         GroupRequests.caller(context), request, GroupRequests.rights(access, mayCreate)),
                 new GroupRequests.Answering<>(
-                        StreamsGroupHeartbeatResponse.class, error -> failed(error), responder::send));
+                        StreamsGroupHeartbeatResponse.class,
+                        error -> failed(error),
+                        StreamsGroupHeartbeatResponse::errorMessage,
+                        responder::send));
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.ottla.broker.metrics.MetricName;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
@@ -70,6 +71,11 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
     }
 
     @Override
+    public StateKind stateKind() {
+        return StateKind.GROUPS;
+    }
+
+    @Override
     public Compression compression() {
         return Compression.forId(settings.topicCompressionCodec()).orElse(Compression.NONE);
     }
@@ -96,7 +102,12 @@ public final class GroupCoordinatorKind implements CoordinatorKind<GroupCommand,
         groups.add(GroupType.CONSUMER, consumer);
         groups.addOnFirstUse(GroupType.SHARE, () -> new ShareGroupPart(surroundings));
         groups.addOnFirstUse(GroupType.STREAMS, () -> new StreamsGroupPart(surroundings));
-        return new GroupMachine(groups, surroundings, new ClassicRouter(groups, classic, consumer), offsets);
+        return new GroupMachine(
+                groups,
+                surroundings,
+                new ClassicRouter(groups, classic, consumer),
+                offsets,
+                new GroupWeights(classic.groups(), groups.offsets()));
     }
 
     @Override

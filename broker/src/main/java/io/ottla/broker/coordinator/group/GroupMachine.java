@@ -28,6 +28,7 @@ import io.ottla.broker.coordinator.runtime.TransactionalMachine;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.Moment;
+import io.ottla.storage.budget.Account;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
@@ -74,8 +75,15 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     private final AllGroups groups;
     private final OffsetRemoval removal;
     private final GroupSurroundings surroundings;
+    private final GroupWeights weights;
 
-    GroupMachine(AllGroups groups, GroupSurroundings surroundings, ClassicRouter classic, OffsetSettings settings) {
+    GroupMachine(
+            AllGroups groups,
+            GroupSurroundings surroundings,
+            ClassicRouter classic,
+            OffsetSettings settings,
+            GroupWeights weights) {
+        this.weights = weights;
         this.groups = groups;
         this.surroundings = surroundings;
         this.classic = classic;
@@ -368,6 +376,22 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         }
         surroundings.apply(event);
         groups.parts().forEach(part -> part.apply(event));
+        weights.apply(event);
+    }
+
+    @Override
+    public long heapBytes() {
+        return weights.heapBytes();
+    }
+
+    @Override
+    public boolean admits(List<GroupEvent> events, Account account) {
+        return weights.admit(events, false, account);
+    }
+
+    @Override
+    public boolean admitsPending(List<GroupEvent> events, Account account) {
+        return weights.admit(events, true, account);
     }
 
     @Override
@@ -382,7 +406,8 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
         offsets.endTransaction(producerId, committed);
     }
 
-    private static OffsetCommitValue offset(CoordinatorRecord record) {
+    /** The value of an offset's record; null for a tombstone. */
+    static OffsetCommitValue offset(CoordinatorRecord record) {
         return record.value().map(value -> (OffsetCommitValue) value.message()).orElse(null);
     }
 

@@ -6,6 +6,7 @@ import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.storage.budget.Account;
 import io.ottla.storage.producer.Verification;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +43,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
     private final Environment<C, E, R> environment;
     private final Appends appends;
     private final KeyedTimers timers;
+    private final Account account;
     /** For each waiter key of an {@link Outcome.Park}, the request that waits until a later command answers it. */
     private final Map<String, CoordinatorReply<R>> parked = new LinkedHashMap<>();
 
@@ -80,6 +83,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
                 turn,
                 error -> environment.onBroken().broken(this, AppendErrors.ofEndedCoordinator(error)));
         this.timers = new KeyedTimers(turn.timers(), turn::pausedMs, this::due);
+        this.account = environment.table().environment().budget().open(kind.stateKind());
     }
 
     Partition partition() {
@@ -117,6 +121,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
                     replay(transactional -> transactional.endTransaction(end.producerId(), end.committed()));
             }
         }
+        account.setStored(machine.heapBytes());
     }
 
     /**
@@ -145,10 +150,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
         environment.metrics().loaded(inTurn.nowMs() - beganMs);
         enter(CoordinatorStage.ACTIVE);
         appends.awaitLoaded();
-        environment
-                .latestImage()
-                .get()
-                .ifPresent(image -> submit(kind.clusterChanged(image, Optional.empty()), CoordinatorReply.ignored()));
+        environment.latestImage().get().ifPresent(image -> learn(kind.clusterChanged(image, Optional.empty())));
         attempt(() -> machine.loaded(turn.nowMs()), CoordinatorReply.ignored());
     }
 
@@ -190,8 +192,18 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
 
     void clusterChanged(ClusterImage image, ImageDelta delta) {
         if (stage == CoordinatorStage.ACTIVE) {
-            submit(kind.clusterChanged(image, Optional.of(delta)), CoordinatorReply.ignored());
+            learn(kind.clusterChanged(image, Optional.of(delta)));
         }
+    }
+
+    /** Passes on a change of the cluster. It has happened, so the budget has no say. */
+    private void learn(C change) {
+        CoordinatorReply<R> reply = CoordinatorReply.ignored();
+        attempt(
+                () -> machine.decide(change, turn.nowMs()),
+                events -> true,
+                reply,
+                (decision, records) -> carryOut(decision, records, reply));
     }
 
     /**
@@ -214,25 +226,36 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
     }
 
     private void attempt(Supplier<CoordinatorDecision<E, R>> deciding, CoordinatorReply<R> reply) {
-        attempt(deciding, reply, (decision, records) -> carryOut(decision, records, reply));
+        attempt(
+                deciding,
+                events -> machine.admits(events, account),
+                reply,
+                (decision, records) -> carryOut(decision, records, reply));
     }
 
     /**
-     * Asks the machine for a decision and passes it on if the log can take its records. A machine that throws has
-     * changed nothing.
+     * Asks the machine for a decision and passes it on if the budget and the log can take its events. A machine that
+     * throws has changed nothing.
      */
     private void attempt(
             Supplier<CoordinatorDecision<E, R>> deciding,
+            Predicate<List<E>> isAdmitted,
             CoordinatorReply<R> reply,
             BiConsumer<CoordinatorDecision<E, R>, List<EncodedRecord>> whenWritable) {
         CoordinatorDecision<E, R> decision;
         List<EncodedRecord> records;
+        boolean hasRoom;
         try {
             decision = deciding.get();
-            records = records(decision);
+            hasRoom = decision.events().isEmpty() || isAdmitted.test(decision.events());
+            records = hasRoom ? records(decision) : List.of();
         } catch (RuntimeException | StackOverflowError e) {
             LOG.error("The coordinator of {} failed to decide on a command; its state is unchanged", partition, e);
             reply.reject(ErrorCode.UNKNOWN_SERVER_ERROR);
+            return;
+        }
+        if (!hasRoom) {
+            reply.rejectOverBudget(account.refusal());
             return;
         }
         ErrorCode refusal = appends.refusal(records, decision.isDivisible());
@@ -286,6 +309,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
     private <T> boolean applied(List<T> events, Consumer<T> applying) {
         try {
             events.forEach(applying);
+            account.set(machine.heapBytes());
             return true;
         } catch (RuntimeException e) {
             LOG.error("The coordinator of {} failed to apply its own decision and loads its log again", partition, e);
@@ -354,7 +378,8 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
             return;
         }
         TransactionalMachine<C, E, R> pending = transactional();
-        attempt(() -> machine.decide(command, turn.nowMs()), reply, (decision, records) -> {
+        Predicate<List<E>> isAdmitted = events -> pending.admitsPending(events, account);
+        attempt(() -> machine.decide(command, turn.nowMs()), isAdmitted, reply, (decision, records) -> {
             ErrorCode refusal = records.isEmpty() ? ErrorCode.NONE : place(records, write);
             if (refusal != ErrorCode.NONE) {
                 reply.reject(AppendErrors.ofTransaction(refusal));
@@ -421,6 +446,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
     /** Ends the coordinator: cancels its timers, and answers all waiting requests with {@code told}. */
     void drop(ErrorCode told) {
         enter(CoordinatorStage.DROPPED);
+        account.set(0);
         timers.cancelAll();
         appends.end(told);
         List<CoordinatorReply<R>> waiting = List.copyOf(parked.values());

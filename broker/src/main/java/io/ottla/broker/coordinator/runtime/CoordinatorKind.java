@@ -3,6 +3,7 @@ package io.ottla.broker.coordinator.runtime;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.batch.Compression;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -24,6 +25,9 @@ public interface CoordinatorKind<C, E extends CoordinatorEvent, R> {
      * which partition a key, such as a group id, belongs to.
      */
     int partitionsByDefault();
+
+    /** The kind under which the machines' state counts against the node's budget. */
+    StateKind stateKind();
 
     /** The compression of the batches that the coordinator writes. */
     Compression compression();

@@ -1,6 +1,8 @@
 package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.metrics.MetricName;
+import io.ottla.storage.budget.Account;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -33,6 +35,15 @@ public interface CoordinatorMachine<C, E extends CoordinatorEvent, R> {
      * no request starts, such as setting the session timers of members.
      */
     CoordinatorDecision<E, R> loaded(long nowMs);
+
+    /** The heap that the state takes, as an estimate. Called after each change, so it must not add anything up. */
+    long heapBytes();
+
+    /**
+     * Asks the account for the heap that a decision's events would take, and returns its answer. Returns true for
+     * events that take no more than they free.
+     */
+    boolean admits(List<E> events, Account account);
 
     /** The current counts for metrics. The caller adds a prefix to their names. Called every 30 seconds. */
     default Map<MetricName, Long> census() {

@@ -1,5 +1,8 @@
 package io.ottla.broker.coordinator.runtime;
 
+import io.ottla.storage.budget.Account;
+import java.util.List;
+
 /**
  * The state and the rules of a coordinator that takes part in clients' transactions. For example, a transaction can
  * commit the offsets of a group. The events of a transaction stay pending until its marker is in the coordinator's log.
@@ -11,6 +14,9 @@ public interface TransactionalMachine<C, E extends CoordinatorEvent, R> extends 
      * drops it.
      */
     void applyPending(long producerId, E event);
+
+    /** Does the same as {@link #admits}, for the events of a transaction. */
+    boolean admitsPending(List<E> events, Account account);
 
     /** Ends a producer's transaction, which may have no pending events here. */
     void endTransaction(long producerId, boolean committed);

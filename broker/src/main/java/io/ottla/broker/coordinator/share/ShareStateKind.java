@@ -7,6 +7,7 @@ import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.StateAnswer;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.batch.Compression;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -31,6 +32,11 @@ final class ShareStateKind implements CoordinatorKind<StateCommand, StateEvent, 
     @Override
     public int partitionsByDefault() {
         return settings.topicPartitions();
+    }
+
+    @Override
+    public StateKind stateKind() {
+        return StateKind.GROUPS;
     }
 
     @Override

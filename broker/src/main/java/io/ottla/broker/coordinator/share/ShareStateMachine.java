@@ -13,6 +13,7 @@ import io.ottla.broker.coordinator.share.StateEvent.Update;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.StateAnswer;
 import io.ottla.broker.metrics.MetricName;
+import io.ottla.storage.budget.Account;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,8 @@ final class ShareStateMachine implements CoordinatorMachine<StateCommand, StateE
 
     /** The log has come this far, at least. */
     private long reachedOffset;
+
+    private long heapBytes;
 
     sealed interface Chore extends TimerCommand.Key {}
 
@@ -118,6 +121,7 @@ final class ShareStateMachine implements CoordinatorMachine<StateCommand, StateE
 
     @Override
     public void apply(StateEvent event) {
+        heapBytes -= bytesOf(event.key());
         switch (event) {
             case Update update ->
                 states.compute(
@@ -128,6 +132,29 @@ final class ShareStateMachine implements CoordinatorMachine<StateCommand, StateE
             case Snapshot snapshot -> states.put(snapshot.key(), StoredState.of(snapshot, reachedOffset));
             case Deletion deletion -> states.remove(deletion.key());
         }
+        heapBytes += bytesOf(event.key());
+    }
+
+    private long bytesOf(SharePartitionKey key) {
+        StoredState state = states.get(key);
+        return state == null ? 0 : state.heapBytes();
+    }
+
+    @Override
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    /**
+     * Asks only for a new state. It counts as growth, since a group coordinator has admitted its group. Writes confirm
+     * what workers have done, and the partitions' leaders limit the records in flight.
+     */
+    @Override
+    public boolean admits(List<StateEvent> events, Account account) {
+        return !(events.getFirst() instanceof Snapshot snapshot)
+                || states.containsKey(snapshot.key())
+                || account.admitsGrowth(
+                        0, StoredState.of(snapshot, reachedOffset).heapBytes());
     }
 
     @Override

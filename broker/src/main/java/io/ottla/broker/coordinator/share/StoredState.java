@@ -4,6 +4,7 @@ import io.ottla.broker.coordinator.share.StateEvent.Snapshot;
 import io.ottla.broker.coordinator.share.StateEvent.Update;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.StateSummary;
+import io.ottla.storage.budget.HeapBytes;
 
 /**
  * The state of one share partition at its coordinator.
@@ -14,6 +15,9 @@ import io.ottla.broker.data.share.state.StateSummary;
  * @param progress that of the snapshot, with these updates
  */
 record StoredState(Snapshot snapshot, long snapshotOffset, int updates, Progress progress) {
+
+    private static final int OBJECT_BYTES = 450;
+    private static final int BATCH_BYTES = 40;
 
     static StoredState of(Snapshot snapshot, long offset) {
         return new StoredState(snapshot, offset, 0, snapshot.progress());
@@ -29,6 +33,12 @@ record StoredState(Snapshot snapshot, long snapshotOffset, int updates, Progress
 
     SharePartitionKey key() {
         return snapshot.key();
+    }
+
+    long heapBytes() {
+        long batches =
+                (long) snapshot.progress().batches().size() + progress.batches().size();
+        return OBJECT_BYTES + 2 * HeapBytes.of(key().groupId()) + BATCH_BYTES * batches;
     }
 
     int stateEpoch() {

@@ -14,6 +14,7 @@ import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Compression;
 import java.nio.ByteBuffer;
@@ -57,6 +58,11 @@ final class TransactionCoordinatorKind
     }
 
     /** The topic is not compressed, as in Kafka. */
+    @Override
+    public StateKind stateKind() {
+        return StateKind.TRANSACTIONS;
+    }
+
     @Override
     public Compression compression() {
         return Compression.NONE;

@@ -11,6 +11,7 @@ import io.ottla.broker.coordinator.transaction.state.TransactionBook;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
 import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
 import io.ottla.broker.metrics.MetricName;
+import io.ottla.storage.budget.Account;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,6 +123,23 @@ final class TransactionMachine implements CoordinatorMachine<TransactionCommand,
     @Override
     public void apply(TransactionEvent event) {
         book.apply(event);
+    }
+
+    @Override
+    public long heapBytes() {
+        return book.heapBytes();
+    }
+
+    /** A decision changes one transactional id at most. */
+    @Override
+    public boolean admits(List<TransactionEvent> events, Account account) {
+        for (TransactionEvent event : events) {
+            if (event instanceof TransactionEvent.Changed changed) {
+                long bytes = book.bytesOf(changed.now().transactionalId());
+                return account.admits(bytes, changed.now().heapBytes() - bytes);
+            }
+        }
+        return true;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.logs;
 
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.log.LogEnvironment;
 import io.ottla.storage.log.PendingDeletions;
@@ -15,6 +16,7 @@ public final class LogEnvironments {
 
     private final LogDirs dirs;
     private final RandomGenerator random;
+    private final StateBudget budget;
     private final int openFilesOfShard;
     private final long pageCacheOfShard;
 
@@ -23,7 +25,14 @@ public final class LogEnvironments {
      * @param openFilesMax how many segment files all shards together keep open
      * @param pageCacheBytes how much of the logs the kernel can keep in memory
      */
-    public LogEnvironments(LogDirs dirs, RandomGenerator random, int shards, int openFilesMax, long pageCacheBytes) {
+    public LogEnvironments(
+            LogDirs dirs,
+            RandomGenerator random,
+            int shards,
+            int openFilesMax,
+            long pageCacheBytes,
+            StateBudget budget) {
+        this.budget = budget;
         this.dirs = dirs;
         this.random = random;
         this.openFilesOfShard = Math.max(1, openFilesMax / shards);
@@ -46,6 +55,7 @@ public final class LogEnvironments {
                 new PendingDeletions(),
                 random,
                 dirs.reserve(),
-                pageCacheOfShard);
+                pageCacheOfShard,
+                budget);
     }
 }

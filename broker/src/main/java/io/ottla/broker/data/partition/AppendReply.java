@@ -1,6 +1,7 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.storage.log.PartitionLog;
+import io.ottla.storage.log.StageResult;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Admission;
 import io.ottla.wire.batch.RecordFault;
@@ -36,6 +37,13 @@ public sealed interface AppendReply {
 
         static Refused by(PartitionLog log, ErrorCode error) {
             return new Refused(error, tellsLogStart(error) ? log.logStartOffset() : NONE);
+        }
+
+        /** Adds the reason if the budget has refused the batch. Kafka gives none with the log's other errors. */
+        Refused withReasonOf(StageResult.Rejected rejected) {
+            return error == ErrorCode.POLICY_VIOLATION
+                    ? new Refused(error, logStartOffset, rejected.message(), faults)
+                    : this;
         }
 
         /** Adds the faulty records. The reply has a reason in words only if there are some. */

@@ -361,7 +361,8 @@ public final class Partition {
                             earlier.firstOffset(), earlier.timestampMs(), earlier.logStartOffset()),
                     to);
         } else {
-            to.accept(refuse(((StageResult.Rejected) staged).error(), batch.remaining()));
+            StageResult.Rejected rejected = (StageResult.Rejected) staged;
+            to.accept(refuse(rejected.error(), batch.remaining()).withReasonOf(rejected));
         }
     }
 

@@ -386,6 +386,7 @@ public final class PartitionTable {
 
     /** Ends all work on a partition that leaves the table, and refuses its waiting requests with {@code error}. */
     void detach(Partition partition, ErrorCode error, ShardTurn turn) {
+        partition.log().producers().endCounting();
         burst.remove(partition);
         compacted.remove(partition);
         replicated.forget(partition);

@@ -59,6 +59,7 @@ final class TableLifecycle implements PartitionLifecycle {
             return;
         }
         Hosted before = hosted.put(partition.name(), new Hosted.Online(partition));
+        partition.log().producers().countIn(table.environment().budget());
         table.watchers().opened(partition);
         table.noteDelay(partition, turn);
         if (before instanceof Hosted.Opening opening) {

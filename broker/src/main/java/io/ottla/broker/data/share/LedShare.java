@@ -10,6 +10,7 @@ import io.ottla.broker.data.share.flight.Demand;
 import io.ottla.broker.data.share.flight.Effects;
 import io.ottla.broker.data.share.flight.RecordState;
 import io.ottla.broker.data.share.flight.Selection;
+import io.ottla.broker.data.share.flight.ShareLimits;
 import io.ottla.broker.data.share.flight.SharePartition;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareState;
@@ -20,6 +21,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.shard.Timers;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.decide.ApiError;
+import io.ottla.storage.budget.HeapBytes;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ShareFetchResponse.AcquiredRecords;
 import java.util.LinkedHashSet;
@@ -48,6 +50,10 @@ import org.slf4j.LoggerFactory;
 final class LedShare {
     private static final Logger LOG = LoggerFactory.getLogger(LedShare.class);
     private static final int RELOAD_PAUSE_MS = 250;
+    private static final int OBJECT_BYTES = 1_600;
+    private static final int SPAN_BYTES = 250;
+    /** While the budget is spent, a window with more spans takes no new records until its own are finished. */
+    private static final int SPANS_OVER_BUDGET = 32;
 
     private enum Stage {
         LOADING,
@@ -87,6 +93,7 @@ final class LedShare {
     private long droppedLetters;
     private boolean isStored = true;
     private boolean isSettleDue;
+    private long countedBytes;
 
     LedShare(ShareTable table, SharePartitionKey key, Partition partition, Optional<Past> past) {
         this.table = table;
@@ -143,7 +150,17 @@ final class LedShare {
 
     // Loading.
 
+    static long bytesWithoutRecords(String groupId) {
+        return OBJECT_BYTES + HeapBytes.of(groupId);
+    }
+
+    private void count(long bytes) {
+        table.account().set(table.account().bytes() - countedBytes + bytes);
+        countedBytes = bytes;
+    }
+
     void startLoad() {
+        count(bytesWithoutRecords(key.groupId()));
         load.start();
     }
 
@@ -184,7 +201,10 @@ final class LedShare {
     /** The records, with the present settings of the group and the present start of the log. */
     private SharePartition<Consumer<ApiError>> current() {
         load.storeStartIfRecordsCame();
-        records.limits(settings().limits());
+        ShareLimits limits = settings().limits();
+        boolean mustShrink =
+                records.spanCount() > SPANS_OVER_BUDGET && !table.account().fits(SPAN_BYTES);
+        records.limits(mustShrink ? limits.withoutRoom() : limits);
         long startOffset = records.startOffset();
         records.logStartsAt(partition.log().logStartOffset());
         if (records.startOffset() != startOffset) {
@@ -256,6 +276,7 @@ final class LedShare {
 
     private void settle() {
         isSettleDue = false;
+        count(bytesWithoutRecords(key.groupId()) + (long) SPAN_BYTES * records.spanCount());
         Effects<Consumer<ApiError>> effects = records.takeEffects();
         effects.write().ifPresent(this::write);
         if (!effects.deadLetters().isEmpty()) {
@@ -405,6 +426,7 @@ final class LedShare {
             return;
         }
         stage = Stage.CLOSED;
+        count(0);
         cancelTimer();
         load.cancel();
         boolean hasPast = records != null || !earlierCounts.equals(QueueFigures.Counts.NONE);

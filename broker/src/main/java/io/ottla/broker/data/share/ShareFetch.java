@@ -6,11 +6,13 @@ import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.decide.ApiError;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SequencedMap;
 
@@ -122,6 +124,11 @@ public final class ShareFetch {
                 : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
         if (refusal != ErrorCode.NONE) {
             add(Delivery.failed(target, refusal));
+            return true;
+        }
+        Optional<ApiError> overBudget = table.overBudget(session.groupId(), target);
+        if (overBudget.isPresent()) {
+            add(Delivery.failed(target, overBudget.get()));
             return true;
         }
         LedShare share = table.load(session.groupId(), target);

@@ -13,6 +13,8 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.Account;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,6 +38,7 @@ public final class ShareTable implements PartitionWatcher {
     private final QueueSettings.Cache settings = new QueueSettings.Cache();
     private final Map<String, Map<TopicPartition, LedShare>> byGroup = new LinkedHashMap<>();
     private final SequencedMap<SharePartitionKey, LedShare.Past> idle = new LinkedHashMap<>();
+    private final Account account;
     private ShardTurn turn;
 
     ShareTable(PartitionTable partitions, ClusterViews views, ShareStates states, Supplier<DeadLetters> letters) {
@@ -43,6 +46,7 @@ public final class ShareTable implements PartitionWatcher {
         this.views = views;
         this.states = states;
         this.letters = letters;
+        this.account = partitions.environment().budget().open(StateKind.GROUPS);
     }
 
     /** The first call on the shard. */
@@ -90,6 +94,20 @@ public final class ShareTable implements PartitionWatcher {
         return views.current().nameOf(target.topicId()) == null
                 ? ErrorCode.UNKNOWN_TOPIC_ID
                 : ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    }
+
+    /** The error for a share partition that the budget has no room to load. Its group was admitted, so it counts as growth. */
+    Optional<ApiError> overBudget(String groupId, ShareTarget target) {
+        Map<TopicPartition, LedShare> ofGroup = sharesOf(groupId);
+        long bytes = LedShare.bytesWithoutRecords(groupId);
+        return ofGroup.containsKey(target.name()) || account.admitsGrowth(ofGroup.size() * bytes, bytes)
+                ? Optional.empty()
+                : Optional.of(new ApiError(ErrorCode.POLICY_VIOLATION, account.refusal()));
+    }
+
+    /** The heap of all share partitions of this table. */
+    Account account() {
+        return account;
     }
 
     /** The share partition of a target without a {@link #refusal}. It may be loading. */

@@ -119,7 +119,9 @@ final class ShareWait {
             long bytes = 0;
             for (int place = 0; place < targets.size(); place++) {
                 ShareTarget target = targets.get(place);
-                if (!session.isOpen() || table.refusal(target) != ErrorCode.NONE) {
+                if (!session.isOpen()
+                        || table.refusal(target) != ErrorCode.NONE
+                        || table.overBudget(session.groupId(), target).isPresent()) {
                     return PLENTY;
                 }
                 watched[place] = table.load(session.groupId(), target);

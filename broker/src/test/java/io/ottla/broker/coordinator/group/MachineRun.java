@@ -1,5 +1,7 @@
 package io.ottla.broker.coordinator.group;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.group.classic.ClassicSettings;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
@@ -17,9 +19,14 @@ import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ImageBuilder;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.OffsetAndEpoch;
+import io.ottla.storage.budget.Account;
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.ListGroupsRequest;
+import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.TxnOffsetCommitRequest;
 import io.ottla.wire.record.metadata.ConfigRecord;
 import io.ottla.wire.record.metadata.PartitionRecord;
@@ -56,6 +63,7 @@ final class MachineRun {
 
     private final Map<TimerCommand.Key, Long> timers = new LinkedHashMap<>();
     private final Map<String, Consumer<Object>> parked = new LinkedHashMap<>();
+    private final Account noRoom = new StateBudget(0, refused -> {}).open(StateKind.GROUPS);
     private final GroupCoordinatorKind kind;
     private final ImageBuilder images = new ImageBuilder(ClusterImage.empty("cluster"));
     private ClusterImage image = images.image();
@@ -177,11 +185,30 @@ final class MachineRun {
         carryOut(machine.decide(result, nowMs), answer -> {});
     }
 
+    /** Every test of groups also checks that they grow only after asking, and leave no count behind. */
+    private void checkBudget(long bytesBefore, boolean needsNoRoom) {
+        assertThat(machine.heapBytes() <= bytesBefore)
+                .as("the decision needs no room")
+                .isEqualTo(needsNoRoom);
+        if (machine.heapBytes() < bytesBefore) {
+            var list = new GroupCommand.Request<>(
+                    new GroupCommand.Caller("", "", (short) 5, GroupCommand.Caller.ALL_TOPICS),
+                    new ListGroupsRequest());
+            var listed = (Outcome.Reply<ApiMessage>) machine.decide(list, nowMs).outcome();
+            assertThat(machine.heapBytes() == 0)
+                    .as("no heap is counted")
+                    .isEqualTo(((ListGroupsResponse) listed.response()).groups().isEmpty());
+        }
+    }
+
     private void carryOut(CoordinatorDecision<GroupEvent, ApiMessage> decision, Consumer<Object> answer) {
+        long bytesBefore = machine.heapBytes();
+        boolean needsNoRoom = machine.admits(decision.events(), noRoom);
         for (GroupEvent event : decision.events()) {
             machine.apply(event);
             event.record().ifPresent(log::add);
         }
+        checkBudget(bytesBefore, needsNoRoom);
         for (TimerCommand timer : decision.timers()) {
             switch (timer) {
                 case TimerCommand.Set set -> timers.put(set.key(), set.deadlineMs());

@@ -2,6 +2,8 @@ package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
+import io.ottla.storage.budget.Account;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.io.WireReader;
@@ -185,6 +187,21 @@ final class Diary implements TransactionalMachine<Diary.Command, Diary.Event, St
     }
 
     @Override
+    public long heapBytes() {
+        return words.size();
+    }
+
+    @Override
+    public boolean admits(List<Event> events, Account account) {
+        return account.admitsNew(events.size());
+    }
+
+    @Override
+    public boolean admitsPending(List<Event> events, Account account) {
+        return admits(events, account);
+    }
+
+    @Override
     public void applyPending(long producerId, Event event) {
         pending.computeIfAbsent(producerId, any -> new ArrayList<>()).add(event);
     }
@@ -218,6 +235,11 @@ final class Diary implements TransactionalMachine<Diary.Command, Diary.Event, St
 
         Kind(Compression compression) {
             this.compression = compression;
+        }
+
+        @Override
+        public StateKind stateKind() {
+            return StateKind.GROUPS;
         }
 
         @Override

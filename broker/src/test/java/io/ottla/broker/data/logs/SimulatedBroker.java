@@ -18,6 +18,7 @@ import io.ottla.controller.image.ImageBuilder;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.dirs.LogDir;
 import io.ottla.storage.dirs.LogDirs;
@@ -129,7 +130,7 @@ public final class SimulatedBroker {
                         ClusterImage.empty(dirs.clusterId())),
                 shards,
                 dirs,
-                new LogEnvironments(dirs, random, shardCount, OPEN_FILES, 1L << 30),
+                new LogEnvironments(dirs, random, shardCount, OPEN_FILES, 1L << 30, StateBudget.unlimited()),
                 threads,
                 failures);
         String recoveryPointMs = setup.configs().getOrDefault("log.flush.offset.checkpoint.interval.ms", "60000");

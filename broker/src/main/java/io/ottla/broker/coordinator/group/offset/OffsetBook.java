@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.offset;
 
+import io.ottla.storage.budget.HeapBytes;
 import io.ottla.wire.record.group.OffsetCommitKey;
 import io.ottla.wire.record.group.OffsetCommitValue;
 import java.util.Collections;
@@ -18,9 +19,17 @@ import java.util.TreeSet;
  * offset that is later in the log counts, no matter when the transaction ends. Compaction keeps only this offset.
  */
 public final class OffsetBook {
+    private static final int OFFSET_BYTES = 170;
+    /** The tree of a group's topics, or of a topic's partitions, with its entries. */
+    private static final int TREE_BYTES = 150;
+    /** An offset in a transaction is in three trees, and has its own copies of the names. */
+    private static final int PENDING_BYTES = 600;
+
     private final Map<String, NavigableMap<String, NavigableMap<Integer, Placed>>> byGroup = new TreeMap<>();
     private final Map<Long, Map<PartitionOfGroup, Placed>> pendingByProducer = new TreeMap<>();
     private final Map<String, Map<PartitionOfGroup, Set<Long>>> producersByGroup = new HashMap<>();
+    private final Map<String, Long> bytesByGroup = new HashMap<>();
+    private long heapBytes;
     private long placesGiven;
 
     /** @param place a number that is higher for a later record in the log */
@@ -114,6 +123,59 @@ public final class OffsetBook {
                         pendingByProducer.get(producerId).get(key).offset())));
     }
 
+    // The heap.
+
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    public long bytesOf(String groupId) {
+        return bytesByGroup.getOrDefault(groupId, 0L);
+    }
+
+    /**
+     * The most by which a record would raise {@link #heapBytes}.
+     *
+     * @param value null for a tombstone
+     */
+    public long growthBy(OffsetCommitKey key, OffsetCommitValue value, boolean isPending) {
+        if (value == null) {
+            return 0;
+        }
+        PartitionOfGroup name = new PartitionOfGroup(key.group(), key.topic(), key.partition());
+        return isPending ? pendingBytes(name, value.metadata()) : growthBy(name, value.metadata());
+    }
+
+    private long growthBy(PartitionOfGroup name, String metadata) {
+        NavigableMap<Integer, Placed> partitions = ofTopic(name.groupId(), name.topic());
+        Placed there = partitions.get(name.partition());
+        if (there != null) {
+            return HeapBytes.of(metadata) - HeapBytes.of(there.offset().metadata());
+        }
+        return OFFSET_BYTES
+                + HeapBytes.of(metadata)
+                + (partitions.isEmpty() ? TREE_BYTES + HeapBytes.of(name.topic()) : 0)
+                + (byGroup.containsKey(name.groupId()) ? 0 : TREE_BYTES + 2 * HeapBytes.of(name.groupId()));
+    }
+
+    private static long pendingBytes(PartitionOfGroup name, String metadata) {
+        return PENDING_BYTES + 2 * HeapBytes.of(name.groupId()) + HeapBytes.of(name.topic()) + HeapBytes.of(metadata);
+    }
+
+    private void count(String groupId, long bytes) {
+        if (bytes != 0) {
+            heapBytes += bytes;
+            bytesByGroup.merge(groupId, bytes, (before, more) -> before + more == 0 ? null : before + more);
+        }
+    }
+
+    /** @param placed null if there was none */
+    private void uncountPending(PartitionOfGroup name, Placed placed) {
+        count(
+                name.groupId(),
+                placed == null ? 0 : -pendingBytes(name, placed.offset().metadata()));
+    }
+
     // Applying.
 
     /** @param value null to remove the offset, also from open transactions */
@@ -134,9 +196,11 @@ public final class OffsetBook {
             return;
         }
         PartitionOfGroup name = new PartitionOfGroup(key.group(), key.topic(), key.partition());
-        pendingByProducer
+        Placed replaced = pendingByProducer
                 .computeIfAbsent(producerId, any -> new TreeMap<>())
                 .put(name, new Placed(nextPlace(), CommittedOffset.of(value)));
+        uncountPending(name, replaced);
+        count(name.groupId(), pendingBytes(name, value.metadata()));
         producersByGroup
                 .computeIfAbsent(name.groupId(), any -> new TreeMap<>())
                 .computeIfAbsent(name, any -> new TreeSet<>())
@@ -151,6 +215,7 @@ public final class OffsetBook {
         }
         pending.forEach((name, placed) -> {
             forget(name, producerId);
+            uncountPending(name, placed);
             Placed there = ofTopic(name.groupId(), name.topic()).get(name.partition());
             if (committed && (there == null || there.place() < placed.place())) {
                 put(name, placed);
@@ -164,6 +229,7 @@ public final class OffsetBook {
     }
 
     private void put(PartitionOfGroup name, Placed placed) {
+        count(name.groupId(), growthBy(name, placed.offset().metadata()));
         byGroup.computeIfAbsent(name.groupId(), any -> new TreeMap<>())
                 .computeIfAbsent(name.topic(), any -> new TreeMap<>())
                 .put(name.partition(), placed);
@@ -175,12 +241,15 @@ public final class OffsetBook {
         if (partitions == null) {
             return;
         }
-        partitions.remove(name.partition());
+        Placed removed = partitions.remove(name.partition());
         if (partitions.isEmpty()) {
             topics.remove(name.topic());
         }
         if (topics.isEmpty()) {
             byGroup.remove(name.groupId());
+        }
+        if (removed != null) {
+            count(name.groupId(), -growthBy(name, removed.offset().metadata()));
         }
     }
 
@@ -189,7 +258,7 @@ public final class OffsetBook {
         Set<Long> producers = ofGroup == null ? Set.of() : ofGroup.getOrDefault(name, Set.of());
         for (long producerId : Set.copyOf(producers)) {
             Map<PartitionOfGroup, Placed> pending = pendingByProducer.get(producerId);
-            pending.remove(name);
+            uncountPending(name, pending.remove(name));
             if (pending.isEmpty()) {
                 pendingByProducer.remove(producerId);
             }

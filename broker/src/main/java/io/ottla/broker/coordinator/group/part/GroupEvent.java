@@ -22,6 +22,11 @@ public interface GroupEvent extends CoordinatorEvent {
         default Optional<CoordinatorRecord> record() {
             return Optional.empty();
         }
+
+        /** The heap that the event makes its group keep; empty if that is a few bytes. */
+        default Optional<Weight> weight() {
+            return Optional.empty();
+        }
     }
 
     static GroupEvent stored(ApiMessage key, ApiMessage value, int version) {

@@ -37,7 +37,8 @@ public record ProcessorGraphs(StreamsGroups groups, Surroundings surroundings) {
                     .errorMessage(refusal.get().message()));
         }
         Draft draft = new Draft(nowMs);
-        draft.happens(new StreamsEvent.GraphSent(request.groupId(), graph(request.topologyDescription())));
+        draft.happens(
+                new StreamsEvent.GraphSent(request.groupId(), graph(request.topologyDescription()), request.size(0)));
         return draft.reply(new StreamsGroupTopologyDescriptionUpdateResponse());
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.broker.coordinator.transaction.state;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.HeapBytes;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.OptionalLong;
@@ -34,6 +35,9 @@ public record Transaction(
         short clientVersion) {
     static final long NOT_STARTED = -1;
 
+    private static final int OBJECT_BYTES = 300;
+    private static final int PARTITION_BYTES = 150;
+
     public Transaction {
         partitions = Collections.unmodifiableSortedSet(new TreeSet<>(partitions));
     }
@@ -51,6 +55,15 @@ public record Transaction(
                 NOT_STARTED,
                 nowMs,
                 TransactionVersion.KEEPING_EPOCH);
+    }
+
+    /** The heap that the id takes. This includes the requests for markers, so that the end of a transaction needs no more. */
+    public long heapBytes() {
+        long bytes = OBJECT_BYTES + 2 * HeapBytes.of(transactionalId);
+        for (TopicPartition partition : partitions) {
+            bytes += PARTITION_BYTES + HeapBytes.of(partition.topic());
+        }
+        return bytes;
     }
 
     public long producerId() {

@@ -26,6 +26,7 @@ public final class TransactionBook {
     /** The number of the latest request for markers. */
     private long latestRound;
 
+    private long heapBytes;
     private short version = TransactionVersion.KEEPING_EPOCH;
 
     /**
@@ -70,6 +71,16 @@ public final class TransactionBook {
     /** The cluster's {@link TransactionVersion}. */
     public short version() {
         return version;
+    }
+
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    /** The heap that a transactional id takes now; 0 if it is unknown. */
+    public long bytesOf(String transactionalId) {
+        Transaction known = transactions.get(transactionalId);
+        return known == null ? 0 : known.heapBytes();
     }
 
     public long nextRound() {
@@ -149,6 +160,7 @@ public final class TransactionBook {
         switch (event) {
             case TransactionEvent.Changed changed -> change(changed.now());
             case TransactionEvent.Expired expired -> {
+                heapBytes -= bytesOf(expired.transactionalId());
                 transactions.remove(expired.transactionalId());
                 markers.remove(expired.transactionalId());
             }
@@ -177,6 +189,7 @@ public final class TransactionBook {
     }
 
     private void change(Transaction now) {
+        heapBytes += now.heapBytes() - bytesOf(now.transactionalId());
         transactions.put(now.transactionalId(), now);
         if (now.state() != TransactionState.ONGOING) {
             countedFromMs.remove(now.transactionalId());

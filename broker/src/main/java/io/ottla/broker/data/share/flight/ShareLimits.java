@@ -33,6 +33,11 @@ public record ShareLimits(
                         group.intValue(OttlaConfigKeys.RETRY_BACKOFF_MAX_MS)));
     }
 
+    /** These limits, for a window that must not grow. */
+    public ShareLimits withoutRoom() {
+        return new ShareLimits(lockDurationMs, deliveryCountLimit, 0, allowsRenewal, hasDeadLetters, backoff);
+    }
+
     /** The pause after a failed attempt. It doubles with each attempt, and is never shorter than the first. */
     public record Backoff(int firstMs, int maxMs) {
         long delayMs(int deliveryCount) {

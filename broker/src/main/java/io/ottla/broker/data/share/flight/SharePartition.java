@@ -86,6 +86,11 @@ public final class SharePartition<W> {
         return offset < boundOffset() ? offset : NO_OFFSET;
     }
 
+    /** The number of ranges whose records differ from their neighbours. The heap that the partition takes follows it. */
+    public int spanCount() {
+        return window.spanCount();
+    }
+
     /** Deliveries stop while writes fail, since the next leader would repeat them all. */
     private long boundOffset() {
         return writes.isStalled() ? window.startOffset() : window.boundFor(limits.recordLocksMax());

@@ -46,6 +46,10 @@ final class Window {
         return endOffset;
     }
 
+    int spanCount() {
+        return spans.size();
+    }
+
     long version() {
         return version;
     }

@@ -1,6 +1,7 @@
 package io.ottla.broker.coordinator.group.classic.state;
 
 import io.ottla.broker.coordinator.group.classic.state.ClassicMember.Progress;
+import io.ottla.storage.budget.HeapBytes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,10 @@ import org.pcollections.TreePSet;
  * </pre>
  */
 public final class ClassicGroup {
+    private static final int OBJECT_BYTES = 900;
+    private static final int PENDING_MEMBER_BYTES = 400;
+    private static final int TOPIC_BYTES = 120;
+
     private final String groupId;
     private final Standing standing;
     private final Generation generation;
@@ -196,6 +201,23 @@ public final class ClassicGroup {
 
     public String groupId() {
         return groupId;
+    }
+
+    /**
+     * The heap that the group takes during a rebalance, when it keeps its stored members too. Counting them at all times
+     * lets a group rebalance on a node whose budget is spent. Each member's timer has a copy of the group's id.
+     */
+    long heapBytes() {
+        long names = HeapBytes.of(groupId)
+                        * (2 + roster.size() + joining.pendingJoin().size())
+                + HeapBytes.of(generation.protocolType().orElse(""));
+        return OBJECT_BYTES
+                + names
+                + roster.heapBytes()
+                + Math.max(roster.heapBytes(), stored().roster.heapBytes())
+                + (long) PENDING_MEMBER_BYTES * joining.pendingJoin().size()
+                + 2 * joining.pendingChars()
+                + (long) TOPIC_BYTES * subscribedTopics.map(Set::size).orElse(0);
     }
 
     /** The group as stored in the log, without the current rebalance. */

@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.classic.state;
 
+import io.ottla.storage.budget.HeapBytes;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,8 @@ public record ClassicMember(
         List<MemberProtocol> protocols,
         ByteBuffer assignment,
         Progress progress) {
+    private static final int OBJECT_BYTES = 700;
+    private static final int PROTOCOL_BYTES = 160;
 
     /** @param instanceId set for a static member, which keeps its assignment when it restarts (KIP-345) */
     public record Identity(String memberId, Optional<String> instanceId, String clientId, String clientHost) {
@@ -62,6 +65,21 @@ public record ClassicMember(
                 .map(known -> new MemberProtocol(known.name(), MemberBytes.copyOf(known.metadata())))
                 .toList();
         return new ClassicMember(identity, timeouts, kept, MemberBytes.copyOf(assignment), Progress.IDLE);
+    }
+
+    /** The heap that the member takes, with its timers and its entries in the group's trees. */
+    long heapBytes() {
+        long bytes = OBJECT_BYTES
+                + 2 * HeapBytes.of(identity.memberId())
+                + HeapBytes.of(identity.instanceId().orElse(""))
+                + HeapBytes.of(identity.clientId())
+                + assignment.remaining();
+        for (MemberProtocol protocol : protocols) {
+            bytes += PROTOCOL_BYTES
+                    + HeapBytes.of(protocol.name())
+                    + protocol.metadata().remaining();
+        }
+        return bytes;
     }
 
     public String memberId() {

@@ -15,17 +15,28 @@ import java.util.TreeSet;
  * bytes. If they are malformed, the result is empty.
  */
 public final class ConsumerMetadata {
+    /** A name of three bytes takes a hundred in the heap. So a subscription with more names counts as unreadable. */
+    private static final int TOPICS_MAX = 100_000;
+
     private ConsumerMetadata() {}
 
     /** A consumer's subscription. An unknown newer version is read as the newest supported version. */
     public static Optional<ConsumerProtocolSubscription> subscription(ByteBuffer metadata) {
         try {
-            WireReader in = new WireReader(metadata.duplicate());
-            int version = version(in, ConsumerProtocolSubscription.HIGHEST_VERSION);
-            return Optional.of(ConsumerProtocolSubscription.read(in, version));
+            return Optional.of(readSubscription(metadata, ConsumerProtocolSubscription.HIGHEST_VERSION));
         } catch (MalformedMessage e) {
             return Optional.empty();
         }
+    }
+
+    private static ConsumerProtocolSubscription readSubscription(ByteBuffer metadata, int newest) {
+        WireReader in = new WireReader(metadata.duplicate());
+        int version = version(in, newest);
+        int topicCountAt = metadata.position() + Short.BYTES;
+        if (metadata.limit() - topicCountAt >= Integer.BYTES && metadata.getInt(topicCountAt) > TOPICS_MAX) {
+            throw new MalformedMessage("a subscription has more than " + TOPICS_MAX + " topics");
+        }
+        return ConsumerProtocolSubscription.read(in, version);
     }
 
     /** The assignment that a group's leader made for one member. */
@@ -72,10 +83,11 @@ public final class ConsumerMetadata {
         Set<String> topics = new TreeSet<>();
         try {
             for (ClassicMember member : roster.members()) {
-                WireReader in = new WireReader(
-                        member.metadata(generation.protocolName().get()).duplicate());
-                version(in, 0);
-                topics.addAll(ConsumerProtocolSubscription.read(in, 0).topics());
+                ByteBuffer metadata = member.metadata(generation.protocolName().get());
+                topics.addAll(readSubscription(metadata, 0).topics());
+                if (topics.size() > TOPICS_MAX) {
+                    return Optional.empty();
+                }
             }
         } catch (MalformedMessage e) {
             return Optional.empty();

@@ -15,7 +15,7 @@ import org.pcollections.TreePMap;
  * equal hash codes.
  */
 public final class Roster {
-    public static final Roster EMPTY = new Roster(TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), 0);
+    public static final Roster EMPTY = new Roster(TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), 0, 0);
 
     private final TreePMap<String, ClassicMember> members;
     private final PMap<String, String> memberIdsByInstance;
@@ -24,16 +24,19 @@ public final class Roster {
     private final PMap<String, Integer> supporters;
 
     private final int awaitingJoin;
+    private final long heapBytes;
 
     private Roster(
             TreePMap<String, ClassicMember> members,
             PMap<String, String> memberIdsByInstance,
             PMap<String, Integer> supporters,
-            int awaitingJoin) {
+            int awaitingJoin,
+            long heapBytes) {
         this.members = members;
         this.memberIdsByInstance = memberIdsByInstance;
         this.supporters = supporters;
         this.awaitingJoin = awaitingJoin;
+        this.heapBytes = heapBytes;
     }
 
     /** A copy with the member added, in place of any member with the same id. */
@@ -51,7 +54,8 @@ public final class Roster {
                 others.members.plus(member.memberId(), member),
                 instances,
                 counted(others.supporters, member.protocols(), 1),
-                others.awaitingJoin + (member.awaitsJoin() ? 1 : 0));
+                others.awaitingJoin + (member.awaitsJoin() ? 1 : 0),
+                others.heapBytes + member.heapBytes());
     }
 
     public Roster without(String memberId) {
@@ -65,7 +69,8 @@ public final class Roster {
                         ? memberIdsByInstance.minus(leaving.instanceId().orElseThrow())
                         : memberIdsByInstance,
                 counted(supporters, leaving.protocols(), -1),
-                awaitingJoin - (leaving.awaitsJoin() ? 1 : 0));
+                awaitingJoin - (leaving.awaitsJoin() ? 1 : 0),
+                heapBytes - leaving.heapBytes());
     }
 
     private static PMap<String, Integer> counted(PMap<String, Integer> before, List<MemberProtocol> protocols, int by) {
@@ -104,6 +109,10 @@ public final class Roster {
 
     public int size() {
         return members.size();
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 
     public boolean isEmpty() {

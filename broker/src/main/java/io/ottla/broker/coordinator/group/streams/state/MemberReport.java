@@ -1,11 +1,13 @@
 package io.ottla.broker.coordinator.group.streams.state;
 
 import io.ottla.broker.coordinator.group.streams.task.Task;
+import io.ottla.storage.budget.HeapBytes;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The facts of a member that are not stored. The member sends them again to a new coordinator. Immutable.
@@ -16,6 +18,8 @@ import java.util.function.Predicate;
  */
 public record MemberReport(Map<Task, Long> offsets, Map<Task, Long> endOffsets, boolean knowsTasks) {
     public static final MemberReport NONE = new MemberReport(Map.of(), Map.of(), false);
+
+    private static final int ENTRY_BYTES = 96;
 
     /** @param exists tells if the group has a task. Offsets of other tasks are dropped, which bounds their memory */
     public MemberReport updatedBy(StreamsGroupHeartbeatRequest request, Predicate<Task> exists) {
@@ -30,6 +34,13 @@ public record MemberReport(Map<Task, Long> offsets, Map<Task, Long> endOffsets, 
         sent.forEach(each -> byTask.put(new Task(each.subtopologyId(), each.partition()), each.offset()));
         byTask.keySet().removeIf(exists.negate());
         return byTask;
+    }
+
+    /** Each task has an entry in a tree, and its own copy of its subtopology's id. */
+    long heapBytes() {
+        return Stream.concat(offsets.keySet().stream(), endOffsets.keySet().stream())
+                .mapToLong(task -> ENTRY_BYTES + HeapBytes.of(task.subtopologyId()))
+                .sum();
     }
 
     public MemberReport knowingTasks(boolean knows) {

@@ -17,6 +17,11 @@ public sealed interface TopicPlan {
         return Collections.binarySearch(tasks(), task) >= 0;
     }
 
+    /** The heap that the plan takes. It shares its names with the topology. */
+    default long heapBytes() {
+        return 32L * tasks().size();
+    }
+
     /** All topics exist, with the right numbers of partitions. */
     record Ready(List<Task> tasks) implements TopicPlan {}
 
@@ -24,7 +29,12 @@ public sealed interface TopicPlan {
     record SourcesMissing(List<String> topics) implements TopicPlan {}
 
     /** Topics that the broker creates are missing. */
-    record InternalsMissing(List<NewTopic> topics) implements TopicPlan {}
+    record InternalsMissing(List<NewTopic> topics) implements TopicPlan {
+        @Override
+        public long heapBytes() {
+            return 256L * topics.size();
+        }
+    }
 
     /** A topic has a number of partitions with which the application cannot work. */
     record WrongPartitions(String reason) implements TopicPlan {}

@@ -1,0 +1,95 @@
+package io.ottla.storage.producer;
+
+import static io.ottla.storage.producer.ProducerTestBed.assertAccepted;
+import static io.ottla.storage.producer.ProducerTestBed.assertRejected;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.wire.api.ErrorCode;
+import org.junit.jupiter.api.Test;
+
+/** The producers of a partition count against the node's budget. */
+class ProducerBudgetTest {
+    private static final long NEW_PRODUCER = 1_000_000;
+
+    private final StateBudget budget = new StateBudget(1 << 20, kind -> {});
+    private final ProducerTestBed bed = counted();
+
+    private ProducerTestBed counted() {
+        ProducerTestBed partition = new ProducerTestBed();
+        partition.table.countIn(budget);
+        return partition;
+    }
+
+    private void fill() {
+        for (long producerId = 0; producerId < NEW_PRODUCER; producerId++) {
+            var records = bed.records(producerId, 0, 0, 1, false);
+            if (bed.table.decide(records, AppendOrigin.CLIENT) instanceof AppendVerdict.Rejected) {
+                return;
+            }
+            bed.table.append(records);
+        }
+    }
+
+    @Test
+    void newProducersAreRefusedAndKnownOnesGoOn() {
+        fill();
+
+        assertRejected(bed.append(NEW_PRODUCER, 0, 0, 1), ErrorCode.POLICY_VIOLATION);
+        assertThat(bed.table.verify(new VerificationRequest(NEW_PRODUCER, (short) 0, 0, true), bed.nowMs))
+                .isInstanceOf(Verification.Refused.class);
+        assertAccepted(bed.append(1, 0, 1, 1));
+        assertAccepted(bed.append(2, 1, 0, 1));
+    }
+
+    @Test
+    void anotherPartitionStillTakesNewProducers() {
+        fill();
+
+        assertAccepted(counted().append(NEW_PRODUCER, 0, 0, 1));
+    }
+
+    @Test
+    void aFollowerKeepsAllThatItsLeaderHasAdmitted() {
+        fill();
+
+        assertAccepted(bed.table.decide(bed.records(NEW_PRODUCER, 0, 0, 1, false), AppendOrigin.REPLICATION));
+    }
+
+    @Test
+    void markersOfUnknownProducersAreKeptOnlyWithinTheBudget() {
+        for (long producerId = 0; producerId < 10_000; producerId++) {
+            bed.table.append(new ProducerAppend.Marker(producerId, (short) 1, 0, false, producerId, bed.nowMs));
+        }
+
+        assertRejected(bed.append(0, 0, 0, 1), ErrorCode.INVALID_PRODUCER_EPOCH);
+        assertThat(budget.usedBytes()).isBetween(budget.limitBytes() / 2, budget.limitBytes());
+    }
+
+    @Test
+    void expiredProducersAndClosedPartitionsMakeRoom() {
+        fill();
+        bed.table.removeExpired(bed.nowMs + 60_000);
+        assertThat(budget.usedBytes()).isZero();
+
+        fill();
+        bed.table.endCounting();
+        assertThat(budget.usedBytes()).isZero();
+    }
+
+    @Test
+    void aReplayDropsExpiredProducersOnItsWay() {
+        ProducerTestBed replayed = new ProducerTestBed();
+        assertAccepted(replayed.appendInTransaction(NEW_PRODUCER, 0, 0, 1));
+        long endMs = replayed.nowMs + 200_000 * 100L;
+        for (long producerId = 0; producerId < 200_000; producerId++) {
+            replayed.nowMs += 100;
+            replayed.append(producerId, 0, 0, 1);
+            replayed.table.thinOut(endMs);
+        }
+
+        assertThat(replayed.table.producerCount()).isLessThan(20_000);
+        assertThat(replayed.table.producer(199_500)).isPresent();
+        assertThat(replayed.table.producer(NEW_PRODUCER)).isPresent();
+    }
+}
