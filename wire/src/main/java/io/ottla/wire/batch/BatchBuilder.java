@@ -45,6 +45,7 @@ public final class BatchBuilder {
     private long lastOffset = -1;
     private int recordCount;
     private boolean replacesAnother;
+    private boolean copiesHeaders;
 
     public BatchBuilder() {
         this(INITIAL_CAPACITY);
@@ -145,6 +146,15 @@ public final class BatchBuilder {
         flags |= RecordBatch.DELETE_HORIZON_BIT;
         this.baseTimestamp = deleteHorizonMs;
         this.baseTimestampIsSet = true;
+        return this;
+    }
+
+    /**
+     * Copies the headers of records that were read from a batch byte for byte. Otherwise, their names are encoded anew
+     * as Kafka does it, which changes a name that is not UTF-8.
+     */
+    public BatchBuilder copyHeaders() {
+        this.copiesHeaders = true;
         return this;
     }
 
@@ -274,12 +284,14 @@ public final class BatchBuilder {
     private void encode(BatchRecord record) {
         int offsetDelta = (int) (record.offset() - baseOffset);
         long timestampDelta = record.timestamp() - baseTimestamp;
+        ByteBuffer copied = copiesHeaders && record.headers() instanceof PackedHeaders read ? read.bytes() : null;
         int size = 1
                 + Varint.sizeOfLong(timestampDelta)
                 + Varint.sizeOf(offsetDelta)
                 + sizeOf(record.key())
                 + sizeOf(record.value())
-                + sizeOf(record.headers());
+                + Varint.sizeOf(record.headers().size())
+                + (copied == null ? sizeOf(record.headers()) : copied.remaining());
         unpacked.putVarint(size);
         unpacked.write(0);
         unpacked.putVarlong(timestampDelta);
@@ -287,6 +299,10 @@ public final class BatchBuilder {
         put(record.key());
         put(record.value());
         unpacked.putVarint(record.headers().size());
+        if (copied != null) {
+            unpacked.put(copied);
+            return;
+        }
         for (RecordHeader header : record.headers()) {
             put(ByteBuffer.wrap(header.key().getBytes(StandardCharsets.UTF_8)));
             put(header.value());
@@ -298,7 +314,7 @@ public final class BatchBuilder {
     }
 
     private static int sizeOf(List<RecordHeader> headers) {
-        int size = Varint.sizeOf(headers.size());
+        int size = 0;
         for (RecordHeader header : headers) {
             int nameSize = header.key().getBytes(StandardCharsets.UTF_8).length;
             size += Varint.sizeOf(nameSize) + nameSize + sizeOf(header.value());

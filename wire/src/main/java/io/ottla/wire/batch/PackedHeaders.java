@@ -63,6 +63,16 @@ final class PackedHeaders extends AbstractList<RecordHeader> {
         };
     }
 
+    /** The headers as they are stored, without their count. */
+    ByteBuffer bytes() {
+        ByteBuffer in = bytes.duplicate();
+        // A name is stored like a value.
+        for (long part = 0; part < 2L * count; part++) {
+            value(in);
+        }
+        return in.flip().position(bytes.position());
+    }
+
     private static ByteBuffer value(ByteBuffer in) {
         int size = Varint.read(in);
         if (size < 0) {

@@ -14,10 +14,7 @@ import java.util.concurrent.TimeUnit;
  * request takes the place of another. Before Java 24, it also blocks a carrier thread that other virtual threads need.
  */
 final class Browser {
-    /** The size limit of a request's body. The topic's {@code max.message.bytes} is usually lower. */
-    static final int BODY_BYTES_MAX = 8 << 20;
-
-    private static final int DISCARDED_BYTES_MAX = 8 * BODY_BYTES_MAX;
+    private static final int DISCARDED_BYTES_MAX = 8 * Body.VALUE_BYTES_MAX;
     private static final int BUFFER_BYTES = 8 << 10;
     private static final long BODY_PATIENCE_S = 60;
     private static final long PATIENCE_S = 10;
@@ -26,10 +23,11 @@ final class Browser {
 
     /** Returns the body of a request, still unread. Refuses one that is announced as too large. */
     static Body body(HttpExchange exchange) throws Refusal {
+        int bytesMax = Body.bytesMax(exchange.getRequestURI().getRawPath());
         // The server has refused the request if this is not a number.
         String announced = exchange.getRequestHeaders().getFirst("Content-Length");
-        checkSize(announced == null ? 0 : Long.parseLong(announced), BODY_BYTES_MAX);
-        return bytesMax -> readBody(exchange, bytesMax);
+        checkSize(announced == null ? 0 : Long.parseLong(announced), bytesMax);
+        return () -> readBody(exchange, bytesMax);
     }
 
     private static byte[] readBody(HttpExchange exchange, int bytesMax) throws Refusal {
@@ -47,7 +45,8 @@ final class Browser {
 
     private static void checkSize(long bytes, int bytesMax) throws Refusal {
         if (bytes > bytesMax) {
-            throw new Refusal(413, "the body of a request has at most " + bytesMax + " bytes here");
+            String limit = bytesMax < 1 << 20 ? (bytesMax >> 10) + " KiB" : (bytesMax >> 20) + " MiB";
+            throw new Refusal(413, "the body of a request has at most " + bytesMax + " bytes (" + limit + ") here");
         }
     }
 

@@ -2,6 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.data.append.KeyHash;
 import io.ottla.broker.observe.console.request.Body;
+import io.ottla.broker.observe.console.request.HeaderParameters;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
@@ -19,8 +20,6 @@ import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,7 +30,7 @@ import java.util.OptionalLong;
  *
  * <ul>
  *   <li>{@code key}
- *   <li>{@code header=name:value}, once for each header
+ *   <li>the {@link HeaderParameters}
  *   <li>{@code partition} to write to; if it is missing, the key decides
  *   <li>{@code tombstone} for a message without a value
  *   <li>{@code again=PARTITION:OFFSET} to send a copy of the message that is stored there. The body and all other
@@ -57,8 +56,7 @@ final class MessageSender {
         if (query.has("back")) {
             return sendBack(stored(topic, "back"), nowMs);
         }
-        BatchRecord message =
-                query.has("again") ? stored(topic, "again") : fromRequest(body.read(Browser.BODY_BYTES_MAX));
+        BatchRecord message = query.has("again") ? stored(topic, "again") : fromRequest(body.read());
         return produce(topic, partitionOf(topic, message, nowMs), message, nowMs);
     }
 
@@ -108,6 +106,7 @@ final class MessageSender {
             MetadataResponse.MetadataResponseTopic topic, int partition, BatchRecord message, long nowMs)
             throws IOException, Refusal {
         ByteBuffer batch = new BatchBuilder()
+                .copyHeaders()
                 .append(nowMs, message.key(), message.value(), message.headers())
                 .build();
         ProduceRequest request = new ProduceRequest()
@@ -153,15 +152,7 @@ final class MessageSender {
     }
 
     private BatchRecord fromRequest(byte[] body) throws Refusal {
-        List<RecordHeader> headers = new ArrayList<>();
-        for (String header : query.texts("header")) {
-            int colon = header.indexOf(':');
-            if (colon < 0) {
-                throw Refusal.wrong("header must be a name and a value, such as source:console");
-            }
-            ByteBuffer value = ByteBuffer.wrap(header.substring(colon + 1).getBytes(StandardCharsets.UTF_8));
-            headers.add(new RecordHeader(header.substring(0, colon), value));
-        }
+        List<RecordHeader> headers = HeaderParameters.in(query);
         ByteBuffer key = query.bytes("key").map(ByteBuffer::wrap).orElse(null);
         return new BatchRecord(0, 0, key, query.flag("tombstone") ? null : ByteBuffer.wrap(body), headers);
     }

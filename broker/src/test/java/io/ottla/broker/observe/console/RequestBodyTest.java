@@ -73,6 +73,20 @@ class RequestBodyTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "/api/topics, 524289, 512 KiB",
+        "/api/topics, 9000000, 512 KiB",
+        "/api/topics/t/settings, 9000000, 512 KiB",
+        "/api/groups/messages/offsets, 9000000, 512 KiB",
+        "/api/topics/t/messages, 9000000, 8 MiB"
+    })
+    void aRefusalNamesTheLimitOfItsPath(String path, long announcedBytes, String limit) throws IOException {
+        try (Socket socket = post(path, announcedBytes)) {
+            assertThat(answer(socket)).startsWith("HTTP/1.1 413").contains(limit);
+        }
+    }
+
     @Test
     void aClientThatSendsAllBeforeItReadsGetsTheRefusal() throws IOException {
         byte[] body = new byte[24 << 20];

@@ -21,7 +21,7 @@ public final class Fields {
     /** Reads a body in any encoding in which a user may have saved it. */
     public static Fields of(Body body) throws Refusal {
         try {
-            return new Fields(Json.object(FileText.decode(body.read(BYTES_MAX))));
+            return new Fields(Json.object(FileText.decode(body.read())));
         } catch (Json.InvalidJsonException e) {
             throw Refusal.wrong("the body of the request must be a JSON object");
         }

@@ -56,12 +56,17 @@ public final class Query {
     }
 
     public Optional<byte[]> bytes(String name) {
-        return values.getOrDefault(name, List.of()).stream().findFirst();
+        return all(name).stream().findFirst();
+    }
+
+    /** The bytes of each value of a parameter that may be repeated. */
+    List<byte[]> all(String name) {
+        return values.getOrDefault(name, List.of());
     }
 
     /** The values of a parameter that may be repeated. */
     public List<String> texts(String name) {
-        return values.getOrDefault(name, List.of()).stream()
+        return all(name).stream()
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .toList();
     }

@@ -31,7 +31,11 @@ public enum Weight {
         if (HOT.matcher(path).matches()) {
             return SEARCH;
         }
-        return method.equals("POST") || MESSAGES.matcher(path).matches() ? LARGE : PAGE;
+        return method.equals("POST") || isOfMessages(path) ? LARGE : PAGE;
+    }
+
+    static boolean isOfMessages(String path) {
+        return MESSAGES.matcher(path).matches();
     }
 
     public int units() {
