@@ -70,6 +70,8 @@ record Condition(Level level, String sentence, String cause) {
 
     private static Stream<Optional<Condition>> warnings(Snapshot snapshot, Findings findings) {
         long behind = count(snapshot, Snapshot.Partition::isBehind);
+        Optional<Condition> lag = Strain.lag(snapshot.groups().values());
+        boolean isLagUrgent = Strain.isLagUrgent(snapshot.groups().values());
         return Stream.of(
                 ifAny(findings.count(State.FULL), "replica", "of this broker set aside: the disk is full")
                         .map(warning(null)),
@@ -83,9 +85,10 @@ record Condition(Level level, String sentence, String cause) {
                         .map(warning("groups")),
                 ifAny(findings.committedKept(), "committed record", "cut off, and kept on this broker")
                         .map(warning(null)),
-                Strain.lag(snapshot.groups().values()),
+                isLagUrgent ? lag : Optional.empty(),
                 snapshot.imbalance().map(warning(CLUSTER)),
-                Strain.heat(snapshot.topics().values()));
+                Strain.heat(snapshot.topics().values()),
+                isLagUrgent ? Optional.empty() : lag);
     }
 
     private static Function<String, Condition> bad(String cause) {

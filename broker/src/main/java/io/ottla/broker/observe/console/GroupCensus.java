@@ -46,7 +46,7 @@ final class GroupCensus implements AutoCloseable {
 
     private final ClusterClient client;
     private final LagAges ages;
-    private final RateWindow<String> lags = new RateWindow<>();
+    private final LagTrends trends = new LagTrends();
     private final Memberships memberships = new Memberships();
     private final Obstacles obstacles;
     private final Map<Integer, ShareInquiry> shares = new HashMap<>();
@@ -291,9 +291,7 @@ final class GroupCensus implements AutoCloseable {
 
     /** Adds how fast the lag of each group changes, the last change of its members, and where it loses them. */
     private Map<String, Snapshot.Group> withChanges(long nowMs, Map<String, Snapshot.Group> groups) {
-        Map<String, Long> now = new HashMap<>();
-        groups.forEach((name, group) -> group.lag().ifPresent(lag -> now.put(name, lag)));
-        lags.add(nowMs, now);
+        trends.add(nowMs, groups.values());
         memberships.compare(nowMs, groups.values());
         Map<String, Snapshot.Group> complete = new TreeMap<>();
         groups.forEach((name, group) -> complete.put(
@@ -305,7 +303,7 @@ final class GroupCensus implements AutoCloseable {
                         group.coordinator(),
                         group.members(),
                         group.positions(),
-                        lags.perSecond(name),
+                        trends.perSecond(group),
                         memberships.lastChange(name),
                         obstacles.of(name))));
         return complete;

@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.Map;
 
 /**
- * Turns repeated readings of numbers into rates of change. A rate is the average over up to ten seconds. If readings
+ * Turns repeated readings of numbers into rates of change. A rate is the average over a window of time. If readings
  * come less often, a rate is the average between the last two readings. For use by one thread.
  *
  * @param <K> identifies a number, such as a partition for its end offset
@@ -14,14 +14,24 @@ final class RateWindow<K> {
     private static final long WINDOW_MS = 10_000;
     private static final double MS_PER_S = 1_000;
 
+    private final long windowMs;
     private final Deque<Reading<K>> readings = new ArrayDeque<>();
 
     private record Reading<K>(long atMs, Map<K, Long> values) {}
 
+    /** A window of ten seconds. */
+    RateWindow() {
+        this(WINDOW_MS);
+    }
+
+    RateWindow(long windowMs) {
+        this.windowMs = windowMs;
+    }
+
     /** Adds a reading, which must not be changed afterwards. */
     void add(long atMs, Map<K, Long> values) {
         readings.addLast(new Reading<>(atMs, values));
-        while (readings.size() > 2 && readings.getFirst().atMs < atMs - WINDOW_MS) {
+        while (readings.size() > 2 && readings.getFirst().atMs < atMs - windowMs) {
             readings.removeFirst();
         }
     }
@@ -31,12 +41,14 @@ final class RateWindow<K> {
         if (readings.size() < 2) {
             return Double.NaN;
         }
-        Reading<K> first = readings.getFirst();
-        Reading<K> last = readings.getLast();
-        Long before = first.values.get(key);
-        Long now = last.values.get(key);
-        return before == null || now == null || last.atMs <= first.atMs
-                ? 0
-                : (now - before) * MS_PER_S / (last.atMs - first.atMs);
+        long spanMs = readings.getLast().atMs - readings.getFirst().atMs;
+        return spanMs <= 0 ? 0 : change(key) * MS_PER_S / spanMs;
+    }
+
+    /** The change from the first reading of the window to the last; 0 if one of them lacks the value. */
+    long change(K key) {
+        Long before = readings.getFirst().values.get(key);
+        Long now = readings.getLast().values.get(key);
+        return before == null || now == null ? 0 : now - before;
     }
 }

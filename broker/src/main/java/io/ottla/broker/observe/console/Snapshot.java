@@ -191,7 +191,7 @@ record Snapshot(
     /**
      * @param coordinator the broker that answers for the group
      * @param members null if the viewer may not know them
-     * @param lagPerS how fast the lag grows, in records per second; negative if it shrinks
+     * @param lagPerS how fast the lag grows, in records per second; negative if it shrinks. See {@link LagTrends}
      * @param lastChange the last change of its members, in words; empty if the console has seen none
      * @param obstacles the offsets at which it keeps losing members
      */
@@ -209,6 +209,11 @@ record Snapshot(
 
         boolean isShare() {
             return type.equalsIgnoreCase(SHARE);
+        }
+
+        /** True if the group is known to have no members. */
+        boolean isEmpty() {
+            return members != null && members.isEmpty();
         }
 
         OptionalLong lag() {

@@ -24,13 +24,16 @@ final class Strain {
     /** A hot partition gets this many times the average of the others. */
     private static final double HOT_FACTOR = 3;
 
+    /** The name of a group may have 32 KiB, which would fill the page. */
+    private static final int NAME_LENGTH_MAX = 100;
+
     private Strain() {}
 
     /** Names the group that is furthest behind. Groups with members come first, since the others may be abandoned. */
     static Optional<Condition> lag(Collection<Snapshot.Group> groups) {
         List<Snapshot.Group> behind = groups.stream().filter(Strain::isBehind).toList();
         return behind.stream()
-                .min(Comparator.comparing(Strain::isEmpty)
+                .min(Comparator.comparing(Snapshot.Group::isEmpty)
                         .thenComparingLong(group -> -group.lag().orElse(0)))
                 .map(group -> new Condition(
                         Condition.Level.WARNING,
@@ -42,11 +45,23 @@ final class Strain {
 
     private static boolean isBehind(Snapshot.Group group) {
         return Position.lagMs(group.positions()).orElse(0) >= LAG_MS
-                || (isEmpty(group) && group.lag().orElse(0) >= UNREAD_RECORDS);
+                || (group.isEmpty() && group.lag().orElse(0) >= UNREAD_RECORDS);
     }
 
-    private static boolean isEmpty(Snapshot.Group group) {
-        return group.members() != null && group.members().isEmpty();
+    /** True if the group has stopped with few records left. It is probably abandoned, and harms nobody. */
+    private static boolean isLeftOver(Snapshot.Group group) {
+        return group.isEmpty() && group.lag().orElse(0) < UNREAD_RECORDS;
+    }
+
+    /** True if the warning of {@link #lag} is about more than abandoned groups. */
+    static boolean isLagUrgent(Collection<Snapshot.Group> groups) {
+        return groups.stream().anyMatch(group -> isBehind(group) && !isLeftOver(group));
+    }
+
+    private static String shortened(String name) {
+        return name.codePointCount(0, name.length()) > NAME_LENGTH_MAX
+                ? name.substring(0, name.offsetByCodePoints(0, NAME_LENGTH_MAX)) + "…"
+                : name;
     }
 
     private static String lagSentence(Snapshot.Group group, int groupCount) {
@@ -54,10 +69,10 @@ final class Strain {
         return String.format(
                         Locale.ROOT,
                         "Group %s is %,d %s behind",
-                        group.name(),
+                        group.name().isBlank() ? '"' + shortened(group.name()) + '"' : shortened(group.name()),
                         records,
                         records == 1 ? "record" : "records")
-                + (isEmpty(group) ? ", and has no members" : ", by a minute or more")
+                + (group.isEmpty() ? ", and has no members" : ", by a minute or more")
                 + (groupCount > 1 ? "; " + groupCount + " groups lag in all" : "");
     }
 

@@ -52,6 +52,28 @@ class StrainTest {
                         "topics/t Partition 1 of t is hot: it gets 75 % of the records");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 11, topics/t, groups/g", "0, 1000, groups/g, topics/t", "1, 11, groups/g, topics/t"})
+    void aStoppedGroupWithLittleLagComesLast(int members, long lag, String first, String second) {
+        var groups = Map.of("g", group("g", members, lag, 60_000));
+        var topics = Map.of("t", topic(500, 3_000, 500));
+        var snapshot = new Snapshot(0, "c", List.of(), topics, groups, List.of(), Map.of(), "", Snapshot.Sight.ALL);
+
+        assertThat(Condition.of(snapshot, Findings.NONE, ""))
+                .map(Condition::cause)
+                .containsExactly(first, second);
+    }
+
+    @Test
+    void aLongNameIsShortenedInTheSentenceButNotInTheLink() {
+        String name = "n".repeat(30_000);
+
+        Condition condition = Strain.lag(List.of(group(name, 1, 1, 60_000))).orElseThrow();
+
+        assertThat(condition.sentence()).hasSizeLessThan(200).contains("nnn… is 1 record behind");
+        assertThat(condition.cause()).isEqualTo("groups/" + name);
+    }
+
     @Test
     void aCordonedBrokerAndHiddenTopicsAreNoImbalance() {
         assertThat(conditions(true, Snapshot.Sight.ALL)).map(Condition::cause).doesNotContain("cluster");

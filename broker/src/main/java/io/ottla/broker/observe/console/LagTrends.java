@@ -1,0 +1,117 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.broker.observe.lag.Position;
+import io.ottla.storage.TopicPartition;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Tells how fast the lag of each group changes. For use by one thread.
+ *
+ * <p>The lag of a healthy group rises between two commits, and drops at each. So a change counts only if it is larger
+ * than this swing.
+ *
+ * <pre>
+ *    /|  /|  /|  /|     steady                  /|/     growing
+ *   / | / | / | / |                          /|/
+ *  /  |/  |/  |/  |                       /|/
+ * </pre>
+ */
+final class LagTrends {
+    /** A slow change needs this long to exceed the swing. */
+    private static final long LONG_WINDOW_MS = 60_000;
+
+    /** Kafka Streams commits every 30 seconds by default. A longer pause means that the members are stuck. */
+    private static final long PAUSE_MS_MAX = 35_000;
+
+    /** A group without members may have consumers that assign partitions to themselves, and commit every 5 seconds. */
+    private static final long EMPTY_PAUSE_MS_MAX = 10_000;
+
+    /** The next commit may be this much larger than the last. */
+    private static final double COMMIT_MARGIN = 1.5;
+
+    private final RateWindow<String> recent = new RateWindow<>();
+    private final RateWindow<String> longer = new RateWindow<>(LONG_WINDOW_MS);
+    private Map<Reader, Progress> progress = Map.of();
+
+    /** The sum of all changes of each group's lag. A partition whose lag becomes known or unknown is no change. */
+    private Map<String, Long> drifts = Map.of();
+
+    private long nowMs;
+
+    private record Reader(String group, TopicPartition partition) {}
+
+    /**
+     * @param step the records of the last commit; 0 if none was seen
+     * @param sinceMs the last time at which the group committed or had no lag
+     * @param gained the lag that was added since then
+     */
+    private record Progress(long committed, long lag, long step, long sinceMs, long gained) {
+        Progress next(long newCommitted, long newLag, long nowMs) {
+            if (newCommitted != committed) {
+                return new Progress(newCommitted, newLag, Math.max(0, newCommitted - committed), nowMs, 0);
+            }
+            return new Progress(committed, newLag, step, newLag == 0 ? nowMs : sinceMs, gained + newLag - lag);
+        }
+    }
+
+    /** Adds a reading. Forgets the groups that are not given. */
+    void add(long atMs, Collection<Snapshot.Group> groups) {
+        nowMs = atMs;
+        Map<String, Long> nextDrifts = new HashMap<>();
+        Map<Reader, Progress> next = new HashMap<>();
+        for (Snapshot.Group group : groups) {
+            nextDrifts.put(group.name(), drifts.getOrDefault(group.name(), 0L) + advance(group, next));
+        }
+        recent.add(atMs, nextDrifts);
+        longer.add(atMs, nextDrifts);
+        drifts = nextDrifts;
+        progress = next;
+    }
+
+    /** Puts a group's progress into {@code next}, and returns the change of its lag since the last reading. */
+    private long advance(Snapshot.Group group, Map<Reader, Progress> next) {
+        long change = 0;
+        for (Position position : group.positions()) {
+            if (position.lag().isPresent()) {
+                long lag = position.lag().getAsLong();
+                Reader reader = new Reader(group.name(), position.partition());
+                Progress first = new Progress(
+                        position.committed(), lag, 0, nowMs - position.lagMs().orElse(0), 0);
+                Progress before = progress.getOrDefault(reader, first);
+                next.put(reader, before.next(position.committed(), lag, nowMs));
+                change += lag - before.lag();
+            }
+        }
+        return change;
+    }
+
+    /**
+     * The change of a group's lag in records per second; 0 if commits explain it. NaN if only the next commit can tell.
+     *
+     * @param group of the last reading
+     */
+    double perSecond(Snapshot.Group group) {
+        long pauseMsMax = group.isEmpty() ? EMPTY_PAUSE_MS_MAX : PAUSE_MS_MAX;
+        double usualSwing = 0;
+        double swing = 0;
+        for (Position position : group.positions()) {
+            Progress known = progress.get(new Reader(group.name(), position.partition()));
+            if (known != null && nowMs - known.sinceMs() <= pauseMsMax) {
+                double usual = COMMIT_MARGIN * known.step();
+                usualSwing += usual;
+                swing += Math.max(usual, (double) known.gained());
+            }
+        }
+        String name = group.name();
+        if (swing == 0 || Math.abs(recent.change(name)) > swing) {
+            return recent.perSecond(name);
+        }
+        // A group that has just caught up is steady, although its lag was higher a minute ago.
+        if (group.lag().orElse(0) > swing && Math.abs(longer.change(name)) > swing) {
+            return longer.perSecond(name);
+        }
+        return swing > COMMIT_MARGIN * usualSwing ? Double.NaN : 0;
+    }
+}
