@@ -103,8 +103,8 @@ final class Api {
     }
 
     private byte[] page(String path, String rawQuery) throws Exception {
-        Route route = Route.of(path);
         Query query = Query.parse(rawQuery);
+        Route route = Route.of(path, query);
         String address = path + "?" + rawQuery;
         String name = route.name();
         return switch (route.kind()) {
@@ -238,8 +238,8 @@ final class Api {
 
     /** Answers a POST. */
     JsonObject post(String path, String rawQuery, Body body) throws Exception {
-        Route route = Route.of(path);
         Query query = Query.parse(rawQuery);
+        Route route = Route.of(path, query);
         try {
             return asClient(client -> change(client, route, query, body));
         } catch (RefusedLoginException e) {

@@ -58,7 +58,8 @@ class ActionsTest {
     void actionsAreOffByDefault() throws Exception {
         try (Ottla other = Ottla.start(withConsole().build())) {
             ConsoleUser viewer = ConsoleUser.of(other);
-            for (String action : List.of("topics", "topics/t/settings", "brokers/1/settings", "groups/g/offsets")) {
+            for (String action : List.of(
+                    "topics", "topics/t/settings", "brokers/1/settings", "groups/g/offsets", "groups/g/deletion")) {
                 assertAnswer(viewer.apply(action, "{'name':'t'}"), 403, "ottla.console.writes=all");
             }
             assertAnswer(viewer.get("/api/brokers/1/settings"), 403, "ottla.console.writes=all");

@@ -50,6 +50,7 @@ public record Actions(ClusterClient client, Writes writes) {
             case "groups/NAME/settings" -> new SettingChange(client, Configured.group(route.name()));
             case "brokers/NAME/settings" -> new SettingChange(client, Configured.broker(route.name()));
             case "groups/NAME/offsets" -> new OffsetReset(client, route.name());
+            case "groups/NAME/deletion" -> new GroupDeletion(client, route.name());
             default -> throw new Refusal(405, "only GET is answered here");
         };
         writes.require(Writes.ALL);

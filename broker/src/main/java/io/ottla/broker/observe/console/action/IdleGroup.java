@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 
 /** A group without members, at its coordinator. If a member joins meanwhile, the coordinator refuses new offsets. */
 sealed interface IdleGroup permits IdleConsumers, IdleShareGroup {
+    int coordinator();
+
     /** The group's offsets in the topics that the user may see. */
     Map<TopicPartition, Long> offsets() throws IOException, Refusal;
 

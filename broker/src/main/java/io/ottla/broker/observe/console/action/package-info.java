@@ -1,5 +1,6 @@
 /**
- * The changes that a user can make in the console: a new topic, another value of a setting, other offsets of a group.
+ * The changes that a user can make in the console: a new topic, another value of a setting, other offsets of a group,
+ * its deletion.
  *
  * <pre>
  *   POST        a wish   ──► Action.preview ──► a plan, which the page shows

@@ -1,0 +1,60 @@
+package io.ottla.broker.observe.console.action;
+
+import io.ottla.broker.observe.console.request.Fields;
+import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.message.DeleteGroupsRequest;
+import io.ottla.wire.message.DeleteGroupsResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Deletes a group without members, and its offsets. The plan has the sum of the offsets in place of a list, so that it
+ * is small for any group. A commit after the preview changes the sum, and shows that the group is in use.
+ */
+record GroupDeletion(ClusterClient client, String groupId) implements Action {
+    @Override
+    public JsonObject preview(Fields wish) throws IOException, Refusal {
+        if (!wish.names().isEmpty()) {
+            throw Refusal.wrong("the body must be an empty object: {}");
+        }
+        return toJson(IdleGroup.find(client, groupId).offsets());
+    }
+
+    @Override
+    public JsonObject apply(Fields plan) throws IOException, Refusal {
+        if (!groupId.equals(plan.textOrNull("group"))) {
+            throw Refusal.wrong("the body must be the answer to a preview for group " + groupId);
+        }
+        plan.allow("group", "partitionCount", "offsetSum", Actions.APPLIED);
+        IdleGroup group = IdleGroup.find(client, groupId);
+        Map<TopicPartition, Long> offsets = group.offsets();
+        if (plan.number("partitionCount", 0, Integer.MAX_VALUE) != offsets.size()
+                || plan.number("offsetSum", Long.MIN_VALUE, Long.MAX_VALUE) != sum(offsets)) {
+            throw new Refusal(
+                    Refusal.CONFLICT,
+                    "nothing was deleted, because the group's offsets have moved: make a new preview");
+        }
+        var request = new DeleteGroupsRequest().groupsNames(List.of(groupId));
+        var result = client.askOnce(group.coordinator(), ApiKey.DELETE_GROUPS, request, DeleteGroupsResponse::read)
+                .results()
+                .getFirst();
+        Refusal.check("group " + groupId, result.errorCode(), null);
+        return toJson(offsets);
+    }
+
+    private static long sum(Map<TopicPartition, Long> offsets) {
+        return offsets.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private JsonObject toJson(Map<TopicPartition, Long> offsets) {
+        return new JsonObject()
+                .put("group", groupId)
+                .put("partitionCount", offsets.size())
+                .put("offsetSum", sum(offsets));
+    }
+}
