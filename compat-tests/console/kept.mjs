@@ -27,7 +27,7 @@ function open () {
     AbortController,
     AbortSignal,
     URLSearchParams,
-    fetch: async address => address.startsWith('live/') ? new Promise(() => {}) : { ok: true, json: async () => answer(address) }
+    fetch: async address => address.startsWith('live/') ? new Promise(() => {}) : { ok: true, text: async () => JSON.stringify(answer(address)) }
   })
   runScripts(context)
   runInContext('Date', context).now = () => it.nowMs

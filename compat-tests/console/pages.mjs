@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url'
 import kafkajs from 'kafkajs'
 import { chromium } from 'playwright-core'
 import { actionCases } from './actions.mjs'
+import { contentCases } from './content.mjs'
 import { rejectParcel, startBroker, startLoad } from './load.mjs'
 
 const { ConfigResourceTypes } = kafkajs
@@ -16,7 +17,7 @@ const PICTURES = process.argv.includes('--pictures') ? fileURLToPath(new URL('..
 const PATIENCE_MS = 30_000
 // More than a page lists, so that quiet-77 needs a search.
 const QUIET_TOPICS = 150
-const WIDTHS = [360, 800, 1400]
+const WIDTHS = [360, 800, 1280]
 const PAGES = { now: '#/', topics: '#/topics', topic: '#/topics/orders', ugly: '#/topics/ugly', groups: '#/groups', group: '#/groups/shipping', cluster: '#/cluster' }
 
 const broker = await startBroker()
@@ -69,7 +70,25 @@ async function refreshed (page) {
   await page.waitForFunction(ends, await page.evaluate(ends))
 }
 
-// Checks that the page needs no scrolling sideways, and takes its pictures.
+// Runs in the page. Finds the words of tables and figures that begin on one line and end on another.
+function brokenWords () {
+  const broken = []
+  for (const box of document.querySelectorAll('td, dd')) {
+    const texts = document.createTreeWalker(box, NodeFilter.SHOW_TEXT)
+    while (texts.nextNode()) {
+      // A longer word, such as a path or an id, may not fit on a phone.
+      for (const word of texts.currentNode.data.matchAll(/(?<!\S)\w{2,26}(?!\S)/g)) {
+        const range = new Range()
+        range.setStart(texts.currentNode, word.index)
+        range.setEnd(texts.currentNode, word.index + word[0].length)
+        if (new Set([...range.getClientRects()].map(rect => rect.top)).size > 1) broken.push(word[0])
+      }
+    }
+  }
+  return broken.join()
+}
+
+// Checks that the page needs no scrolling sideways and breaks no word, and takes its pictures.
 async function fits (page, name) {
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: 900 })
@@ -80,6 +99,8 @@ async function fits (page, name) {
       await page.screenshot({ path: `${PICTURES}${name}-${width}-${colorScheme}.png` })
     }
     strictEqual(overflow, 0, `${overflow} pixels too wide at ${width}`)
+    const broken = await page.evaluate(brokenWords)
+    strictEqual(broken, '', `broken at ${width}: ${broken}`)
   }
 }
 
@@ -258,6 +279,8 @@ for (const [name, hash] of Object.entries(PAGES)) {
 }
 
 await Promise.all(waiting)
+// These cases add groups and traffic, which would change what the others see.
+await Promise.all(Object.entries(contentCases(load, onPage, fits)).map(([name, run]) => check(name, run)))
 await load.stop()
 await check('an open page recovers when the broker has started again, and offers no changes that are off', async () => {
   const page = await open('#/topics')

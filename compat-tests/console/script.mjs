@@ -15,19 +15,20 @@ class Element {
   insertBefore () {}
   setAttribute () {}
   removeAttribute () {}
+  focus () {}
   querySelector () { return null }
   get text () { return this.childNodes.map(child => child.text ?? String(child)).join(' ') }
 }
 
-// Runs the script. The broker answers each request for a live page with this status.
-async function open (status) {
-  const timers = []
+// Runs the script. The broker answers each request for a live page with this status, unless there is another fetch.
+async function open (status, fetch = async () => ({ ok: false, status, json: async () => ({ error: 'refused' }) })) {
+  const [timers, said] = [[], []]
   const context = createContext({
     document: {
       getElementById: () => new Element(),
       createElement: () => new Element(),
       createElementNS: () => new Element(),
-      createTextNode: text => ({ text }),
+      createTextNode: text => said.push(text) && { text },
       querySelectorAll: () => [],
       addEventListener () {}
     },
@@ -39,11 +40,13 @@ async function open (status) {
     AbortController,
     AbortSignal,
     URLSearchParams,
-    fetch: async () => ({ ok: false, status, json: async () => ({ error: 'refused' }) })
+    TextDecoderStream,
+    fetch
   })
   runScripts(context)
   await new Promise(resolve => setImmediate(resolve))
-  return { timers, show: (page, answer) => runInContext(page, context).show(answer).flat().map(part => part?.text).join(' ') }
+  const run = code => runInContext(code, context)
+  return { timers, said, run, show: (page, answer) => run(page).show(answer).flat().map(part => part?.text).join(' ') }
 }
 
 async function check (name, run) {
@@ -61,7 +64,43 @@ await check('a page whose login is refused asks for the password only once', asy
   strictEqual((await open(401)).timers.length, 0)
 })
 
-const group = { state: 'Stable', coordinator: 1, lag: null, lagMs: null, lagPerS: 0, lastChange: '', memberCount: 0, members: [] }
+await check('only a failure of the network is blamed on the broker', async () => {
+  const said = async fetch => {
+    const page = await open(200, fetch)
+    while (page.timers.length === 0) await new Promise(resolve => setImmediate(resolve))
+    return page.said.join()
+  }
+  const brokenOff = new ReadableStream({ start: stream => stream.error(new TypeError('network error')) })
+  match(await said(async () => { throw new TypeError('Failed to fetch') }), /^The broker does not answer/)
+  match(await said(async () => new Response(brokenOff)), /^The broker does not answer/)
+  match(await said(async () => new Response('{"lacks":"all that the page needs"}\n')), /^The page has failed: TypeError/)
+})
+
+await check('the group without a name has a page', async () => {
+  const asked = []
+  const { run } = await open(503, address => new Promise(() => asked.push(address)))
+  run("location.hash = '#/groups/'; go()")
+  strictEqual(asked.at(-1), 'live/groups/-?name=&')
+})
+
+await check('a span of time is rounded to the nearest', async () => {
+  const { run } = await open(503)
+  strictEqual(run('[1998, 2230, 59900, 216000000].map(span).join()'), '2 s,2.2 s,60 s,2.5 d')
+})
+
+await check('a header without a value is edited as such, and a message that the form cannot hold not at all', async () => {
+  const { run } = await open(503)
+  strictEqual(run("headerParameter(headerLine({ name: 'a', value: null })).join('=')"), 'escapedHeader=a')
+  const canEdit = change => run(`canEdit(${JSON.stringify({ moreHeaders: 0, key: null, value: null, headers: [], ...change })})`)
+  strictEqual(canEdit({ headers: [{ name: 'a', value: null }] }), true)
+  strictEqual(canEdit({ headers: [{ name: '\ufffd', value: { text: '' } }] }), false)
+  strictEqual(canEdit({ value: { text: 'a', cut: true } }), false)
+  strictEqual(canEdit({ value: { text: '\n'.repeat(1_000_000) } }), false)
+  strictEqual(canEdit({ value: { text: 'a'.repeat(1_000_000) } }), true)
+  strictEqual(canEdit({ key: { base64: '/w==' } }), false)
+})
+
+const group = { name: 'readers', state: 'Stable', coordinator: 1, lag: null, lagMs: null, lagPerS: 0, lastChange: '', memberCount: 0, members: [] }
 
 await check('the offsets of a group are shown while a partition has no leader', async () => {
   const { show } = await open(503)
@@ -80,7 +119,23 @@ await check('a group says what its numbers and its table lack', async () => {
   const { show } = await open(503)
   const positions = [{ topic: 'orders', partition: 0, committed: 1, lag: 7, lagMs: 5000 }]
   const answer = { ...group, lag: 7, lagMs: 5000, atLeast: ['lag', 'lagMs'], positions, positionCount: 4 }
-  match(show("group('readers')", answer), /at least 7 behind , at least 5 s.*3 more/)
+  match(show("group('readers')", answer), /at least 7 behind , +at least 5 s.*3 more/)
+})
+
+await check('very long names are shortened', async () => {
+  const { show } = await open(503)
+  const long = 'n'.repeat(30_000)
+  const members = [{ id: long, client: long, host: '/h', assigned: [{ topic: 'orders', partitions: [0] }] }]
+  const positions = [{ topic: 'orders', partition: 0, committed: 1, lag: 0 }]
+  const text = show(`group('${long}')`, { ...group, members, positions, lastChange: `${long} left at 2026-03-01T12:00:00Z` })
+  doesNotMatch(text, /n{300}/)
+  match(text, /Last rebalance: n+… at 2026-03-0\d \d\d:\d\d:00/)
+})
+
+await check('a stopped group names the command that deletes it, where the console may not', async () => {
+  const { show } = await open(503)
+  const stopped = { ...group, name: "it's", type: 'classic', lag: 11, positions: [] }
+  match(show("group('it')", stopped), /ottla groups .*--delete --group='it'\\''s'/)
 })
 
 await check('a share group names the brokers whose deliveries are missing', async () => {

@@ -86,6 +86,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
             Map.entry("/pages.js", SCRIPT),
             Map.entry("/cluster.js", SCRIPT),
             Map.entry("/hot.js", SCRIPT),
+            Map.entry("/payload.js", SCRIPT),
+            Map.entry("/sending.js", SCRIPT),
             Map.entry("/topic.js", SCRIPT),
             Map.entry("/group.js", SCRIPT),
             Map.entry("/console.js", SCRIPT));

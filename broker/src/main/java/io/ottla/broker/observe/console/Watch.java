@@ -193,9 +193,12 @@ final class Watch {
                     openTopics.values().removeIf(askedMs -> Math.abs(nowMs - askedMs) > OPEN_MS);
                     snapshot = census.renewEnds(nowMs, snapshot, openTopics.keySet());
                 }
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException e) {
                 LOG.debug("The console could not ask its broker", e);
                 problem = "This broker does not answer: " + e.getMessage();
+            } catch (RuntimeException e) {
+                LOG.debug("The console could not read its broker's answers", e);
+                problem = "The console has failed, so its facts are outdated: " + e;
             }
             if (isCensusDue) {
                 long tookMs = clockMs.getAsLong() - nowMs;

@@ -85,7 +85,7 @@ function effectOf (offsets) {
 }
 
 const offsetReset = group => ({
-  subject: group.name,
+  subject: nameOf(group.name),
   path: `groups/${part(group.name)}/offsets`,
   verb: 'Reset the offsets',
   fields: () => [
@@ -114,5 +114,19 @@ const offsetReset = group => ({
       ['From', at => (at.from === null ? quiet('none') : whole.format(at.from)), 'number'], ['To', at => whole.format(at.to), 'number']],
     offsets, at => `${at.topic} ${at.partition}`))
   ],
-  outcome: done => `Reset ${done.group} in ${some(done.offsets.length, 'partition')}`
+  outcome: done => `Reset ${nameOf(done.group)} in ${some(done.offsets.length, 'partition')}`
+})
+
+const groupDeletion = group => ({
+  subject: nameOf(group.name),
+  path: `groups/${part(group.name)}/deletion`,
+  verb: 'Delete the group',
+  next: '#/groups',
+  fields: () => [h('p', null, 'This deletes the group and its offsets. The messages stay.')],
+  wish: () => ({}),
+  preview: plan => [
+    figures(['Group', nameOf(plan.group)], ['Offsets', `in ${some(plan.partitionCount, 'partition')}`]),
+    h('p', { class: 'warning' }, 'This cannot be undone. A consumer that comes back may skip records, or read them again.')
+  ],
+  outcome: done => `Deleted the group ${nameOf(done.group)}`
 })

@@ -9,7 +9,7 @@ const REFUSED_INTERVAL_MS = 10000
 
 const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics],
   [/^#\/topics\/(.+)\/(\d+):(\d+)$/, (name, partition, offset) => new Message(name, partition, offset)], [/^#\/topics\/(.+)$/, name => new Topic(name)],
-  [/^#\/groups$/, groups], [/^#\/groups\/(.+)$/, group], [/^#\/cluster$/, cluster]]
+  [/^#\/groups$/, groups], [/^#\/groups\/(.*)$/, group], [/^#\/cluster$/, cluster]]
 
 const main = document.getElementById('main')
 let [page, following, timer] = [null, new AbortController(), 0]
@@ -46,7 +46,7 @@ async function refresh () {
   } catch (failure) {
     if (signal.aborted) return
     console.error(failure)
-    say(failure.status ? failure.message : 'The broker does not answer. Trying again.')
+    say(plain(reasonOf(failure, 'The broker does not answer. Trying again.')))
     if (failure.status === 404 && main.querySelector('h1') === null) main.replaceChildren(h('p', { class: 'none' }, 'Nothing to show'))
     // With logins, each such request costs the broker a login and a line in its log.
     if (failure.status === 403 || failure.status === 404) againAt += REFUSED_INTERVAL_MS
@@ -79,6 +79,12 @@ function go () {
   }
   main.replaceChildren(h('p', { class: 'none' }, 'Loading'))
   refresh()
+}
+
+/** Opens another page at once. */
+function goTo (hash) {
+  history.pushState(null, '', hash)
+  go()
 }
 
 addEventListener('hashchange', go)

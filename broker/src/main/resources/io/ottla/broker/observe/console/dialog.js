@@ -15,7 +15,7 @@ const offer = (text, change) => (writes === 'all' ? button(text, () => new Dialo
 /**
  * A change has the `path` of its requests, the `verb` of its confirmation, and these functions:
  * `fields` makes the form's content, `adjust` (if any) updates it after input, `wish` reads it,
- * `preview` shows the broker's plan, and `outcome` says what was done.
+ * `preview` shows the broker's plan, and `outcome` says what was done. A change that ends its page names the `next` one.
  */
 class Dialog {
   isBusy = false
@@ -66,22 +66,23 @@ class Dialog {
 
   apply (plan) {
     this.attempt(async () => {
-      announce(this.change.outcome(JSON.parse(await post(`${this.change.path}?apply`, plan))))
-      this.element.close()
+      const done = JSON.parse(await post(`${this.change.path}?apply`, plan))
       changedAt = Date.now()
-      refresh()
+      this.change.next && this.element.open ? goTo(this.change.next) : refresh()
+      this.element.close()
+      announce(this.change.outcome(done))
     }, 'The broker did not answer. The change may have been made: look before you try again.')
   }
 
   /** Runs one step at a time. After a failure, the user is back at the form. */
-  async attempt (step, silence = 'The broker does not answer.') {
+  async attempt (step, silence) {
     if (this.isBusy) return
     this.element.ariaBusy = this.isBusy = true
     this.problem.textContent = ''
     try {
       await step()
     } catch (failure) {
-      this.problem.textContent = failure.isAnswer ? failure.message : silence
+      this.problem.textContent = plain(reasonOf(failure, silence))
       this.element.open ? this.showForm() : announce(h('span', { class: 'bad' }, this.problem.textContent))
     } finally {
       this.element.ariaBusy = this.isBusy = false

@@ -11,7 +11,10 @@ function h (tag, properties, ...children) {
     if (name.startsWith('on')) element[name] = value
     else if (value !== false && value !== null && value !== undefined) element.setAttribute(name, value === true ? '' : String(value))
   }
-  element.append(...children.flat(Infinity).filter(child => child !== null && child !== undefined && child !== false))
+  // One by one, since a call takes only so many arguments.
+  for (const child of children.flat(Infinity)) {
+    if (child !== null && child !== undefined && child !== false) element.append(child)
+  }
   return element
 }
 
@@ -51,13 +54,21 @@ const button = (text, onclick) => h('button', { type: 'button', onclick }, text)
 const head = (title, ...buttons) => h('div', { class: 'head' }, h('h1', null, title), h('div', { class: 'actions' }, buttons))
 const options = texts => Object.entries(texts).map(([value, text]) => h('option', { value }, text))
 
+/** A longer word may break at any letter. The names of Kafka's errors are shorter. */
+const LONG_WORD = /\S{41}/
+
+function cellOf ([name, content, kind], row) {
+  const cell = h('td', { class: kind, 'data-column': name }, content(row))
+  if (LONG_WORD.test(cell.textContent)) cell.classList.add('long')
+  return cell
+}
+
 /** A table. Each column has a heading, a function that returns a cell's content, and perhaps a class. */
 function table (columns, rows, keyOf, none = 'None') {
   if (rows.length === 0) return h('p', { class: 'none' }, none)
-  return h('table', null,
+  return h('div', { class: 'table' }, h('table', null,
     h('thead', null, h('tr', null, columns.map(([name, , kind]) => h('th', { scope: 'col', class: kind }, name)))),
-    h('tbody', null, rows.map(row => h('tr', { 'data-key': `row ${keyOf(row)}` },
-      columns.map(([name, cell, kind]) => h('td', { class: kind, 'data-column': name }, cell(row)))))))
+    h('tbody', null, rows.map(row => h('tr', { 'data-key': `row ${keyOf(row)}` }, columns.map(column => cellOf(column, row)))))))
 }
 
 const bar = (share, label, isHot) =>

@@ -16,21 +16,33 @@ const group = name => ({
   show (it) {
     const [lagName, offsetName] = it.deliveries ? ['Backlog', 'Start offset'] : ['Lag', 'Committed']
     return [
-      head([name, ' ', quiet(`${it.type} group`)], offer('Reset offsets', () => offsetReset(it)),
-        it.type !== 'classic' && offer('Change a setting', () => settingChange(this.path(), name))),
+      head([nameOf(name), ' ', quiet(`${it.type} group`)], offer('Reset offsets', () => offsetReset(it)),
+        it.type !== 'classic' && offer('Change a setting', () => settingChange(this.path(), nameOf(name))),
+        it.memberCount === 0 && offer('Delete group', () => groupDeletion(it))),
       figures(['State', stateOf(it)], [lagName, lag(it)], ['Trend', trend(it)], ['Coordinator', `Broker ${it.coordinator}`]),
       stuck([it]),
+      abandoned(it),
       h('p', null, it.lastChange ? `Last rebalance: ${lastChange(it)}` : quiet('No rebalance since the console has been watching')),
       it.deliveries && it.positionCount > 0 ? deliveries(it.deliveries, it.positionCount, this.settings) : null,
       section('Partitions', it.lag === null && it.positions.length === 0 ? hidden() : table([['Topic', at => topicLink(at.topic)], ['Partition', at => at.partition, 'number'],
         [offsetName, positionOffset, 'number'], [lagName, lag], ['Read by', holders(it)]], it.positions, at => `${at.topic} ${at.partition}`),
       more(it.positionCount - it.positions.length, ', which are no further behind')),
-      section('Members', it.memberCount === null ? hidden() : table([['Client', member => plain(member.client)], ['Host', hostOf, 'host'], ['Partitions', assigned],
-        ['Member', member => quiet(plain(member.id))]], it.members, member => member.id)),
+      section('Members', it.memberCount === null ? hidden() : table([['Client', member => shortened(member.client)], ['Host', hostOf, 'host'], ['Partitions', assigned],
+        ['Member', member => quiet(shortened(member.id))]], it.members, member => member.id)),
       it.deliveries ? settingsSection(this.settings, this.settingsError) : null
     ]
   }
 })
+
+/** Tells how to end the warning about a stopped group, also where the console may not delete it. */
+function abandoned (it) {
+  const tool = { share: 'kafka-share-groups', streams: 'kafka-streams-groups' }[it.type] ?? 'groups'
+  const command = () => h('code', null, `ottla ${tool} --bootstrap-server HOST:PORT --delete --group=${nameOf(it.name) === it.name ? shellWord(it.name) : 'NAME'}`)
+  return h('p', { class: 'none' }, it.memberCount === 0 && it.lag > 0 &&
+    ['The group has no members. If it is no longer needed, delete it', writes === 'all' ? '.' : [': ', command()]])
+}
+
+const shellWord = text => (/^[\w.-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`)
 
 const concernsShareGroups = setting => !/^(consumer|streams)\./.test(setting.name)
 const positionOffset = at => (at.committed === null ? quiet('unknown') : whole.format(at.committed))
@@ -49,7 +61,7 @@ function holders (it) {
   }
   return at => known(it.memberCount, () => {
     const members = all[`${at.topic} ${at.partition}`]
-    return members ? h('ul', null, members.map(member => h('li', null, plain(member.client), quiet(` ${hostOf(member)} …${plain(member.id.slice(-6))}`)))) : quiet('nobody')
+    return members ? h('ul', null, members.map(member => h('li', null, shortened(member.client), quiet(` ${hostOf(member)} …${plain(member.id.slice(-6))}`)))) : quiet('nobody')
   })
 }
 

@@ -6,7 +6,7 @@ const percent = share => (share === 0 ? quiet('–') : share < 0.01 ? '<1 %' : `
 /** The rows of a partition: itself, its keys and its clients. */
 function sourcesIn (partition) {
   const source = (kind, ...words) => h('span', { class: 'source' }, quiet(kind, ' '), words)
-  const foreign = text => h('span', { class: 'foreign' }, plain(text))
+  const foreign = text => h('span', { class: 'foreign' }, shortened(text))
   const hasSmallKeys = partition.keys.length === 0 && partition.sampledRecords > 0
   return [
     { ...partition, words: h('span', null, h('strong', { class: partition.hot && 'warning' }, `Partition ${partition.partition}`, partition.hot && ' is hot'),
@@ -43,7 +43,7 @@ class HotSearch {
       this.report = await ask(this.path)
       this.status = this.report.topics.length > 0 ? `Sampled at ${time(Date.now()).slice(0, 8)}` : 'No recent records. Search again while producers write.'
     } catch (failure) {
-      this.status = failure.isAnswer ? failure.message : 'The broker does not answer.'
+      this.status = reasonOf(failure)
     }
     this.isRunning = false
     refresh()

@@ -4,7 +4,7 @@
 const ERRORS_MAX = 10
 
 const topicLink = name => h('a', { href: `#/topics/${part(name)}` }, name)
-const groupLink = name => h('a', { href: `#/groups/${part(name)}` }, name)
+const groupLink = name => h('a', { href: `#/groups/${part(name)}` }, nameOf(name))
 const messageLink = at => h('a', { href: `#/topics/${part(at.topic)}/${at.partition}:${at.offset}` }, `${at.topic} ${at.partition}:${at.offset}`)
 
 // These say why a page lacks something.
@@ -136,7 +136,8 @@ const groups = () => list('Groups', 'groups', { values: {}, fields: () => [] }, 
 ], it.groups, group => group.name, 'No group found')])
 
 /** The last change of a group's members. Its time is in UTC, and shown like all others in the time zone of the user. */
-const lastChange = group => group.lastChange.replace(/\S+Z$/, at => time(Date.parse(at)).replace(/\.\d+$/, ''))
+const lastChange = group => group.lastChange.replace(/^(.*) at ([\d-]+T[\d:]+Z)$/s,
+  (all, who, at) => `${shortened(who)} at ${time(Date.parse(at)).replace(/\.\d+$/, '')}`)
 
 const STATES = { stable: 'good', empty: 'idle', dead: 'bad' }
 const stateOf = group => h('span', { class: `state ${STATES[group.state.toLowerCase()] ?? 'warning'}` }, group.state)

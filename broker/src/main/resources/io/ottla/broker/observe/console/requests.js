@@ -9,16 +9,27 @@ const part = encodeURIComponent
 /** The changes that the broker allows: none, messages or all. Each answer for a page tells it. */
 let writes = 'none'
 
+/** Marks a failure of the network. Any other failure is the page's own. */
+const overNetwork = promise => promise.catch(cause => { throw Object.assign(new Error(cause.message, { cause }), { isSilence: true }) })
+
+/** Says why a step has failed: in the broker's words, by `silence` if the broker has not answered, or as a fault of the page. */
+const reasonOf = (failure, silence = 'The broker does not answer.') =>
+  (failure.isAnswer ? failure.message : failure.isSilence ? silence : `The page has failed: ${failure}`)
+
+/** Browsers remove the names . and .. from a path, and proxies may remove an empty one. So these go into the query. */
+const withSafeName = path => path.replace(/^(\w+\/\w+)\/(\.{0,2})(?=$|[/?])([^?]*)\??/, '$1/-$3?name=$2&')
+
 async function request (path, options) {
-  const answer = await fetch(path, options)
+  const answer = await overNetwork(fetch(withSafeName(path), options))
   if (!answer.ok) throw await failure(answer)
   return answer
 }
 
-const ask = async path => (await request(`api/${path}`)).json()
+const textIn = async answer => overNetwork((await answer).text())
+const ask = async path => JSON.parse(await textIn(request(`api/${path}`)))
 
 /** Returns the answer as text. */
-const post = async (path, body) => (await request(`api/${path}`, { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body })).text()
+const post = (path, body) => textIn(request(`api/${path}`, { method: 'POST', headers: { 'X-Ottla-Console': '1' }, body }))
 
 async function failure (answer) {
   const { error } = await answer.json().catch(() => ({ error: `the console answered with ${answer.status}` }))
@@ -37,7 +48,7 @@ async function * follow (path, signal) {
   writes = answer.headers.get('X-Ottla-Writes')
   const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader()
   for (let text = ''; ;) {
-    const { value, done } = await reader.read()
+    const { value, done } = await overNetwork(reader.read())
     if (done) return
     const lines = (text + value).split('\n')
     text = lines.pop()

@@ -5,16 +5,12 @@
 const KEPT_MS = 5000
 
 const placeOf = message => `${message.partition}:${message.offset}`
-const isText = it => it?.text !== undefined && !it.cut
-const canEdit = message => message.moreHeaders === 0 && message.headers.every(header => !header.cut && isText(header.value)) &&
-  [message.key, message.value].every(it => it === null || isText(it))
 const canSend = () => writes !== 'none'
-const cutMark = it => (it?.cut ? quiet('…') : null)
 const choices = (all, text) => [h('option', { value: '' }, text), all.map(it => h('option', { value: it.partition }, it.partition))]
 
 function preview ({ value, deadLetterOf }) {
   if (value === null && deadLetterOf) return h('i', { class: 'quiet' }, `dead letter of ${deadLetterOf.topic} ${placeOf(deadLetterOf)}`)
-  return value?.text ? plain(value.text.slice(0, 300)) : payload(value)
+  return beginning(value)
 }
 
 /** The offsets of each partition in the bucket and on the disk. Empty if the topic is not tiered. */
@@ -107,36 +103,36 @@ class Topic {
         ? ['Sent back as ', messageLink(sent), sent.fromCopy && ", from the letter's copy, which lacks the record's headers"]
         : `Stored in partition ${sent.partition} at offset ${whole.format(sent.offset)}`
     } catch (failure) {
-      this.notice = failure.status ? failure.message : 'The broker did not answer. The message may have been stored'
+      this.notice = reasonOf(failure, 'The broker did not answer. The message may have been stored')
     }
     this.look(this.before)
   }
 
   send = event => {
     event.preventDefault()
-    const { hasKey, key, to, tombstone, headers, value } = event.target.elements
-    const query = new URLSearchParams(linesOf(headers).map(line => ['header', line]))
-    hasKey.checked && query.set('key', key.value)
-    to.value !== '' && query.set('partition', to.value)
-    tombstone.checked && query.set('tombstone', '')
-    this.post(query, value.value)
+    const { query, body, problem } = readForm(event.target.elements)
+    if (!problem) return this.post(query, body)
+    this.notice = problem
+    refresh()
   }
 
   edit (message) {
     const details = document.getElementById('send')
     const fields = details.querySelector('form').elements
     details.open = true
-    fields.hasKey.checked = message.key !== null
-    fields.key.value = message.key?.text ?? ''
-    fields.value.value = message.value?.text ?? ''
-    fields.tombstone.checked = message.value === null
-    fields.headers.value = message.headers.map(header => `${header.name}:${header.value?.text ?? ''}`).join('\n')
+    fillForm(fields, message)
     fields.value.focus()
   }
 
   async showAll (message) {
-    const answer = await ask(`${this.address}/messages?id=${this.id}&partition=${message.partition}&offset=${message.offset}&limit=1&bytes=1048576`)
-    this.complete.set(placeOf(message), answer.messages.find(found => found.offset === message.offset))
+    try {
+      const answer = await ask(`${this.address}/messages?id=${this.id}&partition=${message.partition}&offset=${message.offset}&limit=1&bytes=1048576`)
+      const found = answer.messages.find(one => one.offset === message.offset)
+      if (found) this.complete.set(placeOf(message), found)
+      this.notice = found ? '' : `Message ${placeOf(message)} can no longer be read`
+    } catch (failure) {
+      this.notice = reasonOf(failure)
+    }
     refresh()
   }
 
@@ -149,19 +145,22 @@ class Topic {
   }
 
   showMessage (message, open = false) {
+    const isPart = message.moreHeaders > 0 || message.key?.cut || message.value?.cut
+    const hasMore = isPart && !this.complete.has(placeOf(message))
     return h('details', { class: 'message', open, 'data-key': `message ${this.id} ${placeOf(message)}` },
       h('summary', null,
         h('time', null, time(message.time)), h('span', { class: 'place' }, `${message.partition}:${message.offset}`),
-        h('span', { class: 'key foreign' }, message.key === null ? null : payload(message.key)),
+        h('span', { class: 'key foreign' }, message.key === null ? null : beginning(message.key)),
         h('span', { class: 'value foreign' }, preview(message))),
-      h('pre', { class: 'foreign', tabindex: 0 }, payload(message.value, laidOut)),
-      message.headers.length === 0 ? null : table([['Header', header => [header.name, cutMark(header)]],
+      h('pre', { class: 'foreign', tabindex: 0 }, fullPayload(message.value)),
+      message.headers.length === 0 ? null : table([['Header', header => [plain(header.name), cutMark(header)]],
         ['Value', header => h('span', { class: 'foreign' }, payload(header.value), cutMark(header.value))]],
         message.headers, header => message.headers.indexOf(header)),
       message.deadLetterOf && h('p', null, 'By its headers, this is the dead letter of ', messageLink(message.deadLetterOf)),
+      h('p', { class: 'none' }, isPart && !hasMore && 'The console shows only a part of this message. A consumer can read all of it.'),
       h('p', { class: 'actions' },
         canSend() && message.deadLetterOf && button('Send back', () => this.back(message)),
-        message.moreHeaders > 0 || message.key?.cut || message.value?.cut ? button(`Show all ${bytes(message.value?.bytes ?? 0)}`, () => this.showAll(message)) : null,
+        hasMore ? button(`Show all ${bytes(message.value?.bytes ?? 0)}`, () => this.showAll(message)) : null,
         canSend() && button('Send again', () => this.again(message)), canSend() && canEdit(message) ? button('Edit and send', () => this.edit(message)) : null))
   }
 
@@ -180,10 +179,11 @@ class Topic {
 
   showSending (it) {
     const details = document.getElementById('sending').content.firstElementChild.cloneNode(true)
-    const { to, key } = details.querySelector('form').elements
+    const { to, key, value } = details.querySelector('form').elements
     details.querySelector('form').onsubmit = this.send
-    to.append(...choices(it.partitions, 'by key').flat())
+    choices(it.partitions, 'by key').flat().forEach(choice => to.append(choice))
     key.oninput = event => { event.target.form.elements.hasKey.checked = true }
+    value.oninput = event => { event.target.form.elements.tombstone.checked = false }
     return details
   }
 
@@ -191,7 +191,7 @@ class Topic {
     // Without traffic, the sizes show which partition gets more than its share.
     const weight = one => (it.recordsPerS > 0 ? one.recordsPerS : one.sizeBytes)
     const all = Math.max(sum(it.partitions, weight), Number.MIN_VALUE)
-    const most = Math.max(...it.partitions.map(weight), Number.MIN_VALUE)
+    const most = Math.max(highestOf(it.partitions.map(weight)), Number.MIN_VALUE)
     const hot = it.partitions.filter(one => it.partitions.length > 1 && weight(one) > 1.5 * all / it.partitions.length)
     const ailing = it.partitions.filter(one => one.leader < 0 || one.inSync.length < one.replicas.length)
     const names = hot.length > 3 ? `${hot.length} partitions` : `${hot.length === 1 ? 'Partition' : 'Partitions'} ${hot.map(one => one.partition).join(', ')}`

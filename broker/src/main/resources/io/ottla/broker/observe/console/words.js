@@ -3,6 +3,8 @@
 
 const whole = new Intl.NumberFormat()
 const short = new Intl.NumberFormat(undefined, { maximumSignificantDigits: 3, notation: 'compact' })
+const tenths = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 })
+const highestOf = numbers => numbers.reduce((one, other) => Math.max(one, other), -Infinity)
 const sum = (all, number) => all.reduce((total, one) => total + number(one), 0)
 /** A rate; null until the console has looked twice. */
 const perS = count => (count === null ? '…' : `${short.format(count)}/s`)
@@ -18,7 +20,7 @@ function bytes (count) {
 function span (ms) {
   const steps = [[86400000, 'd'], [3600000, 'h'], [60000, 'min'], [1000, 's']]
   const [size, unit] = steps.find(([step]) => ms >= 2 * step) ?? steps[3]
-  return `${Math.floor(ms / size)} ${unit}`
+  return `${ms < 10 * size ? tenths.format(ms / size) : Math.round(ms / size)} ${unit}`
 }
 
 /** The time of day, after the date if that is not today. Producers may set any number. */
@@ -38,27 +40,21 @@ const bound = (it, field) => (it.atLeast?.includes(field) ? 'at least ' : '')
 
 const lag = it => (it.lag === null ? quiet('lag unknown') : it.lag === 0
   ? h('span', { class: 'good' }, 'up to date')
-  : h('span', null, `${bound(it, 'lag')}${whole.format(it.lag)} behind`, it.lagMs >= 1000 ? quiet(`, ${bound(it, 'lagMs')}${span(it.lagMs)}`) : null))
+  : h('span', null, `${bound(it, 'lag')}${whole.format(it.lag)} behind`, it.lagMs >= 1000 ? quiet(', ', h('span', { class: 'together' }, `${bound(it, 'lagMs')}${span(it.lagMs)}`)) : null))
 
-/** Makes characters visible that would otherwise hide or reorder text. */
-const plain = text => text.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200b-\u200f\u202a-\u202e\u2066-\u2069\ufeff]/g,
-  c => `\u2039${c.charCodeAt(0).toString(16).padStart(2, '0')}\u203a`)
+/** A mark stands for a character, by its code: ‹0d› is a carriage return. */
+const markOf = character => `‹${character.charCodeAt(0).toString(16).padStart(2, '0')}›`
 
-/** Lays JSON out on several lines, without changing a token of it. Any other text stays as it is. */
-function laidOut (text) {
-  try { JSON.parse(text) } catch { return text }
-  let line = '\n'
-  return text.replace(/"(?:[^"\\]+|\\.)*"|\{\s*\}|\[\s*\]|[[\]{},:]|\s+/g, token => {
-    if (token === '{' || token === '[') return token + (line += '  ')
-    if (token === '}' || token === ']') return (line = line.slice(0, -2)) + token
-    return { ',': `,${line}`, ':': ': ' }[token] ?? (token.trim() === '' ? '' : token)
-  })
-}
+const HIDING = /[^\P{Cc}\t\n]|[\u200b-\u200f\u202a-\u202e\u2066-\u2069\ufeff]|‹(?=(?:[0-9a-f]{2}|[0-9a-f]{4}|null)›)/gu
 
-function payload (it, layOut = text => text) {
-  if (it === null) return h('i', { class: 'quiet' }, 'null')
-  const shown = it.text === undefined
-    ? [...atob(it.base64)].map(c => c.charCodeAt(0).toString(16).padStart(2, '0')).join(' ')
-    : plain(it.cut ? it.text : layOut(it.text))
-  return shown === '' ? h('i', { class: 'quiet' }, 'empty') : shown
-}
+/** Marks the characters that would otherwise hide or reorder text, and the start of a text that looks like a mark. */
+const plain = text => text.replace(HIDING, markOf)
+
+/** The inverse of `plain`. */
+const unmarked = text => text.replace(/‹([0-9a-f]{2}|[0-9a-f]{4})›/g, (mark, code) => String.fromCharCode(parseInt(code, 16)))
+
+/** Clients choose names of up to 32 KiB, and a table may repeat one in each row. */
+const shortened = name => plain(name.length > 250 ? `${name.slice(0, 250).toWellFormed()}…` : name)
+
+/** The name of a group, which may be any text. A blank one is in quotes, so that it can be seen and clicked. */
+const nameOf = name => (name.trim() === '' ? `"${shortened(name)}"` : shortened(name))
