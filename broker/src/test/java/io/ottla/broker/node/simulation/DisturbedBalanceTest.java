@@ -3,7 +3,6 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cli.balance.Goal;
-import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ApiKey;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -52,9 +51,13 @@ class DisturbedBalanceTest {
     }
 
     @Test
-    void aDeadBrokerKeepsItsRack() {
+    void aDeadBrokerKeepsItsRackUntilItIsUnregistered() {
         grown.kill(2);
-        assertThat(grown.run(new Goal.Drain(2)).result()).contains("first add a broker to rack r2");
+        assertThat(grown.run(new Goal.Drain(2)).result())
+                .contains("first add a broker to rack r2", "unregister --id 2");
+        cluster.operator().unregister(2);
+        cluster.run(200);
+        assertThat(grown.run(new Goal.Drain(2)).result()).startsWith("Broker 2 has no replicas");
     }
 
     @Test
@@ -118,15 +121,11 @@ class DisturbedBalanceTest {
     void aRateThatAnotherCommandHasRemovedIsSetAgain() {
         grown.run(EVEN, STUCK);
         grown.awaitMoves();
-        cluster.operator()
-                .unset(
-                        ConfigResource.broker(4),
-                        "leader.replication.throttled.rate",
-                        "follower.replication.throttled.rate",
-                        "ottla.balance.throttled");
-        grown.await("the rate is gone", () -> !grown.throttled().contains("4"));
+        grown.deleteRatesOf(4);
 
-        grown.await("the rate is back", () -> grown.throttled().contains("4"));
+        cluster.run(1_500);
+
+        assertThat(grown.throttled()).contains("4");
     }
 
     @Test

@@ -82,6 +82,16 @@ final class GrownCluster implements AutoCloseable {
                 .toList();
     }
 
+    /** Does what a command does that takes a broker's throttle for a leftover. */
+    void deleteRatesOf(int broker) {
+        cluster.operator()
+                .unset(
+                        ConfigResource.broker(broker),
+                        "leader.replication.throttled.rate",
+                        "follower.replication.throttled.rate",
+                        "ottla.balance.throttled");
+    }
+
     void kill(int id) {
         cluster.host(id).kill();
         await("the broker is fenced", () -> !cluster.metadata().image().nodes().isActive(id));

@@ -3,7 +3,6 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cli.balance.Goal;
-import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ApiKey;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -54,14 +53,11 @@ class SelfBalanceTest {
     @Test
     void aThrottleThatACommandHasRemovedIsSetAgain() {
         grown.awaitMoves();
-        cluster.operator()
-                .unset(
-                        ConfigResource.topic(ClusterClients.PLAIN),
-                        "leader.replication.throttled.replicas",
-                        "follower.replication.throttled.replicas");
-        grown.await("the throttle is gone", () -> !grown.throttled().contains(ClusterClients.PLAIN));
+        grown.deleteRatesOf(4);
 
-        grown.await("the throttle is back", () -> grown.throttled().contains(ClusterClients.PLAIN));
+        cluster.run(1_500);
+
+        assertThat(grown.throttled()).contains("4");
     }
 
     @Test
