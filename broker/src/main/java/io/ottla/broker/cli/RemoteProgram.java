@@ -4,6 +4,7 @@ import io.ottla.broker.cli.balance.CommandClock;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.cli.connect.KeptConnections;
 import io.ottla.broker.cli.move.Export;
+import io.ottla.broker.config.KeyPrefix;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.node.machine.ObjectStores;
@@ -17,6 +18,7 @@ import io.ottla.storage.remote.RemoteKeys;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -78,9 +80,10 @@ public final class RemoteProgram {
                 .toList();
         try (var connections = new KeptConnections(new Connector(ClientCommand.security(parsed)));
                 ObjectStore store = ObjectStores.open(tier.store(), new SecureRandom())) {
-            var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));
-            new Export(bucket, settings.configs().given(), connections, servers, CommandClock.REAL)
-                    .run(line -> System.out.println(ClientCommand.printable(line)));
+            Consumer<String> say = line -> System.out.println(ClientCommand.printable(line));
+            var bucket = new Bucket(
+                    store, new RemoteKeys(KeyPrefix.settle(settings, store, say).keyPrefix()));
+            new Export(bucket, settings.configs().given(), connections, servers, CommandClock.REAL).run(say);
         }
     }
 

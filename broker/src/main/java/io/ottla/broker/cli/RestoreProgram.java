@@ -5,6 +5,8 @@ import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.cli.connect.KeptConnections;
 import io.ottla.broker.cli.restore.Restore;
 import io.ottla.broker.cli.restore.Target;
+import io.ottla.broker.config.KeyPrefix;
+import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.PeerAddress;
@@ -76,7 +78,7 @@ public final class RestoreProgram {
                 out.print(parsed.commandSpec().commandLine().getUsageMessage());
                 return ExitCode.OK;
             }
-            List<String> problems = restore(topics(parsed), tier(parsed), parsed);
+            List<String> problems = restore(topics(parsed), BucketOptions.settings(parsed, variables), parsed);
             problems.forEach(this::complain);
             return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
         } catch (ParameterException e) {
@@ -98,18 +100,16 @@ public final class RestoreProgram {
         return topics.stream().map(String::strip).toList();
     }
 
-    private TierSettings tier(ParseResult parsed) {
-        return BucketOptions.settings(parsed, variables).tier().orElseThrow();
-    }
-
-    private List<String> restore(List<String> topics, TierSettings tier, ParseResult parsed)
+    private List<String> restore(List<String> topics, Settings settings, ParseResult parsed)
             throws InterruptedException {
         RandomGenerator random = new SecureRandom();
         List<PeerAddress> servers = ClientCommand.servers(parsed).stream()
                 .map(each -> new PeerAddress(each.host(), each.port()))
                 .toList();
         try (var connections = new KeptConnections(new Connector(ClientCommand.security(parsed)));
-                ObjectStore store = ObjectStores.open(tier.store(), random)) {
+                ObjectStore store =
+                        ObjectStores.open(settings.tier().orElseThrow().store(), random)) {
+            TierSettings tier = KeyPrefix.settle(settings, store, this::say);
             say("Restoring from " + tier.store() + (tier.keyPrefix().isEmpty() ? "" : ", prefix " + tier.keyPrefix()));
             var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));
             return new Restore(bucket, new Target(connections, servers, CommandClock.REAL), random, this::say)

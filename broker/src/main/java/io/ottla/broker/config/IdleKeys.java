@@ -45,6 +45,7 @@ record IdleKeys(NodeKeys keys, ConfigValues values, ListenerReader listeners) {
         // Rules name the groups of their patterns in the same way.
         return hasSign
                 && UnknownKeys.isKnown(key)
+                && !key.equals(TierKeys.CLEANED_PREFIX)
                 && !key.endsWith(".rules")
                 && Pattern.compile(VARIABLE).matcher(value).find();
     }

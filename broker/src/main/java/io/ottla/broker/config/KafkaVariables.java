@@ -132,7 +132,25 @@ public final class KafkaVariables {
         }
         if (isKey) {
             String key = spelt(keyOf(name));
-            put(key, value(name, key, text), name);
+            if (StoredNames.has(key)) {
+                putStoredName(key, line(key, text), name);
+            } else {
+                put(key, value(name, key, text), name);
+            }
+        }
+    }
+
+    /** Kafka's images write the line into a file, which Kafka then reads. */
+    private void putStoredName(String key, String line, String variable) {
+        try {
+            StoredNames.put(
+                    values,
+                    key,
+                    line,
+                    Optional.ofNullable(PropertiesFile.asKafka(line).get(key)));
+            places.put(key, variable);
+        } catch (SettingsException e) {
+            throw e.at(variable);
         }
     }
 
@@ -194,7 +212,12 @@ public final class KafkaVariables {
     }
 
     private void addSource(String key, String variable, ValueSource source) {
-        values.put(key, Spelling.value(key, source.read()));
+        String text = source.read();
+        if (StoredNames.has(key)) {
+            putStoredName(key, line(key, text.replace("\\", "\\\\")), variable);
+        } else {
+            values.put(key, Spelling.value(key, text));
+        }
         places.put(key, variable);
         sources.put(key, source);
     }
@@ -220,10 +243,15 @@ public final class KafkaVariables {
         return key.toString();
     }
 
+    /** The line of a properties file that a variable stands for. */
+    private static String line(String key, String text) {
+        return key + "="
+                + LINE_END.matcher(text.replace("\r\n", "\n")).replaceAll(Spelling.isPlain(key) ? " " : "\\\\n");
+    }
+
     private static String value(String variable, String key, String text) {
-        String line = LINE_END.matcher(text.replace("\r\n", "\n")).replaceAll(Spelling.isPlain(key) ? " " : "\\\\n");
         try {
-            String value = PropertiesFile.parsed(key + "=" + line).getOrDefault(key, "");
+            String value = PropertiesFile.parsed(line(key, text)).getOrDefault(key, "");
             return Spelling.value(key, value);
         } catch (SettingsException e) {
             throw e.at(variable);

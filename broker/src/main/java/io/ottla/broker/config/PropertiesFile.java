@@ -1,5 +1,8 @@
 package io.ottla.broker.config;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.ottla.broker.text.FileText;
 import io.ottla.broker.text.LogicalLine;
 import java.io.IOException;
@@ -10,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,6 +48,9 @@ public final class PropertiesFile {
     private final Path file;
     private final Map<String, String> values = new LinkedHashMap<>();
     private final Map<String, String> variables = new LinkedHashMap<>();
+    /** The last line of each key that names a place of data. */
+    private final Map<String, String> storedNames = new LinkedHashMap<>();
+
     /** The place of each key or variable, for messages: {@code server.properties, line 3}. */
     private final Map<String, String> places = new LinkedHashMap<>();
 
@@ -56,8 +63,36 @@ public final class PropertiesFile {
     /** @throws SettingsException when the file cannot be read, or has a line without a clear meaning */
     public static GivenKeys read(Path file) {
         PropertiesFile keys = new PropertiesFile(file);
-        LogicalLine.of(text(file)).forEach(keys::add);
+        String text = text(file);
+        LogicalLine.of(FileText.plain(text)).forEach(keys::add);
+        keys.addStoredNames(text);
         return keys.all();
+    }
+
+    /** The keys that Kafka finds in a file. */
+    static Map<String, String> readAsKafka(Path file) {
+        return asKafka(text(file));
+    }
+
+    /** The keys that Kafka finds in a text that is saved in UTF-8. It takes each byte for a letter, and only trims. */
+    static Map<String, String> asKafka(String text) {
+        try {
+            Map<String, String> keys = parsed(new String(text.getBytes(UTF_8), ISO_8859_1));
+            keys.replaceAll((key, value) -> value.trim());
+            return keys;
+        } catch (SettingsException kafkaWouldNotStart) {
+            return Map.of();
+        }
+    }
+
+    private void addStoredNames(String text) {
+        Map<String, String> ofKafka = asKafka(text);
+        try {
+            storedNames.forEach(
+                    (key, line) -> StoredNames.put(values, key, line, Optional.ofNullable(ofKafka.get(key))));
+        } catch (SettingsException e) {
+            throw e.at(places);
+        }
     }
 
     private static String text(Path file) {
@@ -66,7 +101,7 @@ public final class PropertiesFile {
                     file + " is a folder; name the file in it, as in " + file.resolve("server.properties"));
         }
         try {
-            return FileText.read(file);
+            return FileText.readVerbatim(file);
         } catch (NoSuchFileException e) {
             throw new SettingsException("there is no file " + file.toAbsolutePath() + "; check its name and folder");
         } catch (AccessDeniedException e) {
@@ -101,6 +136,8 @@ public final class PropertiesFile {
                 values.put(key, "");
             } else if (isVariable) {
                 variables.put(key, text);
+            } else if (StoredNames.has(key)) {
+                storedNames.put(key, plain);
             } else {
                 values.put(key, Spelling.value(key, text));
             }
@@ -137,6 +174,9 @@ public final class PropertiesFile {
 
     private GivenKeys all() {
         GivenKeys byVariables = KafkaVariables.read(variables);
+        if (byVariables.values().containsKey(TierKeys.PREFIX)) {
+            values.remove(TierKeys.CLEANED_PREFIX);
+        }
         values.putAll(byVariables.values());
         byVariables.places().forEach((key, variable) -> places.put(key, places.get(variable)));
         return new GivenKeys(

@@ -105,7 +105,10 @@ public record Settings(
         return OttlaKeys.stateBytesMax(configs.given());
     }
 
-    /** The settings of tiered storage; empty if it is off, or the node is only a controller. */
+    /**
+     * The settings of tiered storage; empty if it is off, or the node is only a controller. The prefix is read as Kafka
+     * does; {@link KeyPrefix} finds the one to use.
+     */
     public Optional<TierSettings> tier() {
         return node.isBroker() && (Boolean) configs.get(TierKeys.ENABLE)
                 ? Optional.of(new TierReader(configs.given(), configs.values()).read())
@@ -167,6 +170,9 @@ public record Settings(
         }
 
         public Builder set(String key, String value) {
+            if (key.equals(TierKeys.PREFIX)) {
+                properties.remove(TierKeys.CLEANED_PREFIX);
+            }
             properties.put(key, value);
             places.remove(key);
             sources.remove(key);

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
  * Cleans up the keys and values of a broker's configuration. A key may be in capitals. A value may be in quotes. Commas
  * and semicolons at its end are dropped, since spreadsheets write them for empty cells.
  *
- * <p>Secrets and the values of unknown keys stay unchanged, since any character in them may be intended.
+ * <p>Secrets and the values of unknown keys stay unchanged, since any character in them may be intended. {@link
+ * StoredNames} reads the keys that name a place of data.
  */
 final class Spelling {
     private static final Pattern IN_QUOTES = Pattern.compile(

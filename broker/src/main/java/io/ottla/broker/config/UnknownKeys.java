@@ -115,6 +115,7 @@ final class UnknownKeys {
         return ConfigDefinitions.broker().find(key).isPresent()
                 || OttlaKeys.has(key)
                 || UNLISTED.contains(key)
+                || key.equals(TierKeys.CLEANED_PREFIX)
                 || TierKeys.NAMES.contains(key);
     }
 

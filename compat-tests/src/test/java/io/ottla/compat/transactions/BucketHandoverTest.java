@@ -39,12 +39,13 @@ class BucketHandoverTest {
 
     @Test
     void aBucketOfKafkaMovesToOttlaAndBack() throws IOException {
-        handOver(FolderOwner.REFERENCE, FolderOwner.OTTLA);
+        // The plug-in's README has such quotes, and Kafka keeps them.
+        handOver(FolderOwner.REFERENCE, FolderOwner.OTTLA, "\"shop/live/\"");
     }
 
     @Test
     void aBucketOfOttlaMovesToKafkaAfterAnExport() throws IOException {
-        handOver(FolderOwner.OTTLA, FolderOwner.REFERENCE);
+        handOver(FolderOwner.OTTLA, FolderOwner.REFERENCE, "prod/");
     }
 
     @Test
@@ -66,8 +67,9 @@ class BucketHandoverTest {
         }
     }
 
-    private void handOver(FolderOwner first, FolderOwner second) throws IOException {
-        TargetSettings settings = AivenPlugin.addTo(TargetSettings.in(folder), folder);
+    private void handOver(FolderOwner first, FolderOwner second, String prefix) throws IOException {
+        TargetSettings settings =
+                AivenPlugin.addTo(TargetSettings.in(folder), folder).with("rsm.config.key.prefix", prefix);
         try (Target target = first.create(settings)) {
             target.start();
             Clients.createTopic(target, PARTITION.topic(), 1, AivenPlugin.TIERED);
