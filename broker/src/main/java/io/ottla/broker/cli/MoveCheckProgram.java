@@ -2,8 +2,13 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.move.ClusterSurvey;
 import io.ottla.broker.cli.move.MoveReport;
+import io.ottla.broker.cli.move.NodeCheck;
+import io.ottla.broker.cli.move.StoreCheck;
+import io.ottla.broker.cli.move.TierSurvey;
+import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.PropertiesFile;
+import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TrialStart;
 import java.io.IOException;
@@ -60,25 +65,42 @@ public final class MoveCheckProgram {
             return fail(CommandLineModel.reason(e) + "; see 'ottla move-check --help'");
         } catch (SettingsException | IOException e) {
             return fail(e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return fail("interrupted");
         }
     }
 
-    private int check(ParseResult parsed) throws IOException {
-        Optional<TrialStart> file =
-                CommandLineModel.value(parsed, CONFIG, Path.class).map(MoveCheckProgram::tryFile);
-        MoveReport report =
-                new MoveReport(new ClusterSurvey(ClientCommand.security(parsed)).of(ClientCommand.servers(parsed)));
-        file.ifPresent(report::addFile);
+    private int check(ParseResult parsed) throws IOException, InterruptedException {
+        Optional<Path> file = CommandLineModel.value(parsed, CONFIG, Path.class);
+        Optional<GivenKeys> keys = file.map(MoveCheckProgram::read);
+        ClientSecurity security = ClientCommand.security(parsed);
+        ClusterSurvey.Result cluster = new ClusterSurvey(security).of(ClientCommand.servers(parsed));
+        MoveReport report = new MoveReport(cluster.facts());
+        report.add(cluster.health().findings());
+        if (keys.isPresent()) {
+            TrialStart trial = TrialStart.ofFile(keys.get());
+            report.addFile(trial);
+            report.addFile(TrialStart.ofKafkasReading(file.orElseThrow(), keys.get()));
+            if (trial.refusals().isEmpty()) {
+                Settings settings = Settings.builder(keys.get()).build();
+                report.add(new NodeCheck(keys.get(), settings, cluster.health()).findings());
+                var tiered = new TierSurvey(security, cluster)
+                        .ofReplicasOn(settings.node().nodeId());
+                String clusterId = String.valueOf(cluster.health().metadata().clusterId());
+                report.add(new StoreCheck(settings, clusterId, tiered).findings());
+            }
+        }
         report.lines().forEach(line -> out.println(ClientCommand.printable(line)));
         return report.hasObstacles() ? ExitCode.FAILED : ExitCode.OK;
     }
 
-    private static TrialStart tryFile(Path file) {
+    private static GivenKeys read(Path file) {
         GivenKeys keys = PropertiesFile.read(file);
         if (!keys.tellAnything()) {
             throw new SettingsException(file + " sets no key that Ottla knows; name a node's server.properties");
         }
-        return TrialStart.ofFile(keys);
+        return keys;
     }
 
     private int fail(String message) {

@@ -4,6 +4,7 @@ import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsException;
 import io.ottla.storage.dirs.MetaProperties;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +46,34 @@ public record TrialStart(List<Refused> refusals, List<String> warnings) {
             return Stream.concat(settings.warnings().stream(), unformatted(settings.storage()))
                     .toList();
         });
+    }
+
+    /**
+     * Compares the keys of a file with what Kafka finds in it. A line that only Ottla applies is refused, since the move
+     * would turn it on. A file of variables, or any other that is not Kafka's own, passes.
+     */
+    public static TrialStart ofKafkasReading(Path file, GivenKeys keys) {
+        Map<String, String> ofKafka = PropertiesFile.readAsKafka(file);
+        List<Refused> refusals = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        if (GivenKeys.of(ofKafka).tellAnything()) {
+            keys.values().forEach((key, value) -> {
+                String place = keys.places().get(key);
+                if (place == null || !UnknownKeys.isKnown(key) || OttlaKeys.has(key)) {
+                    return;
+                }
+                if (!ofKafka.containsKey(key)) {
+                    refusals.add(new Refused(
+                            "",
+                            place + ": Kafka ignores this line, and Ottla would apply it. Remove it, or write " + key
+                                    + "=... if it is to hold"));
+                } else if (!ofKafka.get(key).equals(value.trim())) {
+                    warnings.add(place + ": Kafka reads another value for " + key
+                            + ", since it keeps quotes and separators, and takes each byte for a letter");
+                }
+            });
+        }
+        return new TrialStart(refusals, warnings);
     }
 
     /** Kafka runs only on formatted folders. A start of Ottla would format the others, and run without the records. */

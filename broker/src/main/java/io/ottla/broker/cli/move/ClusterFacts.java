@@ -1,5 +1,7 @@
 package io.ottla.broker.cli.move;
 
+import io.ottla.broker.data.partition.TopicSettings;
+import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.wire.api.VersionRange;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,13 @@ public record ClusterFacts(SortedMap<String, Short> levels, List<Broker> brokers
     record Broker(int id, VersionRange fetchVersions, Configs configs) {}
 
     /** @param inSyncReplicas the lowest number among its partitions */
-    record Topic(String name, int inSyncReplicas, int minInSyncReplicas, Map<String, String> overrides) {}
+    record Topic(String name, int inSyncReplicas, int minInSyncReplicas, Map<String, String> overrides) {
+        private static final BrokerConfigs DEFAULTS = BrokerConfigs.of(Map.of());
+
+        boolean isTiered() {
+            return TopicSettings.of(DEFAULTS.topicValues(overrides)).isTiered();
+        }
+    }
 
     /** The values of a broker or topic, without secrets: those that are set for it, and those that it takes as defaults. */
     record Configs(Map<String, String> set, Map<String, String> defaults) {}

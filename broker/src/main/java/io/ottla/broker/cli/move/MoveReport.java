@@ -1,9 +1,7 @@
 package io.ottla.broker.cli.move;
 
 import io.ottla.broker.config.TrialStart;
-import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
-import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.image.FeatureRange;
@@ -18,9 +16,8 @@ import java.util.stream.Collectors;
 /** Tells if Ottla can take the place of a cluster's nodes. Brokers or topics with the same finding share an entry. */
 public final class MoveReport {
     private static final int SUBJECTS_SHOWN = 10;
-    private static final String CLUSTER = "the cluster";
+    private static final String CLUSTER = Finding.CLUSTER;
 
-    private final BrokerConfigs defaults = BrokerConfigs.of(Map.of());
     private final Map<List<String>, List<String>> obstacles = new LinkedHashMap<>();
     private final Map<List<String>, List<String>> notes = new LinkedHashMap<>();
     private final ClusterFacts cluster;
@@ -36,7 +33,16 @@ public final class MoveReport {
     /** Adds the verdict on a node's file. */
     public void addFile(TrialStart trial) {
         hasFile = true;
-        add("the file", trial);
+        add(Finding.FILE, trial);
+    }
+
+    public void add(List<Finding> findings) {
+        for (Finding finding : findings) {
+            finding.step()
+                    .ifPresentOrElse(
+                            step -> obstacle(finding.subject(), finding.text(), step),
+                            () -> note(finding.subject(), finding.text()));
+        }
     }
 
     public boolean hasObstacles() {
@@ -72,6 +78,7 @@ public final class MoveReport {
                     "its release is too old to share a cluster with Ottla",
                     "Upgrade to Kafka 3.9 or later, or stop all nodes for the move.");
         }
+        add(NodeCheck.migration(subject, broker.configs().set()));
         add(subject, TrialStart.ofDescribed(broker.configs().set()));
         broker.configs()
                 .defaults()
@@ -99,7 +106,7 @@ public final class MoveReport {
 
     private void check(ClusterFacts.Topic topic) {
         String subject = "topic " + topic.name();
-        if (TopicSettings.of(defaults.topicValues(topic.overrides())).isTiered()) {
+        if (topic.isTiered()) {
             note(subject, "it is tiered. Ottla cannot read segments that the plug-in has ever compressed or encrypted");
             if (cluster.topics().stream().noneMatch(other -> other.name().equals(KafkaSegmentTopic.NAME))) {
                 obstacle(
@@ -138,7 +145,7 @@ public final class MoveReport {
         lines.add("");
         if (!hasFile) {
             lines.add(
-                    "Not checked: secrets, certificates, and nodes that are only controllers. Run with --config on each node.");
+                    "Not checked: secrets, certificates, the store of tiered topics, and the settings of nodes that are only controllers. Run with --config on each node.");
         }
         lines.add(
                 hasObstacles()
