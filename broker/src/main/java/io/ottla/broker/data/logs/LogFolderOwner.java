@@ -46,6 +46,8 @@ import org.slf4j.LoggerFactory;
 final class LogFolderOwner {
     private static final Logger LOG = LoggerFactory.getLogger(LogFolderOwner.class);
     private static final long PAUSE_MS = 1_000;
+    /** Beyond this number, folders are deleted without delay. Clients could otherwise fill the heap by deleting topics. */
+    static final int WAITING_DELETIONS_MAX = 2_000;
 
     private final LogDirs dirs;
     private final ClusterViews views;
@@ -69,6 +71,8 @@ final class LogFolderOwner {
     private Predicate<TopicPartition> cancelMove = name -> true;
     /** The replicas whose logs were being swapped when a data folder failed. */
     private final Set<TopicPartition> swapping = new HashSet<>();
+
+    private int waitingDeletions;
     /** True while the start looks for logs. One that was moved by hand may not have been found yet. */
     private boolean isSearching;
     /** The reports of failed data folders that wait until the search and all swaps have ended. */
@@ -343,7 +347,15 @@ final class LogFolderOwner {
     }
 
     void deleteLater(PendingDeletions.Deletion deletion) {
-        keeper.later(deletion.dueMs() - keeper.nowMs(), () -> run(deletion));
+        if (waitingDeletions == WAITING_DELETIONS_MAX) {
+            run(deletion);
+            return;
+        }
+        waitingDeletions++;
+        keeper.later(deletion.dueMs() - keeper.nowMs(), () -> {
+            waitingDeletions--;
+            run(deletion);
+        });
     }
 
     /** Deletes files whose {@code file.delete.delay.ms} has passed. */
