@@ -20,7 +20,7 @@ final class EntryBytes {
     /** An open log with one segment. Records in it add about a quarter. */
     private static final int REPLICA = 1_580;
     /** The state of a leader for one follower, or of a follower for its leader. */
-    private static final int REPLICATION = 300;
+    private static final int REPLICATION = 500;
     /** A log keeps the paths of its folder and of its files, and each has the topic's name. */
     private static final int PATHS_OF_REPLICA = 4;
 
