@@ -404,3 +404,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its allowed files open"
           description: "Raise the limit (LimitNOFILE of the service, or ulimit -n), and start the broker again."
+
+      - alert: OttlaStateBudgetRunsOut
+        expr: sum by (job, instance) (ottla_state_bytes) / max by (job, instance) (ottla_state_limit_bytes) > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The state of {{ $labels.instance }} takes {{ $value | humanizePercentage }} of its budget"
+          description: >-
+            At 100 %, the node refuses new groups, producers and topics. The label "kind" of ottla_state_bytes shows what
+            has grown. See "When the budget is spent" in docs/limits.md.
