@@ -70,7 +70,7 @@ groups:
           summary: "{{ $value }} partitions have lacked a replica for a while"
           description: >-
             Start the brokers that are down. If all run, ottla_replicas_aside or ottla_follower_lag_records says which one
-            is behind: look at its disk and its network. See "Replicas are missing" in docs/recovery.md.
+            is behind: look at its disk and its network. See "Under-replicated partitions" in docs/recovery.md.
 
       # Remove this rule while the controllers are Apache Kafka's, which lack the metric. The term with ALERTS keeps the
       # alert up after a day without any node, as long as the job has targets.
@@ -191,7 +191,7 @@ groups:
           summary: "{{ $labels.instance }} no longer uses its data folder {{ $labels.log_dir }}"
           description: >-
             Reading or writing has failed there, and the broker's log says why. Replace the disk, and start the broker
-            again: it copies the partitions from the others. See "A lost disk" in docs/recovery.md.
+            again: it copies the partitions from the others. See "A disk is lost" in docs/recovery.md.
 
       - alert: OttlaDiskHangs
         expr: ottla_disk_hanging > 0
