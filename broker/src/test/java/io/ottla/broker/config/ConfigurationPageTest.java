@@ -32,8 +32,8 @@ class ConfigurationPageTest {
      * begins with {@code row}. A name that ends in {@code *} stands for all keys with this prefix.
      */
     private List<String> named(String section, String row) {
-        int start = page.indexOf("\n## " + section + "\n");
-        int end = page.indexOf("\n## ", start + 1);
+        int start = page.indexOf("\n### " + section + "\n");
+        int end = page.indexOf("\n### ", start + 1);
         return page.substring(start, end)
                 .lines()
                 .filter(line -> line.startsWith("| " + row))
