@@ -19,5 +19,16 @@
  * <p>In these names, {@code <n>} is the partition's number. {@code <id>} makes the folder's name unique. When a copy
  * replaces a log, the old log's folder is renamed to {@code <topic>-<n>.<id>-delete}, with the id of the copy. If the
  * broker stops before the copy is renamed too, the next start finds the right copy by this id.
+ *
+ * <pre>
+ *   Ottla's own files   writer          moment                           fsync   if it is missing
+ *   ottla-ledger        FolderLedger    start, stop, a log's new mark    yes     the logs are unsure
+ *   ottla-cache-id      CacheWitness    after a run's first ledger       no      a kill counts as a power failure
+ *   scrub-checkpoint    ScrubPosition   as the scrubber advances         yes     a new round begins
+ *   metadata-spare      DiskWithSpare   after syncs of the metadata log  yes     it grows again
+ *   run_ottla_remote_*  KafkaBarrier    while remote data is unexported  yes     Kafka can start
+ *   &lt;log&gt;/segment-list  OwnFiles        after the segments have changed  no      a loss may pass for compaction
+ *   &lt;log&gt;/log-start-*   OwnFiles        after the start has moved        no      the checkpoint tells the start
+ * </pre>
  */
 package io.ottla.storage.dirs;

@@ -23,7 +23,8 @@ final class EpochRecovery {
 
     private final Disk disk;
     private final Path file;
-    private final LossSearch losses;
+    private final LogHealth health;
+    private final FolderFacts folder;
     private LeaderEpochCache epochs = new LeaderEpochCache();
 
     /** Entries of the file that may be from before the last truncation. The batches decide which of them are right. */
@@ -40,10 +41,11 @@ final class EpochRecovery {
 
     private record FirstBatch(long baseOffset, int epochBefore) {}
 
-    EpochRecovery(Disk disk, Path folder, LossSearch losses) {
-        this.losses = losses;
+    EpochRecovery(Disk disk, FolderFacts folder, LogHealth health) {
+        this.health = health;
+        this.folder = folder;
         this.disk = disk;
-        this.file = folder.resolve(LeaderEpochCheckpoint.FILE_NAME);
+        this.file = folder.request().folder().resolve(LeaderEpochCheckpoint.FILE_NAME);
     }
 
     LeaderEpochCache epochs() {
@@ -91,7 +93,7 @@ final class EpochRecovery {
                     first.baseOffset(),
                     file.getParent(),
                     latestEpoch());
-            losses.noteDamage(first.baseOffset(), readUpTo);
+            health.noteDamage(first.baseOffset(), readUpTo);
             epochs.truncateFromEnd(first.baseOffset());
         }
         first = null;
@@ -138,11 +140,9 @@ final class EpochRecovery {
      * Adds the epochs that are still missing, and drops those outside of the log. Called after all segments are
      * recovered.
      *
-     * @param checkpointedStart the log's start in {@code log-start-offset-checkpoint}
-     * @param firstOffset the first offset that can be read: {@code checkpointedStart}, or the start of the first
-     *     segment if that is higher
+     * @param firstOffset the first offset that can be read
      */
-    void settle(Segments segments, long checkpointedStart, long firstOffset, long logEndOffset) throws IOException {
+    void settle(Segments segments, long firstOffset, long logEndOffset) throws IOException {
         // The file loses its first epochs when the log's start moves up. After a kill, the log may begin at the old
         // start again.
         boolean incomplete =
@@ -157,11 +157,11 @@ final class EpochRecovery {
         // Records may also be missing at the end of the log.
         restoreInGap(Integer.MAX_VALUE, logEndOffset);
         changed |= epochs.truncateFromEnd(logEndOffset);
-        changed |= epochs.truncateFromStart(checkpointedStart);
+        changed |= epochs.truncateFromStart(folder.request().logStartOffset());
     }
 
     private boolean isContradicted(Segments segments, long firstOffset, long logEndOffset) throws IOException {
-        boolean isWrong = losses.hasOtherReplicas()
+        boolean isWrong = folder.hasOtherReplicas()
                 && new EpochProbe(epochs, segments, firstOffset, logEndOffset).findsWrongEntry();
         if (isWrong) {
             LOG.warn("Rebuilding {} from the log: its entries do not fit the batches", file);

@@ -35,16 +35,19 @@ final class LeftoverFiles {
 
     private final Disk disk;
     private final Path folder;
-    private final List<CutFile> cutFiles = new ArrayList<>();
     private final NavigableSet<Long> orphaned = new TreeSet<>();
+
+    /** @param vanished the base offsets of index files whose segment is gone, although no broker was deleting it */
+    record Remains(List<SegmentFileName> names, List<CutFile> cutFiles, NavigableSet<Long> vanished) {}
 
     LeftoverFiles(Disk disk, Path folder) {
         this.disk = disk;
         this.folder = folder;
     }
 
-    /** Cleans up a folder that has these files; returns the names of the remaining segment files. */
-    List<SegmentFileName> clear(List<String> all) throws IOException {
+    /** Cleans up a folder that has these files. Cut files stay. */
+    Remains clear(List<String> all) throws IOException {
+        List<CutFile> cutFiles = new ArrayList<>();
         List<String> names = new ArrayList<>();
         List<String> deleted = new ArrayList<>();
         for (String name : all) {
@@ -66,17 +69,7 @@ final class LeftoverFiles {
         for (String name : deleted) {
             disk.delete(folder.resolve(name));
         }
-        return kept;
-    }
-
-    /** The base offsets of the index files whose segment is gone, although no broker was deleting it. */
-    NavigableSet<Long> vanishedSegments() {
-        return orphaned;
-    }
-
-    /** The cut files that {@link #clear} has seen. They stay. */
-    List<CutFile> cutFiles() {
-        return List.copyOf(cutFiles);
+        return new Remains(kept, List.copyOf(cutFiles), orphaned);
     }
 
     private void clearReplacements(List<SegmentFileName> found) throws IOException {

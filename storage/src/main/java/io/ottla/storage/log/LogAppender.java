@@ -122,7 +122,7 @@ final class LogAppender {
     }
 
     private boolean isDoubtful(AppendVerdict verdict, long producerId, AppendRequest request) {
-        if (!log.health.isDamaged() || !log.health.isWatched()) {
+        if (!log.health.isDamaged() || !log.health.isRepairable()) {
             doubts = null;
             return false;
         }

@@ -108,7 +108,7 @@ public final class LogCompactor {
 
     /** A damaged replica may lack a marker. An aborted record would then replace the committed value of its key. */
     private boolean awaitsRepair() {
-        return log.health.isWatched() && log.health.isDamaged();
+        return log.health.isRepairable() && log.health.isDamaged();
     }
 
     /** Tells if compaction pauses after a shortage. If the clock was set back, the pause ends early. */
@@ -230,7 +230,7 @@ public final class LogCompactor {
         int first = log.segments.floor(cleaned.baseOffset());
         List<LogSegment> old = List.copyOf(
                 log.segments.all().subList(first, first + group.replaced().size()));
-        SegmentList.drop(log);
+        log.ownFiles.beforeRemoval();
         rename(cleaned, Stage.CLEANED, Stage.SWAP);
         List<Path> deleted = new ArrayList<>();
         for (LogSegment segment : old) {
@@ -246,7 +246,7 @@ public final class LogCompactor {
         log.noteNamesChanged();
         log.environment.deletions().add(log.logDir(), deleted, nowMs, log.config.fileDeleteDelayMs());
         reader.forget();
-        SegmentList.update(log);
+        log.ownFiles.afterChange();
     }
 
     private void rename(SegmentFacts segment, Stage from, Stage to) throws IOException {

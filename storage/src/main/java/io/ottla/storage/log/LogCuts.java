@@ -145,7 +145,7 @@ public final class LogCuts {
     public void finish(CutTask task, long nowMs) {
         Invariant.check(isCurrent(task), "a cut removes only the records that it has kept");
         guard.run("truncating", () -> {
-            SegmentList.drop(log);
+            log.ownFiles.beforeRemoval();
             truncation.dropEmptyEnd(nowMs);
             for (CutTask.Piece piece : task.pieces().reversed()) {
                 keep(task, piece);

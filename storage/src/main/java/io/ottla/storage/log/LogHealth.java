@@ -25,7 +25,8 @@ public final class LogHealth {
         onChange = listener;
     }
 
-    public boolean isWatched() {
+    /** True once the log is {@link #watch watched}. Other replicas may then repair its losses. */
+    public boolean isRepairable() {
         return onChange != null;
     }
 
@@ -90,7 +91,7 @@ public final class LogHealth {
         }
         trust = newTrust;
         damage = List.copyOf(newDamage);
-        if (isWatched()) {
+        if (onChange != null) {
             onChange.run();
         }
         return true;

@@ -1,7 +1,7 @@
 package io.ottla.storage.log;
 
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.epoch.EpochEntry;
+import io.ottla.storage.log.Loss.Sign;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BatchVisitor;
 import io.ottla.storage.segment.FilePool;
@@ -13,9 +13,12 @@ import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,14 +46,15 @@ public final class LogRecovery {
 
     private final Disk disk;
     private final RecoveryRequest request;
-    private final List<SegmentFileName> names;
+    private final FolderFacts folder;
     private final FilePool files;
     private final Segments segments = new Segments();
     private final SegmentInspection inspection;
     private final EpochRecovery epochs;
     private final ProducerRecovery producers;
     private final CutRecords cut;
-    private final LossSearch losses;
+    private final LogHealth health;
+    private final Set<Sign> signs = EnumSet.noneOf(Sign.class);
     private ByteBuffer block = ByteBuffer.allocate(RecordBatch.HEADER_SIZE);
     /** True if anything in the folder had to be changed. */
     private boolean repaired;
@@ -59,15 +63,15 @@ public final class LogRecovery {
     /** The end offset of the previous segment, if it is known. */
     private OptionalLong previousEnd = OptionalLong.empty();
 
-    private LogRecovery(Disk disk, RecoveryRequest request, List<SegmentFileName> names, LossSearch losses) {
+    private LogRecovery(Disk disk, FolderFacts folder) {
         this.disk = disk;
-        this.request = request;
-        this.names = names;
-        this.losses = losses;
+        this.request = folder.request();
+        this.folder = folder;
+        this.health = new LogHealth(folder.expected().condition());
         this.files = FilePool.forOneTask(disk, OPEN_FILES_MAX);
-        this.inspection = new SegmentInspection(disk, request, files, names);
-        this.epochs = new EpochRecovery(disk, request.folder(), losses);
-        this.producers = new ProducerRecovery(disk, request, baseOffsets(Kind.PRODUCER_SNAPSHOT));
+        this.inspection = new SegmentInspection(disk, folder, files);
+        this.epochs = new EpochRecovery(disk, folder, health);
+        this.producers = new ProducerRecovery(disk, request, folder.baseOffsets(Kind.PRODUCER_SNAPSHOT));
         this.cut = new CutRecords(disk, request.folder(), request.nowMs());
     }
 
@@ -87,62 +91,74 @@ public final class LogRecovery {
      */
     public static RecoveredLog recover(Disk disk, RecoveryRequest request, Optional<ExpectedLog> expected) {
         try {
-            List<String> all = disk.list(request.folder());
-            LossSearch losses = new LossSearch(disk, request, expected);
-            if (all.contains(SegmentList.FILE_NAME)) {
-                losses.takeList();
-            }
-            LeftoverFiles leftovers = new LeftoverFiles(disk, request.folder());
-            List<SegmentFileName> names = leftovers.clear(all);
-            losses.noteVanished(leftovers.vanishedSegments());
-            return new LogRecovery(disk, request, names, losses).run(leftovers.cutFiles(), StartMark.in(all));
+            return new LogRecovery(disk, FolderFacts.gather(disk, request, expected)).run();
         } catch (IOException refused) {
             Path logDir = request.folder().toAbsolutePath().getParent();
             throw StorageFailure.of(logDir, "opening " + request.partition(), refused);
         }
     }
 
-    private RecoveredLog run(List<CutFile> cutFiles, long markedStartOffset) throws IOException {
+    private RecoveredLog run() throws IOException {
         try {
             openSegments();
             deleteBeforeStart();
             producers.deleteStraySnapshots(segments);
-            if (request.isTiered() && !losses.hasOtherReplicas()) {
+            if (request.isTiered() && !folder.hasOtherReplicas()) {
                 producers.mendFirstSnapshot(segments);
             }
-            inspection.checkIndexes(segments.all().subList(0, firstUnflushed()), losses.abortedChecksums());
+            inspection.checkIndexes(segments.all().subList(0, firstUnflushed()));
             if (request.cleanShutdown() && segments.count() > 0) {
                 readEndOffset = inspection.findEnd(segments.active());
             }
             epochs.readFile();
-            warnOfMissingSegments();
+            Loss.beforeScan(folder, segments, epochs.epochs().entries()).forEach(this::actOn);
             recoverSegments();
             long logEndOffset = settleEnd();
-            epochs.settle(segments, request.logStartOffset(), firstOffset(), logEndOffset);
+            epochs.settle(segments, firstOffset(), logEndOffset);
             producers.settle(segments, firstOffset(), logEndOffset);
-            return result(logEndOffset, cutFiles, markedStartOffset);
+            Loss.afterScan(folder, scanned(logEndOffset)).forEach(this::actOn);
+            return result(logEndOffset);
         } finally {
             segments.all().forEach(LogSegment::close);
         }
     }
 
-    private List<Long> baseOffsets(Kind kind) {
-        return names.stream()
-                .filter(name -> name.kind() == kind)
-                .map(SegmentFileName::baseOffset)
-                .sorted()
-                .toList();
+    private void actOn(Loss.Case row) {
+        switch (row.verdictFor(folder)) {
+            case NONE -> {}
+            case UNSURE -> health.mark(health.trust().atMost(LogTrust.UNSURE));
+            case SHORT -> health.mark(LogTrust.SHORT);
+            case DAMAGED -> health.noteDamage(row.from(), row.to());
+            case MISSING -> {
+                if (health.noteDamage(row.from(), row.to())) {
+                    warnOf(row, "a segment in {} is missing or too short. They will be copied from another replica");
+                }
+            }
+            case GONE -> warnOf(row, "their segments are missing from {}");
+            case END_GONE ->
+                LOG.warn(
+                        "{} ends at offset {} but was flushed up to {}: records are missing from the end of {}",
+                        request.partition(),
+                        row.from(),
+                        row.to(),
+                        logFile(segments.active()));
+        }
+    }
+
+    private void warnOf(Loss.Case row, String cause) {
+        String text = "{} has lost the records from offset {} to {}: " + cause;
+        LOG.warn(text, request.partition(), row.from(), row.to() - 1, request.folder());
     }
 
     // Segments.
 
     /** Opens the segments in the folder. An empty segment takes the place of lost ones at the log's start. */
     private void openSegments() throws IOException {
-        List<Long> baseOffsets = baseOffsets(Kind.LOG);
-        OptionalLong lostStart = losses.findLostStart(baseOffsets);
+        List<Long> baseOffsets = folder.baseOffsets(Kind.LOG);
+        Optional<Loss.Case> lostStart = Loss.ofStart(folder, baseOffsets.isEmpty() ? 0 : baseOffsets.getFirst());
         if (lostStart.isPresent()) {
-            repaired = true;
-            segments.add(LogSegment.create(files, request.folder(), lostStart.getAsLong(), request.nowMs(), 0));
+            actOn(lostStart.get());
+            addEmptySegment(lostStart.get().from());
             disk.forceDirectory(request.folder());
         }
         for (long baseOffset : baseOffsets) {
@@ -150,32 +166,9 @@ public final class LogRecovery {
         }
     }
 
-    /**
-     * Warns if the first segments are gone, or all. The former shows only after a clean stop: after a kill, retention
-     * may have deleted segments since the log's start was last stored.
-     */
-    private void warnOfMissingSegments() {
-        // Kafka leaves most logs out of its checkpoint of start offsets. The first epoch then tells the start.
-        List<EpochEntry> entries = epochs.epochs().entries();
-        long start = Math.max(
-                request.logStartOffset(),
-                entries.isEmpty() ? 0 : entries.getFirst().startOffset());
-        if (segments.count() == 0) {
-            warnOfMissing(start, request.recoveryPoint());
-        } else if (request.cleanShutdown() && !entries.isEmpty() && !request.isTiered()) {
-            warnOfMissing(start, segments.first().baseOffset());
-        }
-    }
-
-    private void warnOfMissing(long fromOffset, long endOffset) {
-        if (fromOffset < endOffset) {
-            LOG.warn(
-                    "{} has lost the records from offset {} to {}: their segments are missing from {}",
-                    request.partition(),
-                    fromOffset,
-                    endOffset - 1,
-                    request.folder());
-        }
+    private void addEmptySegment(long baseOffset) throws IOException {
+        repaired = true;
+        segments.add(LogSegment.create(files, request.folder(), baseOffset, request.nowMs(), 0));
     }
 
     private void recoverSegments() throws IOException {
@@ -209,7 +202,7 @@ public final class LogRecovery {
         }
         SegmentEnd end = segment.recover(
                 flushedOffset(flushed, last),
-                losses.keptAllWrites() ? Long.MAX_VALUE : flushedOffset(flushed, last),
+                folder.expected().keptAllWrites() ? Long.MAX_VALUE : flushedOffset(flushed, last),
                 flushed && !last ? segments.get(index + 1).baseOffset() : Long.MAX_VALUE,
                 request.config().segments().indexIntervalBytes(),
                 blockFor(segment),
@@ -227,23 +220,23 @@ public final class LogRecovery {
 
                     @Override
                     public void passDamage(long fromOffset, long toOffset) {
-                        losses.noteDamage(fromOffset, toOffset);
+                        health.noteDamage(fromOffset, toOffset);
                     }
 
                     @Override
                     public Optional<String> doubtLast(RecordBatch batch, long dueOffset) {
                         long nextBaseOffset = last ? 0 : segments.get(index + 1).baseOffset();
-                        return losses.doubtLast(
+                        return folder.doubtLast(
                                 batch, dueOffset, nextBaseOffset, epochs.isNew(batch.partitionLeaderEpoch()));
                     }
                 });
         previousEnd = OptionalLong.of(end.nextOffset());
         if (end.bytesAfter() > 0) {
             settleEndOf(index, end, flushed);
-        } else if (!last && losses.endsBefore(segments.get(index + 1), segment, end.nextOffset())) {
+        } else if (!last && folder.endsBefore(segments.get(index + 1), segment, end.nextOffset(), health.damage())) {
             takeOutFrom(index + 1);
         } else if (last && !flushed && segment.offsetEntries() < indexEntries) {
-            losses.trustAtMost(LogTrust.UNSURE);
+            signs.add(Sign.LONGER_INDEX);
         }
         if (flushed) {
             segment.forceIndexes();
@@ -284,16 +277,16 @@ public final class LogRecovery {
      */
     private void settleEndOf(int index, SegmentEnd end, boolean flushed) throws IOException {
         LogSegment segment = segments.get(index);
-        boolean isEndOfLog = !flushed && end.nextOffset() >= request.flushedEndOffset() && !losses.keptAllOf(segment);
+        boolean isEndOfLog = !flushed && end.nextOffset() >= request.flushedEndOffset() && !folder.keptAllOf(segment);
         if (isEndOfLog) {
             takeOutFrom(index + 1);
         }
         if (isEndOfLog || index == segments.count() - 1) {
-            losses.trustAtMost(LogTrust.UNSURE);
+            signs.add(Sign.CUT_BYTES);
             cut.cutOff(segment, end, end.hasBatchAfter() || end.nextOffset() < request.flushedEndOffset());
         } else {
             LOG.warn("{} is damaged from position {} on: {}", logFile(segment), end.position(), end.damage());
-            losses.noteDamage(end.nextOffset(), segments.get(index + 1).baseOffset());
+            health.noteDamage(end.nextOffset(), segments.get(index + 1).baseOffset());
             for (AbortedTransaction transaction : end.abortedAfter()) {
                 segment.noteAborted(transaction);
             }
@@ -325,7 +318,6 @@ public final class LogRecovery {
         if (segments.count() > 0) {
             long logEndOffset = readEndOffset.orElseThrow();
             if (logEndOffset >= request.logStartOffset()) {
-                warnOfMissingEnd(logEndOffset);
                 return logEndOffset;
             }
             LOG.warn(
@@ -337,20 +329,9 @@ public final class LogRecovery {
             epochs.clear();
             producers.noteGap();
         }
-        repaired = true;
-        segments.add(LogSegment.create(files, request.folder(), request.logStartOffset(), request.nowMs(), 0));
+        signs.add(Sign.BEGUN_ANEW);
+        addEmptySegment(request.logStartOffset());
         return request.logStartOffset();
-    }
-
-    private void warnOfMissingEnd(long logEndOffset) {
-        if (logEndOffset < request.recoveryPoint()) {
-            LOG.warn(
-                    "{} ends at offset {} but was flushed up to {}: records are missing from the end of {}",
-                    request.partition(),
-                    logEndOffset,
-                    request.recoveryPoint(),
-                    logFile(segments.active()));
-        }
     }
 
     // Deleting.
@@ -396,7 +377,7 @@ public final class LogRecovery {
             delete(segment);
         }
         if (!deleted.isEmpty()) {
-            losses.trustAtMost(LogTrust.SHORT);
+            signs.add(Sign.DELETED_SEGMENTS);
             disk.forceDirectory(request.folder());
         }
     }
@@ -413,41 +394,41 @@ public final class LogRecovery {
         return request.folder().resolve(SegmentFileName.of(segment.baseOffset(), Kind.LOG));
     }
 
-    /** The records before the first segment of a tiered log are in the bucket. Those of other logs are gone. */
-    private long logStartOffset(long markedStartOffset) {
-        return request.isTiered()
-                ? Math.clamp(markedStartOffset, request.logStartOffset(), firstOffset())
-                : firstOffset();
-    }
-
     /** The first offset that can be read from the disk. */
     private long firstOffset() {
         return Math.max(request.logStartOffset(), segments.first().baseOffset());
     }
 
-    private RecoveredLog result(long logEndOffset, List<CutFile> cutFiles, long markedStartOffset) throws IOException {
-        List<Long> snapshots = baseOffsets(Kind.PRODUCER_SNAPSHOT);
-        if (!snapshots.isEmpty() && snapshots.getLast() > logEndOffset) {
-            losses.trustAtMost(LogTrust.UNSURE);
+    private Loss.Scan scanned(long logEndOffset) throws IOException {
+        List<OffsetRange> gaps = new ArrayList<>();
+        for (int i = 0; folder.hasOtherReplicas() && i < segments.count() - 1; i++) {
+            long next = segments.get(i + 1).baseOffset();
+            if (folder.tellsOfMore(segments.get(i), next)) {
+                var name = new SegmentFileName(segments.get(i).baseOffset(), Kind.LOG, SegmentFileName.Stage.LIVE);
+                long end = SegmentEnd.nextOffsetIn(files, request.folder(), name);
+                if (end < next) {
+                    gaps.add(new OffsetRange(end, next));
+                }
+            }
         }
-        if (logStartOffset(markedStartOffset) < firstOffset()
-                && !producers.snapshotOffsets().contains(firstOffset())) {
-            // No batch on disk tells where the transactions began that reach into the first segment.
-            losses.noteDamage(firstOffset(), firstOffset() + 1);
-        }
-        LogHealth health = losses.finish(segments, files, firstOffset(), logEndOffset);
+        return new Loss.Scan(
+                firstOffset(), logEndOffset, segments.active().baseOffset(), producers.snapshotOffsets(), gaps, signs);
+    }
+
+    private RecoveredLog result(long logEndOffset) {
+        health.keepWithin(firstOffset(), logEndOffset);
         long recoveryPoint = request.cleanShutdown() ? logEndOffset : Math.min(request.recoveryPoint(), logEndOffset);
         RecoveredFiles recovered = new RecoveredFiles(
                 request.folder(),
                 segments.all().stream().map(LogSegment::facts).toList(),
                 producers.snapshotOffsets(),
-                cutFiles,
+                folder.files().cutFiles(),
                 !repaired && !epochs.haveChanged(),
-                losses.isListed(segments),
-                markedStartOffset,
+                folder.list().isUpToDate(segments),
+                folder.markedStartOffset(),
                 request.nowMs());
         LogCheckpoint checkpoint = request.checkpoint()
-                .withLogStartOffset(logStartOffset(markedStartOffset))
+                .withLogStartOffset(folder.logStartOffset(firstOffset()))
                 .withRecoveryPoint(recoveryPoint);
         return new RecoveredLog(
                 request.partition(),
@@ -456,6 +437,6 @@ public final class LogRecovery {
                 logEndOffset,
                 producers.producers(),
                 epochs.epochs(),
-                health);
+                folder.hasOtherReplicas() ? health : new LogHealth(LogCondition.SOUND));
     }
 }

@@ -27,7 +27,7 @@ record LogRetention(LogState log, LogAppender appender, LogFlusher flusher, LogT
     private int deleteRecords(long nowMs) throws IOException {
         Retention retention = log.config.cleanup().deletes() ? log.config.retention() : Retention.FOREVER;
         int count = count(log, retention, nowMs);
-        if (count > 0 && log.health.isWatched()) {
+        if (count > 0 && log.health.isRepairable()) {
             count = confirmed(count, retention, nowMs);
         }
         if (count == log.segments.count() && !appender.rollAtEnd(nowMs)) {

@@ -23,6 +23,7 @@ final class LogState {
     final ProducerSnapshotFiles snapshots;
     final LogEpochs epochs;
     final LogHealth health;
+    final OwnFiles ownFiles;
     List<CutFile> cutFiles;
     LogConfig config;
     long logStartOffset;
@@ -30,16 +31,8 @@ final class LogState {
     long highWatermark;
     /** See {@link LogTier#tieredOffset}. */
     long tieredOffset = LogTier.UNKNOWN;
-    /** The offset of the {@link StartMark}. */
-    long markedStartOffset;
-
-    /** See {@link LogTier#expectTiering}. */
-    boolean mayBecomeTiered;
     /** Retention and compaction leave the records from this offset on alone. */
     long heldOffset = PartitionLog.NOTHING_HELD;
-
-    /** The number of segments when the {@link SegmentList} was last updated; 0 if it was dropped since. */
-    int listedSegments;
 
     /** True if anything has changed since the last clean close. */
     boolean changed;
@@ -67,7 +60,7 @@ final class LogState {
         this.space = environment.gaugeOf(logDirOf(files.folder()));
         this.producers = found.producers();
         this.health = found.health();
-        this.listedSegments = files.isListed() ? files.segments().size() : 0;
+        this.ownFiles = new OwnFiles(this, files);
         this.snapshots = new ProducerSnapshotFiles(environment.disk(), folder, files.snapshots());
         for (SegmentFacts facts : files.segments()) {
             segments.add(new LogSegment(environment.files(), folder, facts, files.recoveredMs(), drawJitterMs()));
@@ -82,7 +75,6 @@ final class LogState {
                 segments.active().baseOffset(),
                 logEndOffset);
         this.highWatermark = localStartOffset();
-        this.markedStartOffset = files.markedStartOffset();
         this.cached = new CachedOffsets(logEndOffset, environment.cacheClock().age());
         this.changed = !files.unchanged();
         this.epochs = new LogEpochs(found.epochs(), changed);

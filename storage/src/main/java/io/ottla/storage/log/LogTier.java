@@ -29,9 +29,9 @@ public final class LogTier {
         this.guard = guard;
     }
 
-    /** Gives the log a {@link StartMark} even without tiering, since that may be turned on while the broker is down. */
+    /** Marks the log's start even without tiering, since that may be turned on while the broker is down. */
     public void expectTiering() {
-        log.mayBecomeTiered = true;
+        log.ownFiles.expectTiering();
     }
 
     /** The first offset on disk. Without tiering, this is the log's start. */

@@ -26,7 +26,7 @@ final class LogTruncation {
 
     /** Deletes the {@code count} oldest segments, and leaves the log's start alone. At least one must remain. */
     void deleteFirst(int count, long nowMs) throws IOException {
-        StartMark.update(log);
+        log.ownFiles.markStart();
         delete(log.segments.removeFirst(count), nowMs);
         log.health.keepWithin(log.localStartOffset(), log.logEndOffset);
     }
@@ -145,7 +145,7 @@ final class LogTruncation {
         log.tieredOffset = LogTier.UNKNOWN;
         log.epochs.clear();
         log.producers.clear(logStartOffset);
-        StartMark.update(log);
+        log.ownFiles.markStart();
     }
 
     private void beginAt(long offset, long nowMs) throws IOException {
@@ -177,7 +177,7 @@ final class LogTruncation {
         if (segments.isEmpty()) {
             return;
         }
-        SegmentList.drop(log);
+        log.ownFiles.beforeRemoval();
         List<Path> files = new ArrayList<>();
         for (LogSegment segment : segments) {
             files.addAll(segment.markDeleted());

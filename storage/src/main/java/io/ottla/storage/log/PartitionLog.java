@@ -235,8 +235,8 @@ public final class PartitionLog {
         guard.begin("appending to");
         try {
             appender.write();
-            SegmentList.update(log);
-            StartMark.update(log);
+            log.ownFiles.afterChange();
+            log.ownFiles.markStart();
         } catch (IOException refused) {
             throw guard.takeBack("appending to", refused);
         }
@@ -461,7 +461,7 @@ public final class PartitionLog {
                 return Optional.empty();
             }
             log.segments.active().finish();
-            SegmentList.complete(log);
+            log.ownFiles.atClose();
             log.writeSnapshotAtEnd();
             if (!log.producers.isEmpty()) {
                 // An empty snapshot is not flushed. Losing it does no harm.

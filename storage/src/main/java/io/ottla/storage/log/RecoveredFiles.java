@@ -12,8 +12,8 @@ import java.util.List;
  * @param snapshots the offsets of the producer snapshots, ascending
  * @param unchanged true if the recovery had nothing to repair, as after a clean stop. Then the next clean stop writes
  *     nothing, unless the log changes before it
- * @param isListed true if the {@link SegmentList} needs no update
- * @param markedStartOffset the offset of the {@link StartMark}; 0 without one
+ * @param isListed true if the {@link OwnFiles.SegmentList} needs no update
+ * @param markedStartOffset the start that {@link OwnFiles} has marked; 0 without a mark
  * @param recoveredMs when the recovery ran
  */
 public record RecoveredFiles(

@@ -32,13 +32,15 @@ final class SegmentInspection {
     private final RecoveryRequest request;
     private final FilePool files;
     private final Set<SegmentFileName> names;
+    private final Map<Long, Integer> abortedChecksums;
     private final Set<Long> defective = new TreeSet<>();
 
-    SegmentInspection(Disk disk, RecoveryRequest request, FilePool files, List<SegmentFileName> names) {
+    SegmentInspection(Disk disk, FolderFacts folder, FilePool files) {
         this.disk = disk;
-        this.request = request;
+        this.request = folder.request();
         this.files = files;
-        this.names = Set.copyOf(names);
+        this.names = Set.copyOf(folder.files().names());
+        this.abortedChecksums = folder.list().abortedChecksums();
     }
 
     /** True if the segment's index files have to be rebuilt. */
@@ -86,10 +88,8 @@ final class SegmentInspection {
     /**
      * Finds index files that have lost all entries. They would make searches wrong or slow. Also finds transaction indexes
      * that have changed, so that consumers would get aborted records.
-     *
-     * @param abortedChecksums from the {@link SegmentList}, by base offset
      */
-    void checkIndexes(List<LogSegment> flushed, Map<Long, Integer> abortedChecksums) throws IOException {
+    void checkIndexes(List<LogSegment> flushed) throws IOException {
         for (LogSegment segment : flushed) {
             int checksum = segment.facts().abortedChecksum();
             if (checksum != abortedChecksums.getOrDefault(segment.baseOffset(), checksum)) {

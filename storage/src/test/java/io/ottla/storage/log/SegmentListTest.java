@@ -53,7 +53,7 @@ class SegmentListTest {
     void indexFilesShowALostSegmentWithoutTheList(long lost) throws IOException {
         LogTestBed bed = withFourSegments(1);
         bed.disk = bed.simulatedDisk().afterKill();
-        bed.disk.delete(bed.folder.resolve(SegmentList.FILE_NAME));
+        bed.disk.delete(bed.folder.resolve(OwnFiles.LIST));
         bed.disk.delete(bed.folder.resolve(SegmentFileName.of(lost, SegmentFileName.Kind.LOG)));
 
         assertThat(damageOf(bed)).containsExactly(new OffsetRange(lost, lost + 1));

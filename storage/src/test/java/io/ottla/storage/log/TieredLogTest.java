@@ -326,8 +326,7 @@ class TieredLogTest {
         bed.simulatedDisk().heal();
 
         LeftoverFiles leftovers = new LeftoverFiles(bed.disk, bed.folder);
-        leftovers.clear(bed.disk.list(bed.folder));
 
-        assertThat(leftovers.vanishedSegments()).isEmpty();
+        assertThat(leftovers.clear(bed.disk.list(bed.folder)).vanished()).isEmpty();
     }
 }

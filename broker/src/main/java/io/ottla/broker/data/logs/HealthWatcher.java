@@ -33,7 +33,7 @@ record HealthWatcher(ClusterViews views, Ledgers ledgers, KeeperThread keeper) i
         if (registration != null && isInSync(registration, view)) {
             health.mark(LogTrust.SURE);
         }
-        if (!health.isWatched() && (ledgers.cover(registration) || !wasSound)) {
+        if (!health.isRepairable() && (ledgers.cover(registration) || !wasSound)) {
             health.watch(() -> report(partition));
             if (!wasSound) {
                 report(partition);
