@@ -19,6 +19,8 @@ final class ProducerState {
     private int batches;
     /** True if the window began with a snapshot, and so lacks the batches before the snapshot's last one. */
     private boolean isRestored;
+    /** True if the producer is known only from markers since the latest snapshot. */
+    private boolean hasOnlyMarkers = true;
 
     private short epoch = RecordBatch.NO_PRODUCER_EPOCH;
     private int coordinatorEpoch = -1;
@@ -32,6 +34,7 @@ final class ProducerState {
     /** Restores a producer from a snapshot. Only its last batch is known then. */
     static ProducerState restore(ProducerSnapshot.Entry entry) {
         ProducerState state = new ProducerState(entry.producerId());
+        state.hasOnlyMarkers = false;
         state.epoch = entry.epoch();
         state.coordinatorEpoch = entry.coordinatorEpoch();
         state.lastTimestampMs = entry.timestampMs();
@@ -49,6 +52,7 @@ final class ProducerState {
         System.arraycopy(window, 0, copy.window, 0, batches);
         copy.batches = batches;
         copy.isRestored = isRestored;
+        copy.hasOnlyMarkers = hasOnlyMarkers;
         copy.epoch = epoch;
         copy.coordinatorEpoch = coordinatorEpoch;
         copy.lastTimestampMs = lastTimestampMs;
@@ -83,6 +87,7 @@ final class ProducerState {
     /** Adds a batch of records; returns whether it begins a transaction. */
     boolean append(ProducerAppend.Records records) {
         moveTo(records.producerEpoch());
+        hasOnlyMarkers = false;
         int offsetDelta = (int) (records.lastOffset() - records.firstOffset());
         remember(
                 new AppendedBatch(records.lastSequence(), records.lastOffset(), offsetDelta, records.maxTimestampMs()));
@@ -159,11 +164,15 @@ final class ProducerState {
         return batches == 0;
     }
 
+    boolean hasOnlyMarkers() {
+        return hasOnlyMarkers;
+    }
+
     int lastSequence() {
         return batches == 0 ? RecordBatch.NO_SEQUENCE : last().lastSequence();
     }
 
-    private long lastOffset() {
+    long lastOffset() {
         return batches == 0 ? NONE : last().lastOffset();
     }
 

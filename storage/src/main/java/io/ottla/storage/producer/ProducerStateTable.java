@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 public final class ProducerStateTable {
     /** The heap of a producer with all its remembered batches. One that waits for its verification takes less. */
     private static final int PRODUCER_BYTES = 384;
-    /** A table that is read from the log is first thinned out at this size, and again whenever it has doubled. */
-    private static final int THINNED_FROM = 16_384;
+    /** A table that is read from the log is thinned out whenever it has grown by this many producers and an eighth. */
+    private static final int THINNED_FROM = 256;
 
     private final TopicPartition partition;
     /** Created for the first producer, since most partitions of a large broker are idle. */
@@ -39,6 +39,8 @@ public final class ProducerStateTable {
     private ProducerSettings settings;
     private long endOffset;
     private int thinnedAt = THINNED_FROM;
+    /** The {@link #endOffset} when the table was last thinned out. */
+    private long thinnedOffset;
 
     /** Null unless the partition is online. */
     private Account account;
@@ -170,10 +172,10 @@ public final class ProducerStateTable {
         Optional<CompletedTransaction> completed = update(append);
         undoLog.add(new UndoLog.Entry(endOffset, append.producerId(), before));
         if (known == null
-                && append instanceof ProducerAppend.Marker
                 && account != null
-                && !account.fits(PRODUCER_BYTES)) {
-            // A marker cannot be refused. This producer has no records here, and its coordinator fences it anyway.
+                && !account.fits(PRODUCER_BYTES)
+                && isDispensable(producers.get(append.producerId()))) {
+            // A marker cannot be refused, so its producer is forgotten.
             producers.remove(append.producerId());
         }
         count();
@@ -189,15 +191,23 @@ public final class ProducerStateTable {
 
     /**
      * Keeps a table small while it is read from the log. A segment may have many more producers than its broker ever
-     * knew at once: those that have expired, and those of which it has only markers.
+     * knew at once: those that have expired, and those of which it has only markers. The latest writers stay, since
+     * they may still repeat a batch with an old timestamp.
      */
     public void thinOut(long nowMs) {
         if (producers.size() >= thinnedAt) {
             producers
                     .values()
-                    .removeIf(state -> isExpired(state, nowMs) || (state.isEmpty() && !state.inTransaction()));
-            thinnedAt = Math.max(THINNED_FROM, 2 * producers.size());
+                    .removeIf(state ->
+                            isDispensable(state) || (isExpired(state, nowMs) && state.lastOffset() < thinnedOffset));
+            thinnedAt = producers.size() + producers.size() / 8 + THINNED_FROM;
+            thinnedOffset = endOffset;
         }
+    }
+
+    /** True for a producer without records here, if its coordinator is asked before a write and so fences it. */
+    private boolean isDispensable(ProducerState state) {
+        return state.hasOnlyMarkers() && settings.verifyTransactions();
     }
 
     private Optional<CompletedTransaction> update(ProducerAppend append) {
@@ -385,6 +395,8 @@ public final class ProducerStateTable {
         producers = Collections.emptyMap();
         transactions.clear();
         undoLog.restartAt(startOffset);
+        thinnedAt = THINNED_FROM;
+        thinnedOffset = startOffset;
         endOffset = startOffset;
         count();
     }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The producers of a partition count against the node's budget. */
 class ProducerBudgetTest {
     private static final long NEW_PRODUCER = 1_000_000;
+    private static final ProducerSettings VERIFYING = new ProducerSettings(60_000, true);
 
     private final StateBudget budget = new StateBudget(1 << 20, kind -> {});
     private final ProducerTestBed bed = counted();
@@ -58,6 +59,7 @@ class ProducerBudgetTest {
 
     @Test
     void markersOfUnknownProducersAreKeptOnlyWithinTheBudget() {
+        bed.table.configure(VERIFYING);
         for (long producerId = 0; producerId < 10_000; producerId++) {
             bed.table.append(new ProducerAppend.Marker(producerId, (short) 1, 0, false, producerId, bed.nowMs));
         }
@@ -88,8 +90,44 @@ class ProducerBudgetTest {
             replayed.table.thinOut(endMs);
         }
 
-        assertThat(replayed.table.producerCount()).isLessThan(20_000);
+        assertThat(replayed.table.producerCount()).isLessThan(2_000);
         assertThat(replayed.table.producer(199_500)).isPresent();
         assertThat(replayed.table.producer(NEW_PRODUCER)).isPresent();
+    }
+
+    @Test
+    void aMarkerFencesItsProducerIfNoCoordinatorIsAsked() {
+        fill();
+        bed.table.append(new ProducerAppend.Marker(NEW_PRODUCER, (short) 1, 0, false, bed.nextOffset(), bed.nowMs));
+        bed.table.thinOut(bed.nowMs);
+
+        assertRejected(bed.appendInTransaction(NEW_PRODUCER, 0, 0, 1), ErrorCode.INVALID_PRODUCER_EPOCH);
+    }
+
+    /** A producer that copies old records looks expired at once. */
+    @Test
+    void aReplayKeepsTheLatestBatchesWhateverTheirTimestampsAre() {
+        ProducerTestBed replayed = new ProducerTestBed();
+        for (long producerId = 0; producerId < 20_000; producerId++) {
+            replayed.append(producerId, 0, 0, 1);
+            replayed.table.thinOut(replayed.nowMs + 60_000);
+
+            assertThat(replayed.append(producerId, 0, 0, 1)).isInstanceOf(AppendVerdict.Duplicate.class);
+        }
+    }
+
+    @Test
+    void aReplayKeepsTheEpochsOfProducersThatHaveWritten() {
+        ProducerTestBed replayed = new ProducerTestBed();
+        assertAccepted(replayed.appendInTransaction(NEW_PRODUCER, 0, 0, 1));
+        replayed.end(NEW_PRODUCER, 1, true);
+        replayed.table.configure(VERIFYING);
+        for (long producerId = 0; producerId < 20_000; producerId++) {
+            replayed.end(producerId, 1, false);
+            replayed.table.thinOut(replayed.nowMs);
+        }
+
+        assertRejected(replayed.append(NEW_PRODUCER, 0, 0, 1), ErrorCode.INVALID_PRODUCER_EPOCH);
+        assertThat(replayed.table.producerCount()).isLessThan(2_000);
     }
 }
