@@ -25,7 +25,7 @@ public final class StateBudget {
     /** The key that sets the limit. */
     public static final String KEY = "ottla.state.max.bytes";
 
-    /** With all reserves and the assured shares of caches, this is 62 % of the heap. A third of the heap is for requests. */
+    /** With all reserves and the assured shares of caches, this is 63 % of the heap. A third of the heap is for requests. */
     private static final int PERCENT_OF_HEAP = 45;
 
     private static final int RESERVES_IN_LIMIT = 32;

@@ -14,6 +14,8 @@ public enum StateKind {
     SESSIONS("sessions", "Close consumers that are not in use"),
     /** The series of metrics that clients cause. */
     METRICS("series of metrics", "Subscribe to fewer metrics of clients"),
+    /** The closed segments of local logs. */
+    SEGMENTS("segments", "Raise segment.ms, segment.bytes or segment.index.bytes of topics with many segments"),
     /** The manifests of remote segments. */
     MANIFESTS("manifests of remote segments", "Raise segment.bytes of tiered topics"),
     /** Topics with their partitions, configurations, ACLs, quotas, users and delegation tokens. */

@@ -26,6 +26,9 @@ import java.util.OptionalLong;
  * <p>A transaction's marker is written at once, together with all batches staged before it.
  */
 final class LogAppender {
+    /** While the budget has no room for another segment, the active one grows to this size at least. */
+    private static final int CROWDED_SEGMENT_BYTES = 1 << 30;
+
     private final LogState log;
     private final LogFlusher flusher;
     private StagedBatches staged = StagedBatches.NONE;
@@ -205,7 +208,15 @@ final class LogAppender {
         if (bytes == 0) {
             return false;
         }
-        if (bytes > log.config.segments().bytes() - size) {
+        // Followers cannot refuse records, so a lack of heap puts off the roll instead.
+        return isRollDue(bytes + size, maxTimestamp, nowMs)
+                && (bytes + size > CROWDED_SEGMENT_BYTES || log.segments.mayGrow());
+    }
+
+    /** @param bytes the size of the active segment with the next batch */
+    private boolean isRollDue(long bytes, long maxTimestamp, long nowMs) throws IOException {
+        LogSegment active = log.segments.active();
+        if (bytes > log.config.segments().bytes()) {
             return true;
         }
         // The segment's age is measured by the timestamps of its batches, or by the clock if they have none.

@@ -84,6 +84,7 @@ final class LogState {
             // Recovery may have rebuilt index files, which are not on disk yet.
             segments.all().forEach(LogSegment::noteIndexesUnforced);
         }
+        segments.countIn(environment.budget());
     }
 
     /**

@@ -5,7 +5,6 @@ import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.storage.segment.AbortedTransaction;
-import io.ottla.storage.segment.LogSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -494,6 +493,6 @@ public final class PartitionLog {
     public void abandon() {
         compactor.cancel();
         appender.discard();
-        log.segments.all().forEach(LogSegment::close);
+        log.segments.close();
     }
 }

@@ -13,7 +13,11 @@ import java.util.PriorityQueue;
  * logs add the files. The thread takes the due ones, and has them deleted in the background.
  */
 public final class PendingDeletions {
+    /** Beyond this number, the earliest files are due at once. A topic's delay could otherwise fill the heap. */
+    private static final int WAITING_FILES_MAX = 4_000;
+
     private final PriorityQueue<Waiting> queue = new PriorityQueue<>();
+    private int waitingFiles;
     private long latestMs;
     /** The total time by which the clock was set back. {@link #steady} adds it, so that files do not wait longer. */
     private long setBackMs;
@@ -60,6 +64,7 @@ public final class PendingDeletions {
     /** Adds files that are due after {@code delayMs}. */
     public void add(Path logDir, List<Path> files, long nowMs, long delayMs) {
         Deletion deletion = new Deletion(logDir, files, Moment.later(nowMs, delayMs));
+        waitingFiles += files.size();
         queue.add(new Waiting(deletion, Moment.later(steady(nowMs), delayMs)));
     }
 
@@ -85,8 +90,9 @@ public final class PendingDeletions {
 
     private List<Deletion> take(long upToMs) {
         List<Deletion> taken = new ArrayList<>();
-        while (!queue.isEmpty() && queue.peek().dueMs() <= upToMs) {
+        while (!queue.isEmpty() && (queue.peek().dueMs() <= upToMs || waitingFiles > WAITING_FILES_MAX)) {
             taken.add(queue.poll().deletion());
+            waitingFiles -= taken.getLast().files().size();
         }
         return taken;
     }

@@ -1,6 +1,9 @@
 package io.ottla.storage.log;
 
 import io.ottla.storage.Invariant;
+import io.ottla.storage.budget.Account;
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.storage.segment.LogSegment;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +13,44 @@ import java.util.List;
  * segment, the active one. Used by the thread that owns or recovers the log.
  */
 final class Segments {
+    /** The heap of a closed segment, with its share of a recovery. The active segment counts with its partition. */
+    private static final int SEGMENT_BYTES = 1_000;
+
     private final ArrayList<LogSegment> list = new ArrayList<>(1);
     private int replacements;
+
+    /** Null unless the log is open. */
+    private Account account;
+
+    /** Counts the segments against a budget until they are {@linkplain #close closed}. */
+    void countIn(StateBudget budget) {
+        account = budget.open(StateKind.SEGMENTS);
+        account.setStored(heapBytes());
+    }
+
+    /** True if the budget has room for another segment. The logs with the most segments are refused first. */
+    boolean mayGrow() {
+        return account == null || account.admitsGrowth(heapBytes(), SEGMENT_BYTES);
+    }
+
+    private long heapBytes() {
+        return SEGMENT_BYTES * Math.max(0L, list.size() - 1L);
+    }
+
+    private void recount() {
+        if (account != null) {
+            account.set(heapBytes());
+        }
+    }
+
+    /** Closes the files of all segments, and gives their heap back to the budget. */
+    void close() {
+        if (account != null) {
+            account.set(0);
+            account = null;
+        }
+        list.forEach(LogSegment::close);
+    }
 
     LogSegment active() {
         return list.getLast();
@@ -42,6 +81,7 @@ final class Segments {
                     active().baseOffset());
         }
         list.add(segment);
+        recount();
     }
 
     /** The index of the last segment that starts at {@code offset} or before; -1 when there is none. */
@@ -77,6 +117,7 @@ final class Segments {
         replaced.clear();
         list.add(index, replacement);
         replacements++;
+        recount();
     }
 
     /**
@@ -91,6 +132,7 @@ final class Segments {
         List<LogSegment> head = list.subList(0, count);
         List<LogSegment> removed = List.copyOf(head);
         head.clear();
+        recount();
         return removed;
     }
 
@@ -99,6 +141,7 @@ final class Segments {
         List<LogSegment> tail = list.subList(index, list.size());
         List<LogSegment> removed = List.copyOf(tail);
         tail.clear();
+        recount();
         return removed;
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.storage.log;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.disk.Disk;
@@ -38,6 +39,7 @@ final class LogTestBed {
     final Path folder;
     Disk disk;
     PendingDeletions deletions = new PendingDeletions();
+    StateBudget budget = StateBudget.unlimited();
     FilePool files;
     PartitionLog log;
     long nowMs = 1_000_000;
@@ -104,7 +106,10 @@ final class LogTestBed {
 
     LogTestBed own(RecoveredLog found, int maxOpen) {
         files = new FilePool(disk, maxOpen);
-        log = new PartitionLog(found, config(), new LogEnvironment(files, deletions, new Random(1)));
+        log = new PartitionLog(
+                found,
+                config(),
+                new LogEnvironment(files, deletions, new Random(1), SpaceReserve.DEFAULT, 1L << 30, budget));
         return this;
     }
 

@@ -276,13 +276,16 @@ final class ShardMoves {
             tryLater(move, turn);
             return;
         }
-        if (!move.beginSwap()) {
-            drop(move);
-            return;
+        try {
+            if (!move.beginSwap()) {
+                drop(move);
+                return;
+            }
+            move.swap().run(table.environment().disk());
+            partition.moveTo(moved);
+        } finally {
+            (partition.log() == moved ? before : moved).abandon();
         }
-        move.swap().run(table.environment().disk());
-        partition.moveTo(moved);
-        before.abandon();
         moves.remove(move.partition(), move);
         LOG.info("Moved {} to {}", move.partition(), move.future().dir());
         table.touch(partition, turn);
