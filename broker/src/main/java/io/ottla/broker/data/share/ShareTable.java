@@ -30,6 +30,8 @@ import java.util.function.Supplier;
 public final class ShareTable implements PartitionWatcher {
     /** The highest number of closed share partitions whose past is remembered. */
     private static final int IDLE_MAX = 1_000;
+    /** The limit for their group ids together. One id may have 32,767 characters. */
+    private static final int IDLE_ID_CHARS_MAX = 250_000;
 
     private final PartitionTable partitions;
     private final ClusterViews views;
@@ -166,8 +168,10 @@ public final class ShareTable implements PartitionWatcher {
         sharesOf(groupId).remove(share.target().name());
         byGroup.remove(groupId, Map.of());
         past.ifPresent(left -> idle.put(share.key(), left));
-        if (idle.size() > IDLE_MAX) {
-            idle.pollFirstEntry();
+        int idChars =
+                idle.keySet().stream().mapToInt(key -> key.groupId().length()).sum();
+        while (idle.size() > IDLE_MAX || idChars > IDLE_ID_CHARS_MAX) {
+            idChars -= idle.pollFirstEntry().getKey().groupId().length();
         }
     }
 

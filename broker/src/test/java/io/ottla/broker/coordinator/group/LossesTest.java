@@ -73,4 +73,13 @@ class LossesTest {
         }
         assertThat(counts(Losses.WANTED)).isEmpty();
     }
+
+    @Test
+    void longGroupIdsFillTheBookSooner() {
+        for (int group = 0; group < 10; group++) {
+            String groupId = group + "g".repeat(30_000);
+            run.machine.apply(new MemberLost(groupId, List.of(new TopicPartition("t", 0)), run.nowMs));
+        }
+        assertThat(counts(Losses.WANTED)).isEmpty();
+    }
 }

@@ -26,6 +26,8 @@ public final class LossBook {
     private static final int LOSSES_MIN = 3;
     private static final int GROUPS_MAX = 100;
     private static final int PARTITIONS_MAX = 2_000;
+    /** The limit for the ids of all groups together. One id may have 32,767 characters. */
+    private static final int ID_CHARS_MAX = 40_000;
 
     private final OffsetBook offsets;
     private final SequencedMap<String, Map<TopicPartition, Streak>> byGroup = new LinkedHashMap<>();
@@ -52,6 +54,7 @@ public final class LossBook {
         }
         byGroup.putLast(lost.groupId(), streaks);
         while (byGroup.size() > GROUPS_MAX
+                || byGroup.keySet().stream().mapToInt(String::length).sum() > ID_CHARS_MAX
                 || byGroup.values().stream().mapToInt(Map::size).sum() > PARTITIONS_MAX) {
             byGroup.pollFirstEntry();
         }
