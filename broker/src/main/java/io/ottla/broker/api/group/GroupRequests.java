@@ -8,6 +8,7 @@ import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.runtime.TransactionalWrite;
 import io.ottla.broker.dispatch.Access;
+import io.ottla.broker.dispatch.Repetitions;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
@@ -118,6 +119,12 @@ public final class GroupRequests {
             Function<ApiMessage, A> answer,
             Consumer<List<A>> whenAll,
             Consumer<Throwable> onFailure) {
+        if (Repetitions.areExcessive(parts.stream().map(Part::groupId).toList())) {
+            List<A> refusals = new ArrayList<>();
+            parts.forEach(part -> refusals.add(part.refused().apply(ErrorCode.INVALID_REQUEST)));
+            context.access().run(() -> whenAll.accept(refusals), onFailure);
+            return;
+        }
         GroupCommand.Caller caller = caller(context);
         List<Coordinators.Question<GroupCommand>> questions = new ArrayList<>();
         for (Part<A> part : parts) {

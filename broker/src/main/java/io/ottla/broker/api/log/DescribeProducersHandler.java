@@ -7,6 +7,7 @@ import io.ottla.broker.data.traffic.ClientTraffic;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.Repetitions;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.shard.ShardTurn;
@@ -97,6 +98,10 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
         List<TopicPartition> items = new ArrayList<>();
         for (TopicRequest topic : request.topics()) {
             topic.partitionIndexes().forEach(partition -> items.add(new TopicPartition(topic.name(), partition)));
+        }
+        if (Repetitions.areExcessive(items)) {
+            responder.send(failure(context, request, ErrorCode.INVALID_REQUEST).orElseThrow());
+            return;
         }
         boolean wantsClients =
                 items.size() == 1 && request.unknownTaggedFields().equals(ClientTraffic.WANTED);

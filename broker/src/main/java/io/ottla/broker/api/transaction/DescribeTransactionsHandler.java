@@ -7,6 +7,7 @@ import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Permit;
+import io.ottla.broker.dispatch.Repetitions;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.controller.access.Operation;
@@ -59,6 +60,10 @@ public final class DescribeTransactionsHandler
             DescribeTransactionsRequest request,
             Responder<DescribeTransactionsResponse> responder) {
         List<String> ids = request.transactionalIds();
+        if (Repetitions.areExcessive(ids)) {
+            responder.send(failure(context, request, ErrorCode.INVALID_REQUEST).orElseThrow());
+            return;
+        }
         List<TransactionCommand.Describe> valid = ids.stream()
                 .filter(id -> !id.isEmpty())
                 .map(TransactionCommand.Describe::new)
