@@ -315,7 +315,7 @@ groups:
           summary: "The share group {{ $labels.group }} cannot write its dead letters for {{ $labels.topic }}"
           description: >-
             The group stops when its records in flight reach their limit. The broker's log names the obstacle. See "Dead
-            letters" in docs/groups.md.
+            letters are stuck" in docs/groups.md.
 
       - alert: OttlaDeadLettersDropped
         expr: >-
