@@ -6,8 +6,11 @@ import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteKeys;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -23,13 +26,28 @@ public final class KeyPrefix {
         SEGMENTS
     }
 
+    /** A broker's settings of tiered storage, and the store in which their prefix leads to its objects. */
+    public record Opened(TierSettings settings, ObjectStore store) {}
+
+    /** The store has failed, and may have the objects. */
+    private static final class UnansweredException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        UnansweredException(String message, Exception cause) {
+            super(message, cause);
+        }
+    }
+
     private final ObjectStore store;
+    private final String literal;
+    private final String cleaned;
+    private final Consumer<String> warn;
 
-    /** Null while the store has answered for each prefix. */
-    private IOException failure;
-
-    private KeyPrefix(ObjectStore store) {
+    private KeyPrefix(Map<String, String> given, ObjectStore store, Consumer<String> warn) {
         this.store = store;
+        this.warn = warn;
+        literal = given.get(TierKeys.PREFIX);
+        cleaned = given.get(TierKeys.CLEANED_PREFIX);
     }
 
     /**
@@ -40,36 +58,74 @@ public final class KeyPrefix {
      * @throws IOException when the store does not tell; the message says how to write the prefix clearly
      */
     public static TierSettings settle(Settings settings, ObjectStore store, Consumer<String> warn) throws IOException {
-        Map<String, String> given = new LinkedHashMap<>(settings.configs().given());
-        String cleaned = given.get(TierKeys.CLEANED_PREFIX);
-        if (cleaned != null) {
-            String chosen = new KeyPrefix(store).choose(given.get(TierKeys.PREFIX), cleaned);
-            given.put(TierKeys.PREFIX, chosen);
-            warn.accept(TierKeys.PREFIX + " has two readings, since Kafka takes each byte of it literally. The store"
-                    + " had to be asked; to do without that, write " + StoredNames.line(TierKeys.PREFIX, chosen));
+        Map<String, String> given = settings.configs().given();
+        if (!given.containsKey(TierKeys.CLEANED_PREFIX)) {
+            return with(settings, given.getOrDefault(TierKeys.PREFIX, ""));
         }
+        KeyPrefix readings = new KeyPrefix(given, store, warn);
+        return with(settings, readings.announce(readings.inUse().orElse(readings.literal)));
+    }
+
+    /**
+     * Like {@link #settle}, for a broker, which also starts while its store is down or not mounted. If the store fails or
+     * is empty, the choice is left to its later use.
+     *
+     * @throws IOException when both readings have segments
+     */
+    public static Opened open(Settings settings, ObjectStore store, Consumer<String> warn) throws IOException {
+        Map<String, String> given = settings.configs().given();
+        if (!given.containsKey(TierKeys.CLEANED_PREFIX)) {
+            return new Opened(settle(settings, store, warn), store);
+        }
+        KeyPrefix readings = new KeyPrefix(given, store, warn);
+        try {
+            Optional<String> inUse = readings.inUse();
+            if (inUse.isPresent()) {
+                return new Opened(with(settings, readings.announce(inUse.get())), store);
+            }
+        } catch (UnansweredException down) {
+            warn.accept(down.getMessage());
+        }
+        return new Opened(with(settings, readings.literal), new UnsettledStore(store, readings.literal, readings));
+    }
+
+    private static TierSettings with(Settings settings, String prefix) {
+        Map<String, String> given = new LinkedHashMap<>(settings.configs().given());
+        given.put(TierKeys.PREFIX, prefix);
         return new TierReader(given, settings.configs().values()).read();
     }
 
-    private String choose(String literal, String cleaned) throws IOException {
-        Found ofLiteral = under(literal);
-        Found ofCleaned = under(cleaned);
+    /** Tells the user of a choice, and returns it. */
+    String announce(String chosen) {
+        warn.accept(TierKeys.PREFIX + " has two readings, since Kafka takes each byte of it literally. The store"
+                + " had to be asked; to do without that, write " + StoredNames.line(TierKeys.PREFIX, chosen));
+        return chosen;
+    }
+
+    /** Asks the store; empty if it has nothing under either reading. Safe from any thread. */
+    Optional<String> inUse() throws IOException {
+        List<Exception> failures = new ArrayList<>();
+        Found ofLiteral = under(literal, failures);
+        Found ofCleaned = under(cleaned, failures);
         String choice = StoredNames.choice(TierKeys.PREFIX, literal, cleaned);
         if (ofLiteral == Found.SEGMENTS && ofCleaned == Found.SEGMENTS) {
             throw new IOException("the store has segments under two readings of " + TierKeys.PREFIX
                     + ". If both are this cluster's, move them under one. Then " + choice);
         }
         // The right to read may be limited to one prefix.
-        if (failure != null && ofLiteral == ofCleaned) {
-            throw new IOException(
+        if (!failures.isEmpty() && ofLiteral == ofCleaned) {
+            throw new UnansweredException(
                     TierKeys.PREFIX + " has two readings, and the store does not tell which is in use; " + choice
-                            + ". The cause: " + failure.getMessage(),
-                    failure);
+                            + ". The cause: " + failures.getLast().getMessage(),
+                    failures.getLast());
         }
-        return ofCleaned.compareTo(ofLiteral) > 0 ? cleaned : literal;
+        if (ofCleaned.compareTo(ofLiteral) > 0) {
+            return Optional.of(cleaned);
+        }
+        return ofLiteral == Found.NOTHING ? Optional.empty() : Optional.of(literal);
     }
 
-    private Found under(String prefix) {
+    private Found under(String prefix, List<Exception> failures) {
         Bucket bucket = new Bucket(store, new RemoteKeys(prefix));
         try {
             // If one reading begins with the other, the rest of it looks like the beginning of a topic's name.
@@ -78,7 +134,7 @@ public final class KeyPrefix {
             }
             return bucket.owner().isPresent() ? Found.OWNER : Found.NOTHING;
         } catch (IOException | InvalidPathException e) {
-            failure = new IOException(e.getMessage(), e);
+            failures.add(e);
             return Found.NOTHING;
         }
     }

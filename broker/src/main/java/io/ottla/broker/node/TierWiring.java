@@ -32,18 +32,22 @@ final class TierWiring implements BrokerPart {
 
     private static Tiering open(Node node, TierSettings settings, PartitionService partitions) {
         Machine machine = node.machine();
-        ObjectStore store = machine.openStore(settings.store());
+        KeyPrefix.Opened bucket = withPrefixOf(machine.openStore(settings.store()), node);
         var environment = new TierEnvironment(
-                store, node.threads()::startPool, machine::steadyMs, node.random(), ReadRoom.ofNode(), node.budget());
-        Tiering opened =
-                new Tiering(withPrefixOf(store, node), environment, partitions.partitions(), partitions.views());
+                bucket.store(),
+                node.threads()::startPool,
+                machine::steadyMs,
+                node.random(),
+                ReadRoom.ofNode(),
+                node.budget());
+        Tiering opened = new Tiering(bucket.settings(), environment, partitions.partitions(), partitions.views());
         node.parts().add("Tiered storage", opened::stop);
         return opened;
     }
 
-    private static TierSettings withPrefixOf(ObjectStore store, Node node) {
+    private static KeyPrefix.Opened withPrefixOf(ObjectStore store, Node node) {
         try {
-            return KeyPrefix.settle(node.settings(), store, LoggerFactory.getLogger(TierWiring.class)::warn);
+            return KeyPrefix.open(node.settings(), store, LoggerFactory.getLogger(TierWiring.class)::warn);
         } catch (IOException e) {
             store.close();
             throw new BrokerStartException(e.getMessage(), e);

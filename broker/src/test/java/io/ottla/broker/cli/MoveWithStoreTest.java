@@ -98,6 +98,32 @@ class MoveWithStoreTest {
         }
     }
 
+    /** The store is empty or unreadable at the start, and has the records of an earlier release afterwards. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPrefixInQuotesWaitsForItsStore(boolean isUnreadable) throws Exception {
+        brokerWithRemoteRecords("shop/live/").close();
+        Path shop = folder.resolve("bucket/shop");
+        Path away = Files.move(shop, folder.resolve("away"));
+        if (isUnreadable) {
+            Files.writeString(shop, "no folder");
+        }
+        var keys = PropertiesFile.read(file(PREFIX + ": \"shop/live/\""));
+
+        try (var after = new BrokerOnBucket(
+                        folder, settings -> settings.data(folder).given(keys));
+                var consumer = after.consumer("readers")) {
+            Files.deleteIfExists(shop);
+            Files.move(away, shop);
+            consumer.assign(List.of(ORDERS));
+            consumer.seek(ORDERS, 0);
+
+            assertThat(consumer.poll(Duration.ofSeconds(45)))
+                    .first()
+                    .satisfies(first -> assertThat(first.offset()).isZero());
+        }
+    }
+
     @Test
     void aFileThatLeadsAwayFromTheRecordsIsAnObstacle() throws Exception {
         try (var node = brokerWithRemoteRecords("a/")) {

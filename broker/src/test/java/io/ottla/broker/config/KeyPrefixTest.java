@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.object.FolderStore;
+import io.ottla.storage.remote.Bucket;
+import io.ottla.storage.remote.RemoteKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,6 +102,23 @@ class KeyPrefixTest {
         Files.createDirectories(root.resolve("a/ottla/owner"));
 
         assertThatThrownBy(() -> prefix("'a/'")).hasMessageContainingAll("does not tell", "=\\'a/\\'", "=a/");
+    }
+
+    @Test
+    void theFirstObjectSettlesAnEmptyStoreOnKafkasReading() throws IOException {
+        var opened = KeyPrefix.open(
+                file(TierKeys.PREFIX + "='a/'").set(TierKeys.BUCKET, "b").build(),
+                new FolderStore(new FileDisk(), root, new Random(1)),
+                warnings::add);
+        Bucket bucket =
+                new Bucket(opened.store(), new RemoteKeys(opened.settings().keyPrefix()));
+
+        bucket.claim("ours");
+        store("a/" + SEGMENT);
+
+        assertThat(root.resolve("'a/'ottla/owner")).exists();
+        assertThat(bucket.owner()).contains("ours");
+        assertThat(advised()).isEqualTo("'a/'");
     }
 
     @Test
