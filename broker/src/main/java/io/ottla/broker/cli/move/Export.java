@@ -76,8 +76,11 @@ public record Export(
                 return topic.topicId();
             }
         }
-        int replicas = number(
-                "replication.factor", Math.min(REPLICAS, cluster.brokers().size()));
+        return createTopic(Math.min(REPLICAS, cluster.brokers().size()));
+    }
+
+    private Uuid createTopic(int defaultReplicas) throws IOException {
+        int replicas = number("replication.factor", defaultReplicas);
         var topic = new CreateTopicsRequest.CreatableTopic()
                 .name(KafkaSegmentTopic.NAME)
                 .numPartitions(number("num.partitions", PARTITIONS))
@@ -93,6 +96,10 @@ public record Export(
                 .topics()
                 .getFirst();
         ErrorCode error = ErrorCode.forCode(result.errorCode());
+        if (error == ErrorCode.INVALID_REPLICATION_FACTOR && defaultReplicas > 1) {
+            // Some brokers are cordoned. A configured number fails again.
+            return createTopic(defaultReplicas - 1);
+        }
         if (error != ErrorCode.NONE) {
             throw new IOException("cannot create " + KafkaSegmentTopic.NAME + ": "
                     + Objects.requireNonNullElse(result.errorMessage(), error.text()));

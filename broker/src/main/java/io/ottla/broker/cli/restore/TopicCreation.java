@@ -31,7 +31,22 @@ record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random
         if (topic.partitionCount() == 0) {
             throw new RestoreException("the bucket has neither its settings nor a complete segment");
         }
-        int replicas = replicasOf(topic);
+        int wanted = topic.saved().map(SavedTopic::replicationFactor).orElse(USUAL_REPLICAS);
+        int replicas = createWithUpTo(Math.min(wanted, cluster.brokers()), topic);
+        if (topic.saved().isPresent() && replicas < wanted) {
+            report.say("  It had " + wanted + " replicas, but the cluster has only "
+                    + Report.count(replicas, "broker") + " for them. 'ottla balance --replicas " + wanted
+                    + "' adds them later.");
+        }
+        report.say("  Created with " + Report.count(topic.partitionCount(), "partition") + " and "
+                + Report.count(replicas, "replica") + "."
+                + (topic.isTiered()
+                        ? ""
+                        : " It is EMPTY: it was not tiered, so the bucket has neither its records nor its offsets."));
+    }
+
+    /** Returns the number of replicas. Only the controller knows which brokers are cordoned, also of those that are down. */
+    private int createWithUpTo(int replicas, StoredTopic topic) throws IOException, InterruptedException {
         var creatable = new CreatableTopic()
                 .name(topic.name())
                 .replicationFactor((short) replicas)
@@ -42,12 +57,11 @@ record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random
         var request = new RestoreField(topic.origin(random), topic.partitionCount())
                 .requestFor(creatable)
                 .timeoutMs(Target.TIMEOUT_MS);
-        target.patiently(() -> send(request, topic));
-        report.say("  Created with " + Report.count(topic.partitionCount(), "partition") + " and "
-                + Report.count(replicas, "replica") + "."
-                + (topic.isTiered()
-                        ? ""
-                        : " It is EMPTY: it was not tiered, so the bucket has neither its records nor its offsets."));
+        while (!target.patiently(() -> send(request, topic))) {
+            CreatableTopic asked = request.topics().getFirst();
+            asked.replicationFactor((short) (asked.replicationFactor() - 1));
+        }
+        return request.topics().getFirst().replicationFactor();
     }
 
     private boolean exists(StoredTopic topic) throws IOException {
@@ -58,7 +72,8 @@ record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random
         return live.isPresent();
     }
 
-    private Void send(CreateTopicsRequest request, StoredTopic topic) throws IOException {
+    /** Returns false if the topic may fit with fewer replicas. */
+    private boolean send(CreateTopicsRequest request, StoredTopic topic) throws IOException {
         var result = target.ask(target.anyBroker(), request, CreateTopicsResponse::read)
                 .topics()
                 .getFirst();
@@ -66,23 +81,17 @@ record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random
             throw new RestoreException(
                     "the active controller cannot restore topics; run this version of Ottla on all nodes");
         }
+        if (result.errorCode() == ErrorCode.INVALID_REPLICATION_FACTOR.code()
+                && request.topics().getFirst().replicationFactor() > 1) {
+            return false;
+        }
         // The answer to an earlier attempt may have been lost.
         if (result.errorCode() != ErrorCode.TOPIC_ALREADY_EXISTS.code()) {
             target.check("create it", result.errorCode(), result.errorMessage());
         } else if (!exists(topic)) {
             throw new IOException(result.errorMessage());
         }
-        return null;
-    }
-
-    private int replicasOf(StoredTopic topic) {
-        int wanted = topic.saved().map(SavedTopic::replicationFactor).orElse(USUAL_REPLICAS);
-        if (topic.saved().isPresent() && wanted > cluster.brokers()) {
-            report.say("  It had " + wanted + " replicas, but the cluster has only "
-                    + Report.count(cluster.brokers(), "broker") + ". 'ottla balance --replicas " + wanted
-                    + "' adds them later.");
-        }
-        return Math.min(wanted, cluster.brokers());
+        return true;
     }
 
     private Map<String, String> configsOf(StoredTopic topic) {
