@@ -50,7 +50,7 @@ public record TrialStart(List<Refused> refusals, List<String> warnings) {
 
     /**
      * Compares the keys of a file with what Kafka finds in it. A line that only Ottla applies is refused, since the move
-     * would turn it on. A file of variables, or any other that is not Kafka's own, passes.
+     * would turn it on. So is another reading of a key for logins or rights. A file of variables, or any other that is not Kafka's own, passes.
      */
     public static TrialStart ofKafkasReading(Path file, GivenKeys keys) {
         Map<String, String> ofKafka = PropertiesFile.readAsKafka(file);
@@ -62,18 +62,32 @@ public record TrialStart(List<Refused> refusals, List<String> warnings) {
                 if (place == null || !UnknownKeys.isKnown(key) || OttlaKeys.has(key)) {
                     return;
                 }
-                if (!ofKafka.containsKey(key)) {
+                String other = ofKafka.get(key);
+                if (other == null || !inAnySpelling(other).equals(inAnySpelling(value))) {
                     refusals.add(new Refused(
                             "",
                             place + ": Kafka ignores this line, and Ottla would apply it. Remove it, or write " + key
                                     + "=... if it is to hold"));
-                } else if (!ofKafka.get(key).equals(value.trim())) {
-                    warnings.add(place + ": Kafka reads another value for " + key
-                            + ", since it keeps quotes and separators, and takes each byte for a letter");
+                } else if (!other.equals(value.trim())) {
+                    String difference = place + ": Kafka reads another value for " + key
+                            + ", since it keeps quotes and separators, and takes each byte for a letter";
+                    // A separator at the end of a list means nothing.
+                    if (ProtectingKeys.has(key)
+                            && !other.replaceFirst("[,;\\s]+$", "").equals(value.trim())) {
+                        refusals.add(new Refused(
+                                "", difference + ". Write it without quotes, and letters beyond ASCII as \\uXXXX"));
+                    } else {
+                        warnings.add(difference);
+                    }
                 }
             });
         }
         return new TrialStart(refusals, warnings);
+    }
+
+    /** The part of a value that both readings of the same line share. */
+    private static String inAnySpelling(String value) {
+        return value.replaceAll("[^!-~]|[\"',;]", "");
     }
 
     /** Kafka runs only on formatted folders. A start of Ottla would format the others, and run without the records. */
