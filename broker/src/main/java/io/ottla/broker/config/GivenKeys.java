@@ -42,7 +42,9 @@ public record GivenKeys(
 
     /** Keys without places or a cluster id. */
     public static GivenKeys of(Map<String, String> values) {
-        return new GivenKeys(values, Map.of(), Optional.empty(), false);
+        Map<String, String> byName = new LinkedHashMap<>();
+        values.forEach((key, value) -> byName.put(Secrets.hiddenInKey(key), value));
+        return new GivenKeys(byName, Map.of(), Optional.empty(), false);
     }
 
     /** A copy with these keys alone, and without the cluster id. */

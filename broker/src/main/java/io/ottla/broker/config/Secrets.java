@@ -46,20 +46,37 @@ public final class Secrets {
     /** Hides the login of an address in a text, and all that follows words such as {@code password=}. */
     public static String hiddenIn(String text) {
         return text.replaceFirst("(?s)://.*@", "://" + HIDDEN + "@")
-                .replaceFirst("(?s)((?:" + WORDS + ")[\\w.-]*\\s*=).*", "$1" + HIDDEN);
+                .replaceFirst("(?s)((?:" + WORDS + ")[\\w.-]*\\s*(?:=|:\\s)).*", "$1" + HIDDEN);
+    }
+
+    /** Hides a secret that has become a part of its key, as in the argument {@code ssl.key.password:secret=}. */
+    static String hiddenInKey(String key) {
+        for (int end = 1; end < key.length(); end++) {
+            if (key.charAt(end) == ':' || Character.isWhitespace(key.charAt(end))) {
+                return NAME.matcher(key).region(0, end).find()
+                                && !key.substring(end).isBlank()
+                        ? key.substring(0, end + 1) + HIDDEN
+                        : key;
+            }
+        }
+        return key;
     }
 
     /** Finds a secret key that is set within the value of another key, as when a line end is lost. */
     static Optional<String> keyWithin(String value) {
-        if (value.indexOf('=') < 0) {
+        // A colon without a blank also separates the parts of a provider's variable.
+        String dotted = value.toLowerCase(Locale.ROOT)
+                .replace('_', '.')
+                .replace(": ", "=")
+                .replace(' ', '=');
+        if (dotted.indexOf('=') < 0) {
             return Optional.empty();
         }
-        String dotted = value.toLowerCase(Locale.ROOT).replace('_', '.').replace(" =", "=");
         Stream<String> ofKafka = ConfigDefinitions.broker().keys().stream()
                 .filter(ConfigKey::sensitive)
                 .map(ConfigKey::name);
         return Stream.concat(ofKafka, TierKeys.LOGIN.stream())
-                .filter(key -> dotted.contains(key + "="))
+                .filter(key -> dotted.contains(key.replace(TierKeys.STORAGE, "") + "="))
                 .findFirst();
     }
 }

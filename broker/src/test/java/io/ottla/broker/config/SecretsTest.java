@@ -109,12 +109,25 @@ class SecretsTest {
                 "num.partitions=3\\\nssl.key.password=hush",
                 "num.partitions=3 ssl.key.pasword=hush",
                 "broker.rack=a\\\nrsm.config.storage.aws.secret.access.key=hush",
+                "broker.rack: a\\\nrsm.config.storage.aws.secret.access.key: hush",
+                "broker.rack a\\\nssl.key.password hush",
+                "broker.rack=a\\\nAWS_SECRET_ACCESS_KEY=hush",
+                "num.partitions: 3 ssl.key.pasword: hush",
                 "KAFKA_BROKER_RACK=a KAFKA_SSL_KEY_PASSWORD=hush",
                 "KAFKA_SSL_KEY_PASSWORD_FILE='hush"
             })
     void aBrokenLineIsNamedByItsNumber(String text) {
         assertThat(shown(() -> file("node.id=1\n" + text)))
                 .containsPattern("line \\d|KAFKA_")
+                .doesNotContain("hush");
+    }
+
+    /** An argument is split only at an equals sign, which a secret may end with. */
+    @ParameterizedTest
+    @ValueSource(strings = {":", ": ", " "})
+    void aSecretAfterTheSeparatorOfAFileIsNoPartOfAKey(String separator) {
+        assertThat(shown(() -> GivenKeys.of(Map.of(TierKeys.SECRET_KEY + separator + "hush", ""))))
+                .contains(TierKeys.SECRET_KEY)
                 .doesNotContain("hush");
     }
 
