@@ -40,6 +40,16 @@ daemon=no
 [ "${DAEMON_MODE:-}" != true ] || daemon=yes
 config=
 overrides=()
+
+# Prints the name of a wrong argument. After an override, it may be the rest of a secret with a blank.
+shown() {
+  if [ ${#overrides[@]} = 0 ] || [[ $1 =~ ^(--[a-z-]+$|[a-z0-9_-]+(\.[a-z0-9_-]+)+=) ]]; then
+    printf '%s' "${1%%=*}"
+  else
+    printf '[hidden]'
+  fi
+}
+
 while [ $# -gt 0 ]; do
   case $1 in
     -daemon) daemon=yes ;;
@@ -53,9 +63,9 @@ while [ $# -gt 0 ]; do
     --version) exec sh "$root/bin/ottla" --version ;;
     # Kafka takes these after the file, without effect.
     -- | -version) ;;
-    -*) wrong_use "there is no option ${1%%=*}" ;;
+    -*) wrong_use "there is no option $(shown "$1")" ;;
     *)
-      [ -z "$config" ] || wrong_use "${1%%=*} follows the file $config; write --override before each setting"
+      [ -z "$config" ] || wrong_use "$(shown "$1") follows the file $config; write --override before each setting"
       config=$1
       ;;
   esac

@@ -124,6 +124,19 @@ class ServerStartTest {
     }
 
     @Test
+    void aSecretThatIsCutOffFromItsKeyIsNotShown() throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+        String file = scripts.settings("");
+
+        for (String secret : List.of("hush", "-hush", "hush==")) {
+            assertThat(scripts.start(Map.of(), file, "--override", "ssl.key.password=", secret)
+                            .errors())
+                    .contains("[hidden]")
+                    .doesNotContain("hush");
+        }
+    }
+
+    @Test
     void kafkasSwitchesForDebuggersAndLogsAreTaken() throws IOException {
         ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
         Map<String, String> unit =
@@ -155,6 +168,17 @@ class ServerStartTest {
                 .contains("-Xmx2g")
                 .doesNotContain("-Xms2g")
                 .anyMatch(line -> line.contains("kafka-clients") && line.endsWith(":/my logins/*"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"%s\"", " '%s'\r", "%s\r"})
+    void aToolTakesVariablesAsAnEnvFileLeavesThem(String form) throws IOException {
+        ServerScripts scripts = ServerScripts.withStandIn(folder, PRINT_ARGUMENTS);
+        Map<String, String> variables = Map.of(
+                "KAFKA_HEAP_OPTS", form.formatted("-Xms2g -Xmx2g"),
+                "KAFKA_OPTS", form.formatted("-Da=1 -Djava.security.manager -Db=2"));
+
+        assertThat(scripts.ottla(variables, "kafka-topics").text()).contains("-Da=1\n-Db=2\n-Xmx2g\n");
     }
 
     /** Java frees the memory of large buffers by an explicit collection. */
