@@ -1,6 +1,8 @@
 #!/bin/bash
 # Takes the arguments and variables of Kafka's script with this name, and runs 'ottla start' with them.
 set -eu
+# Kafka's script also works as 'sh kafka-server-start.sh'.
+[ -n "${BASH_VERSION:-}" ] || exec bash "$0" "$@"
 
 usage() {
   cat << 'END'

@@ -1,6 +1,8 @@
 #!/bin/bash
 # Takes the arguments of Kafka's script with this name, and stops the brokers of this installation.
 set -eu
+# Kafka's script also works as 'sh kafka-server-stop.sh'.
+[ -n "${BASH_VERSION:-}" ] || exec bash "$0" "$@"
 
 usage() {
   cat << 'END'

@@ -69,15 +69,25 @@ record ServerScripts(Path home) implements AutoCloseable {
         return run("stop", Map.of(), arguments);
     }
 
+    /** Runs "start" or "stop" by another shell than the one in its first line. */
+    ToolResult runBy(String shell, String script, String... arguments) {
+        return run(List.of(shell.split(" ")), script, Map.of(), arguments);
+    }
+
     @Override
     public void close() {
         run("stop", Map.of("SIGNAL", "KILL"));
     }
 
     private ToolResult run(String script, Map<String, String> variables, String... arguments) {
+        return run(List.of("bash"), script, variables, arguments);
+    }
+
+    private ToolResult run(List<String> shell, String script, Map<String, String> variables, String... arguments) {
         List<String> command = new ArrayList<>(List.of("env", "-i", "PATH=" + System.getenv("PATH")));
         variables.forEach((name, value) -> command.add(name + "=" + value));
-        command.addAll(List.of("bash", home.resolve(script).toString()));
+        command.addAll(shell);
+        command.add(home.resolve(script).toString());
         command.addAll(List.of(arguments));
         return ToolProcess.run(command, null, AT_MOST);
     }

@@ -62,6 +62,19 @@ class ServerStopTest {
         }
     }
 
+    /** On Debian, sh is dash. On Red Hat, it is bash in its mode for POSIX. */
+    @ParameterizedTest
+    @ValueSource(strings = {"sh", "bash --posix"})
+    void theScriptsCanBeGivenToSh(String shell) throws Exception {
+        try (ServerScripts scripts = installation("ottla")) {
+            ToolResult start = scripts.runBy(shell, "start", "-daemon", scripts.settings("node.id=4"));
+
+            assertThat(start.errors()).isEmpty();
+            assertThat(scripts.runBy(shell, "stop", "--node-id=4").exitCode()).isZero();
+            assertThat(scripts.stop().exitCode()).isOne();
+        }
+    }
+
     @Test
     void aNodeIsFoundAfterAnUpgradeHasSwitchedTheLinkToItsFolder() throws Exception {
         try (ServerScripts first = installation("v1");
