@@ -36,6 +36,10 @@ public final class DynamicBrokerCheck {
     /** Matches login settings, such as {@code sasl.jaas.config} and {@code listener.name.inside.sasl.jaas.config}. */
     private static final Pattern LOGIN_KEY = Pattern.compile("(listener\\.name\\.[^.]+\\.([^.]+\\.)?)?sasl\\..*");
 
+    /** Matches Ottla's own settings, which only a start reads. The other keys of balancing are marks that it leaves. */
+    private static final Pattern OWN_SETTING =
+            Pattern.compile("ottla\\.((?!balance\\.).+|balance\\.bytes\\.per\\.second)");
+
     private DynamicBrokerCheck() {}
 
     /**
@@ -92,7 +96,7 @@ public final class DynamicBrokerCheck {
             }
         }
         after.forEach((name, value) -> {
-            if (LOGIN_KEY.matcher(name).matches()
+            if ((LOGIN_KEY.matcher(name).matches() || OWN_SETTING.matcher(name).matches())
                     && !value.equals(current.given().get(name))) {
                 throw onlyAtRestart(name);
             }

@@ -28,11 +28,21 @@ class RestartOnlyConfigsTest {
         "sasl.enabled.mechanisms, PLAIN",
         "listener.name.ext.sasl.enabled.mechanisms, SCRAM-SHA-256",
         "listener.name.ext.plain.sasl.jaas.config, b",
+        "ottla.state.max.bytes, 9000000",
+        "ottla.console.writes, none",
+        "ottla.balance.bytes.per.second, 50000000",
     })
     void aChangeWithoutEffectIsRefused(String name, String value) {
         assertThatThrownBy(() -> DynamicBrokerCheck.check(Map.of(name, value), true, current))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessage(name + " cannot be changed while the broker runs. Edit the broker's file and restart it");
+    }
+
+    @Test
+    void theMarksOfBalancingCanBeSet() {
+        Map<String, String> marks = Map.of("ottla.balance.cordoned", "true", "ottla.balance.drained.4", "true");
+
+        assertThatCode(() -> DynamicBrokerCheck.check(marks, true, current)).doesNotThrowAnyException();
     }
 
     @Test
