@@ -24,6 +24,8 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> lo
     /** The keys are read like those by which a node connects to a listener of this name. */
     private static final String LISTENER = "CLIENT";
 
+    private static final String USER_OF_LIBRDKAFKA = "sasl.username";
+
     /** @throws SettingsException when the file cannot be read, or has a wrong value */
     public static ClientSecurity read(Path file) {
         GivenKeys given = PropertiesFile.read(file);
@@ -61,6 +63,12 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> lo
             return SaslSettingsReader.ofCommand(LISTENER, ofNode, SecurityReader::issuerTls)
                     .ownLogin(SecurityReader.AT_BROKERS);
         } catch (WrongKeyException e) {
+            if (keys.containsKey(USER_OF_LIBRDKAFKA) && !keys.containsKey(JAAS)) {
+                throw SettingsException.about(
+                        USER_OF_LIBRDKAFKA,
+                        USER_OF_LIBRDKAFKA + " is a key of librdkafka; set " + MECHANISM + " and " + JAAS
+                                + " instead, as for Kafka's tools");
+            }
             UnaryOperator<String> ofClient =
                     text -> text.replace(jaasOfNode, JAAS).replace(SecurityReader.AT_BROKERS, MECHANISM);
             String cause = keys.containsKey(MECHANISM) ? "" : MECHANISM + " is not set, so the login is by Kerberos: ";

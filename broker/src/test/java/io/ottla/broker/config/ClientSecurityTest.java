@@ -45,6 +45,13 @@ class ClientSecurityTest {
     }
 
     @Test
+    void aFileForKcatIsToldWhichKeysToSet() {
+        assertThatThrownBy(() -> login("sasl.mechanisms=PLAIN\nsasl.username=alice\nsasl.password=x7Kq"))
+                .hasMessageContainingAll("line 3", "librdkafka", "sasl.mechanism and sasl.jaas.config")
+                .hasMessageNotContainingAny("Kerberos", "x7Kq");
+    }
+
+    @Test
     void theLoginFileOfABrokerServesToo() throws Exception {
         assertThat(firstMessage(OF_BROKER)).contains("broker");
     }
