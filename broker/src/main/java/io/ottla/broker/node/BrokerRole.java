@@ -145,7 +145,8 @@ final class BrokerRole {
                 () -> stalls.trouble().isPresent(),
                 () -> repairs().map(Repairs::snapshot).orElse(List.of()),
                 () -> replication.copied().map(CopiedPartitions::kept).orElse(List.of()),
-                tier.tiering().isPresent() ? Optional.of(tiers()) : Optional.empty());
+                tier.tiering().isPresent() ? Optional.of(tiers()) : Optional.empty(),
+                node.budget());
     }
 
     private Tiers tiers() {

@@ -32,7 +32,9 @@ public final class StateBudget {
     /** A thing may grow past the limit until it is so many times as large as the rest of the reserve. */
     private static final int SIZE_TO_REST = 4;
 
-    private static final int WARNING_PERCENT = 80;
+    /** Above this level, the log and the console warn. */
+    public static final int WARNING_PERCENT = 80;
+
     /** Below this level, the next rise is logged again. */
     private static final int CALM_PERCENT = 70;
 
@@ -125,9 +127,15 @@ public final class StateBudget {
         for (StateKind kind : KINDS) {
             largest = usedBytes(kind) > usedBytes(largest) ? kind : largest;
         }
-        return "Its state takes " + size(usedBytes()) + " of " + size(limitBytes) + ", with " + size(usedBytes(largest))
-                + " for " + largest.words() + ". " + largest.advice() + ", or raise " + KEY
+        String causeAndAdvice = isTight(usedBytes())
+                ? ", with " + size(usedBytes(largest)) + " for " + largest.words() + ". " + largest.advice()
+                : ", and this request needs more than the rest. Ask for less";
+        return "Its state takes " + size(usedBytes()) + " of " + size(limitBytes) + causeAndAdvice + ", or raise " + KEY
                 + ", which follows OTTLA_HEAP by default";
+    }
+
+    private boolean isTight(long bytes) {
+        return bytes > limitBytes / 100 * WARNING_PERCENT;
     }
 
     private static String size(long bytes) {
@@ -143,7 +151,7 @@ public final class StateBudget {
         } else if (now <= limitBytes && now - bytes > limitBytes) {
             counts.values().forEach(each -> each.spentBytes.set(0));
         }
-        if (now > limitBytes / 100 * WARNING_PERCENT) {
+        if (isTight(now)) {
             if (!hasWarned.get() && hasWarned.compareAndSet(false, true)) {
                 LOG.warn("The node will soon refuse new groups, producers and topics. {}", state());
             }

@@ -35,6 +35,15 @@ class StateBudgetTest {
     }
 
     @Test
+    void aRequestThatIsTooLargeAloneIsNotToldToDeleteAnything() {
+        assertThat(groups.admitsNew(2 * LIMIT)).isFalse();
+
+        assertThat(groups.refusal())
+                .contains("this request needs more", StateBudget.KEY)
+                .doesNotContain("Delete");
+    }
+
+    @Test
     void anotherKindKeepsHalfOfItsReserveForNewThings() {
         fill(groups);
         fill(producers);

@@ -44,7 +44,7 @@ record Condition(Level level, String sentence, String cause) {
         }
         List<Condition> all = Stream.of(
                         outages(snapshot, findings),
-                        findings.ofTiers().stream().map(Optional::of),
+                        findings.conditions().stream().map(Optional::of),
                         warnings(snapshot, findings))
                 .flatMap(Function.identity())
                 .flatMap(Optional::stream)

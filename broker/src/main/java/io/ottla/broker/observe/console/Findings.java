@@ -2,6 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.data.repair.ReplicaStatus;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -10,10 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The faults that this broker has found on its disks and in its bucket, and its repairs. Kafka's protocol has no request for them. Immutable. */
+/** The faults that this broker has found on its disks, in its memory and in its bucket, and its repairs. Kafka's protocol has no request for them. Immutable. */
 public record Findings(
-        boolean isDiskHanging, List<ReplicaStatus> replicas, List<KeptOffsets> kept, List<Condition> ofTiers) {
+        boolean isDiskHanging, List<ReplicaStatus> replicas, List<KeptOffsets> kept, List<Condition> conditions) {
     static final Findings NONE = new Findings(false, List.of(), List.of(), List.of());
 
     private static final int ROWS_MAX = 20;
@@ -23,7 +25,8 @@ public record Findings(
             BooleanSupplier isDiskHanging,
             Supplier<List<ReplicaStatus>> replicas,
             Supplier<List<KeptOffsets>> kept,
-            Optional<Tiers> tiers) {
+            Optional<Tiers> tiers,
+            StateBudget budget) {
         /** Returns the findings in the topics that the brokers have named to a viewer. */
         Findings in(Set<String> topics, boolean seesCluster) {
             return new Findings(
@@ -34,7 +37,11 @@ public record Findings(
                     kept.get().stream()
                             .filter(one -> topics.contains(one.partition().topic()))
                             .toList(),
-                    tiers.map(both -> both.conditions(topics, seesCluster)).orElse(List.of()));
+                    Stream.concat(
+                                    seesCluster ? Strain.memory(budget).stream() : Stream.empty(),
+                                    tiers.stream().flatMap(both -> both.conditions(topics, seesCluster).stream()))
+                            .sorted(Comparator.comparing(Condition::level).reversed())
+                            .toList());
         }
 
         boolean isTiered(String topic) {

@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.observe.lag.Position;
+import io.ottla.storage.budget.StateBudget;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The warnings about a cluster that works, but whose clients have a problem: lag, and hot partitions. */
+/** The warnings about a cluster that works, but whose clients have a problem: lag, hot partitions, and refusals. */
 final class Strain {
     /** Healthy clients commit at least twice in this time, with the defaults of consumers and of Kafka Streams. */
     private static final long LAG_MS = 60_000;
@@ -28,6 +29,25 @@ final class Strain {
     private static final int NAME_LENGTH_MAX = 100;
 
     private Strain() {}
+
+    /** Tells that this broker's budget for state runs out. Refusals begin a little below its limit, so this rounds up. */
+    static Optional<Condition> memory(StateBudget budget) {
+        long percent = Math.ceilDiv(budget.usedBytes() * 100, budget.limitBytes());
+        if (percent <= StateBudget.WARNING_PERCENT) {
+            return Optional.empty();
+        }
+        String advice = ": its log says what to do";
+        return Optional.of(
+                percent < 100
+                        ? new Condition(
+                                Condition.Level.WARNING,
+                                "This broker's state takes " + percent + " % of its budget" + advice,
+                                null)
+                        : new Condition(
+                                Condition.Level.BAD,
+                                "This broker has no memory left for new groups, producers or topics" + advice,
+                                null));
+    }
 
     /** Names the group that is furthest behind. Groups with members come first, since the others may be abandoned. */
     static Optional<Condition> lag(Collection<Snapshot.Group> groups) {

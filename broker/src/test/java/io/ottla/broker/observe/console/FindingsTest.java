@@ -10,6 +10,8 @@ import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.storage.log.OffsetRange;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -53,13 +55,34 @@ class FindingsTest {
         assertThat(Condition.of(HEALTHY, findings, "")).startsWith(new Condition(level, sentence, null));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            800000  | true  | GOOD    | All is well
+            850000  | true  | WARNING | This broker's state takes 85 % of its budget
+            999700  | true  | BAD     | This broker has no memory left for new groups, producers or topics
+            1500000 | true  | BAD     | This broker has no memory left for new groups, producers or topics
+            1500000 | false | GOOD    | All is well
+            """)
+    void allIsNotWellWhileTheBudgetRunsOut(long bytes, boolean seesCluster, Condition.Level level, String sentence) {
+        StateBudget budget = new StateBudget(1_000_000, kind -> {});
+        budget.open(StateKind.GROUPS).set(bytes);
+        var source = new Findings.Source(() -> false, List::of, List::of, Optional.empty(), budget);
+
+        Condition first =
+                Condition.of(HEALTHY, source.in(Set.of(), seesCluster), "").getFirst();
+
+        assertThat(first.level()).isEqualTo(level);
+        assertThat(first.sentence()).startsWith(sentence);
+    }
+
     @Test
     void hiddenTopicsAreNeitherNamedNorCounted() {
         Findings.Source source = new Findings.Source(
                 () -> false,
                 () -> List.of(replica("secret", 0, State.DAMAGED), replica("t", 1, State.REPAIRING)),
                 () -> List.of(kept("secret", 9), kept("t", 3)),
-                Optional.empty());
+                Optional.empty(),
+                StateBudget.unlimited());
 
         assertThat(source.in(Set.of("t"), true).toJson().toString()).isEqualToIgnoringWhitespace("""
                 {"diskHanging": false, "replicaCount": 1, "replicas": [
@@ -84,7 +107,7 @@ class FindingsTest {
     void aHangingDiskIsShownAlthoughItHoldsUpTheWatch() throws Exception {
         var home =
                 new ClusterClient.Home(1, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), new LongAdder());
-        var hanging = new Findings.Source(() -> true, List::of, List::of, Optional.empty());
+        var hanging = new Findings.Source(() -> true, List::of, List::of, Optional.empty(), StateBudget.unlimited());
         Api api = new Api(
                 home,
                 new Api.OwnFacts(new MetricsRegistry(), hanging, new OwnQueues(Optional::empty)),
