@@ -29,8 +29,9 @@ final class Watchdog {
         idleChecks = 0;
     }
 
+    /** A request may wait for longer, unless the connection is paused: the client's end would then go unnoticed. */
     void closeIfIdleFor(long checksMax) {
-        if (++idleChecks > checksMax && inFlight.isEmpty()) {
+        if (++idleChecks > checksMax && (inFlight.isEmpty() || connection.isPaused())) {
             LOG.debug("Closed the idle connection of {}", connection.info());
             connection.closeNow();
         }

@@ -106,4 +106,28 @@ class ConnectionEndTest {
             assertThat(waiting.readText()).isEqualTo("still here");
         }
     }
+
+    /** Nothing is read while a request waits for its turn, so the broker does not see the client's end. */
+    @Test
+    void aClientThatHasGoneBehindAWaitingRequestCountsAsIdle() throws Exception {
+        RequestHandler neverAnswers = new RequestHandler() {
+            @Override
+            public void handle(Exchange exchange) {
+                exchange.releaseFrame();
+            }
+
+            @Override
+            public Pipeline pipelineOf(int head) {
+                return Pipeline.NONE;
+            }
+        };
+        Connections impatient = new Connections(
+                Integer.MAX_VALUE, Integer.MAX_VALUE, Map.of(), Integer.MAX_VALUE, 200, ListenerLimits.NONE);
+        try (TestServer server = new TestServer(TestServer.ROOMY, impatient, neverAnswers);
+                FrameClient client = server.connect()) {
+            client.sendBytes(new byte[] {0, 0, 0, 1, 'a', 0, 0, 0, 1, 'b'});
+
+            assertThat(client.isClosedByBroker()).isTrue();
+        }
+    }
 }

@@ -62,8 +62,12 @@ final class TestServer implements AutoCloseable {
     }
 
     TestServer(InFlightLimits limits, RequestHandler handler) throws IOException {
+        this(limits, UNLIMITED, handler);
+    }
+
+    TestServer(InFlightLimits limits, Connections connections, RequestHandler handler) throws IOException {
         this.server = NetworkServer.bind(
-                LISTENERS, settings(2, UNLIMITED, MAX_FRAME_BYTES), limits, handler, overloaded::get, metrics);
+                LISTENERS, settings(2, connections, MAX_FRAME_BYTES), limits, handler, overloaded::get, metrics);
         server.accept();
     }
 
