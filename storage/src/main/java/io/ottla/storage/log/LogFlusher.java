@@ -11,6 +11,9 @@ import java.util.Optional;
 
 /** Tracks up to which offset a log is on disk, and creates each {@link FlushTask}. Belongs to the log's thread. */
 final class LogFlusher {
+    /** A flush keeps the files of all its segments open. So a log with more unflushed segments is flushed in steps. */
+    private static final int STEP_SEGMENTS = 64;
+
     private final LogState log;
     /** All idle logs share one empty list. */
     private List<Path> unflushedFiles = List.of();
@@ -125,6 +128,11 @@ final class LogFlusher {
         if (recoveryPoint >= log.logEndOffset) {
             lastFlushMs = nowMs;
             return Optional.empty();
+        }
+        int stepEnd = Math.max(0, log.segments.floor(recoveryPoint)) + STEP_SEGMENTS;
+        if (stepEnd < log.segments.count() - 1) {
+            rolled = true;
+            return begin(log.segments.get(stepEnd).baseOffset());
         }
         // The clock may have been set back since the last flush.
         lastFlushMs = Math.min(lastFlushMs, nowMs);

@@ -34,6 +34,25 @@ class OutOfFilesTest {
     }
 
     @Test
+    void flushesMoreSegmentsThanItCanKeepOpen() {
+        bed.with("segment.ms", 1).open();
+        for (int i = 0; i < 200; i++) {
+            bed.nowMs += 2;
+            bed.append("a");
+        }
+        allowOpenFiles(250);
+
+        for (int step = 0; step < 10; step++) {
+            bed.log.dueFlush(bed.nowMs).ifPresent(flush -> {
+                flush.run();
+                bed.log.completeFlush(flush);
+            });
+        }
+
+        assertThat(bed.log.recoveryPoint()).isEqualTo(199);
+    }
+
+    @Test
     void undoesAFailedWriteAsSoonAsPossible() {
         bed.open();
         bed.append("a");
