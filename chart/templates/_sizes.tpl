@@ -20,7 +20,7 @@
   {{- range .Values.extraEnv }}
     {{- $_ := set $variables (toString .name) (.value | default "") }}
   {{- end }}
-  {{- cat (get $variables "KAFKA_HEAP_OPTS") (get $variables "KAFKA_OPTS") (.Values.jvmOptions | default "") }}
+  {{- cat (get $variables "KAFKA_HEAP_OPTS") (get $variables "KAFKA_OPTS") (.Values.jvmOptions | default "") | replace "-XX:MaxHeapSize=" "-Xmx" | replace "-XX:InitialHeapSize=" "-Xms" }}
 {{- end }}
 
 {{/* The MiB of the last option with this name, or 0. Takes the name, such as -Xmx, and all options. */}}
@@ -63,7 +63,7 @@
   {{- $limits := $resources.limits | default dict }}
   {{- with $limits.memory }}
     {{- if lt (include "ottla.mebibytes" (list "resources.limits.memory" .) | int) (add $heap 256) }}
-      {{- fail (printf "resources.limits.memory is %v, too little for a heap of %d MiB and the JVM itself; set it to %sMi, or lower heap" . $heap (include "ottla.advisedMebibytes" $)) }}
+      {{- fail (printf "resources.limits.memory is %v, too little for a heap of %d MiB and the JVM itself; set it to %sMi, or lower heap and any -Xmx" . $heap (include "ottla.advisedMebibytes" $)) }}
     {{- end }}
   {{- end }}
   {{- range $name, $request := $resources.requests }}

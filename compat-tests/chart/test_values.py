@@ -118,6 +118,7 @@ class Values(unittest.TestCase):
             "heap=4g,resources.limits.memory=2Gi": "set it to 8448Mi",
             "jvmOptions=-Xmx2G,resources.limits.memory=2Gi": "heap of 2048 MiB",
             "extraEnv[0].name=KAFKA_HEAP_OPTS,extraEnv[0].value=-Xms1g": "set heap=1024m",
+            "jvmOptions=-XX:MaxHeapSize=4g,resources.limits.memory=2Gi": "heap of 4096 MiB",
             "heap=16m": "48m at least",
             "resources.limits.memory=2048m": "too little for a heap",
             "resources.requests.memory=2GB": "such as 2Gi",

@@ -3,6 +3,7 @@ package io.ottla.broker.config;
 import io.ottla.broker.security.oauth.AddressText;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -14,9 +15,14 @@ public final class Secrets {
 
     /** Parts of the names of secrets. They also fit misspelt keys, variables, and the keys of plug-ins. */
     private static final String WORDS =
-            "(?i)pass?wo?r?d|passphrase|secret(?!s)|jaas|session.token|acc?ess.key|keystore.key";
+            "(?i)pass?wo?r?d|passphrase|secret(?!s)|jaas|session.token|acc?ess.key|keystore.key"
+                    + "|account.key|sas.token|connection.string|credentials.json";
 
     private static final Pattern NAME = Pattern.compile(WORDS);
+
+    /** The secrets of stores that Ottla lacks. A file of Kafka may have them. */
+    private static final List<String> OF_OTHER_STORES =
+            List.of("azure.account.key", "azure.sas.token", "azure.connection.string", "gcs.credentials.json");
 
     private Secrets() {}
 
@@ -75,7 +81,8 @@ public final class Secrets {
         Stream<String> ofKafka = ConfigDefinitions.broker().keys().stream()
                 .filter(ConfigKey::sensitive)
                 .map(ConfigKey::name);
-        return Stream.concat(ofKafka, TierKeys.LOGIN.stream())
+        return Stream.of(ofKafka, TierKeys.LOGIN.stream(), OF_OTHER_STORES.stream())
+                .flatMap(keys -> keys)
                 .filter(key -> dotted.contains(key.replace(TierKeys.STORAGE, "") + "="))
                 .findFirst();
     }

@@ -110,6 +110,7 @@ class SecretsTest {
                 "num.partitions=3 ssl.key.pasword=hush",
                 "broker.rack=a\\\nrsm.config.storage.aws.secret.access.key=hush",
                 "broker.rack: a\\\nrsm.config.storage.aws.secret.access.key: hush",
+                "broker.rack=a\\\nrsm.config.storage.azure.account.key=hush",
                 "broker.rack a\\\nssl.key.password hush",
                 "broker.rack=a\\\nAWS_SECRET_ACCESS_KEY=hush",
                 "num.partitions: 3 ssl.key.pasword: hush",

@@ -110,7 +110,7 @@ public final class Balancer {
         if (!(goal instanceof Goal.Drain)) {
             now.cordoned()
                     .forEach(id -> out.accept(
-                            "Broker " + id + " is cordoned, and gets no replicas. " + Cordon.toTakeBack(id)));
+                            "Broker " + id + " is cordoned, and gets no replicas. " + Cordon.toTakeBack(cluster, id)));
         }
         PlanReport.lines(now, moves).forEach(out);
         return moves;
@@ -181,10 +181,11 @@ public final class Balancer {
     private String outlook(int brokerId) throws IOException {
         if (!cluster.running().containsKey(brokerId)) {
             return ". It is not running, so it cannot be cordoned. New topics may be placed on it until you remove it"
-                    + " by 'ottla kafka-cluster unregister --id " + brokerId + "', or start it and drain it again.";
+                    + " by 'ottla kafka-cluster unregister --id " + brokerId + " " + cluster.bootstrapOption()
+                    + "', or start it and drain it again.";
         }
         return cluster.disks(brokerId).roomBytes() == Layout.Broker.CLOSED
-                ? ", and is cordoned, so it stays empty. " + Cordon.toTakeBack(brokerId)
+                ? ", and is cordoned, so it stays empty. " + Cordon.toTakeBack(cluster, brokerId)
                 : ", but is not cordoned. Stop and unregister it before new topics or 'ottla balance' fill it again.";
     }
 }

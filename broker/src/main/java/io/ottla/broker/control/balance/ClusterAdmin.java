@@ -75,6 +75,8 @@ public final class ClusterAdmin {
 
     private final AdminCalls calls;
     private final Set<PeerAddress> addresses;
+
+    private final List<PeerAddress> bootstrapServers;
     private final long keepFreePercent;
     private final Map<Integer, MetadataResponseBroker> running = new TreeMap<>();
     private String clusterId;
@@ -102,6 +104,7 @@ public final class ClusterAdmin {
     public ClusterAdmin(AdminCalls calls, List<PeerAddress> bootstrapServers, long keepFreePercent) {
         this.calls = calls;
         this.addresses = new LinkedHashSet<>(bootstrapServers);
+        this.bootstrapServers = List.copyOf(bootstrapServers);
         this.keepFreePercent = keepFreePercent;
     }
 
@@ -398,5 +401,13 @@ public final class ClusterAdmin {
         boolean lacksRight =
                 error == ErrorCode.CLUSTER_AUTHORIZATION_FAILED || error == ErrorCode.TOPIC_AUTHORIZATION_FAILED;
         throw new BalanceException(lacksRight ? "no right to " + action + "; " + calls.adviceOnRights() : message);
+    }
+
+    /** The option that leads one of Kafka's tools to this cluster. Without it, a pasted command would ask localhost. */
+    public String bootstrapOption() {
+        return bootstrapServers.stream()
+                .map(server ->
+                        server.host().contains(":") ? "[" + server.host() + "]:" + server.port() : server.toString())
+                .collect(Collectors.joining(",", "--bootstrap-server ", ""));
     }
 }

@@ -104,7 +104,7 @@ final class HelpTexts {
             entry("process_max_fds", "The most files and connections that the process may open"),
             entry("state_bytes", "Heap that groups, producers, topics and other state take, as an estimate"),
             entry("state_limit_bytes", "The budget for this state"),
-            entry("state_refusals_total", "Requests that were refused because the budget was spent"),
+            entry("state_refusals_total", "Refusals of requests and rolls because the budget was spent"),
             entry("jvm_memory_used_bytes", "Memory in use, by area"),
             entry("jvm_memory_max_bytes", "The most memory that an area may take"),
             entry("jvm_threads_current", "Threads of the JVM"),

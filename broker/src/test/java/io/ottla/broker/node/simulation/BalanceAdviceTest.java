@@ -28,7 +28,8 @@ class BalanceAdviceTest {
 
     @Test
     void aDrainedBrokerStaysEmptyUntilItIsTakenBack() {
-        String advice = "ottla configs --alter --broker 2 --delete-config " + CORDON;
+        String advice = "ottla configs --bootstrap-server " + SimulatedCommand.BOOTSTRAP.getFirst()
+                + " --alter --broker 2 --delete-config " + CORDON;
         assertThat(grown.run(new Goal.Drain(2)).result()).contains(advice);
         cluster.operator().createTopic("new", 8, 3, Map.of());
         grown.kill(2);
