@@ -40,7 +40,7 @@ final class Dropper implements Duty {
 
     private RemoteListing drop(RemoteListing listing, Uuid noteId, long nowMs, Waiting waiting) throws IOException {
         Bucket bucket = term.bucket();
-        RemoteCatalog unnoted = listing.catalog().without(listing.dropped());
+        RemoteCatalog unnoted = listing.usable();
         Optional<String> note = unnoted.segments().isEmpty()
                 ? Optional.empty()
                 : Optional.of(bucket.noteDropped(term.name(), noteId, unnoted));

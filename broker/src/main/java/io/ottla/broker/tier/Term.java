@@ -72,7 +72,7 @@ record Term(Tiering tiering, RemotePartition name, int leaderEpoch, CompletableF
     }
 
     void announce(RemoteListing listing, Lineage log, Waiting waiting) throws IOException {
-        List<RemoteSpan> spans = listing.catalog().without(listing.dropped()).spansFrom(log.startOffset(), log);
+        List<RemoteSpan> spans = listing.usable().spansFrom(log.startOffset(), log);
         if (!spans.isEmpty()) {
             tiering.listener().stored(spans.stream().map(RemoteSpan::segment).toList(), waiting);
         }

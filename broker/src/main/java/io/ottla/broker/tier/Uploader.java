@@ -62,7 +62,7 @@ final class Uploader implements Duty {
     private void moveTieredOffset(RemoteListing listing) {
         if (!listing.equals(observed)) {
             observed = listing;
-            reliable = listing.catalog().without(listing.dropped());
+            reliable = listing.usable();
             announced.retainAll(reliable.ids());
             coveredOffset = 0;
         }

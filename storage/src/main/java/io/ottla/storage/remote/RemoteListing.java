@@ -24,6 +24,11 @@ public record RemoteListing(
         List<StoredObject> orphans,
         List<String> faults) {
 
+    /** The catalog without the dropped segments. */
+    public RemoteCatalog usable() {
+        return catalog.without(dropped);
+    }
+
     /**
      * The highest start that a leader has noted for this log; 0 if none has. A start does not hold for the records of
      * later leaders, which reuse offsets after an unclean election.
@@ -48,8 +53,7 @@ public record RemoteListing(
     /** The erasures that explain no gap from {@code startOffset} on, and never will. */
     public List<Erasure> outdatedErasures(long startOffset, Lineage log) {
         return erasures.stream()
-                .filter(erasure ->
-                        erasure.endIn(log) <= catalog.without(dropped).coveredUntil(startOffset, log))
+                .filter(erasure -> erasure.endIn(log) <= usable().coveredUntil(startOffset, log))
                 .toList();
     }
 

@@ -51,7 +51,7 @@ record StoredPartition(
             throw new RestoreException(listing.faults().getFirst()
                     + ". Put the segment back, or move its objects away to go on without it");
         }
-        RemoteCatalog catalog = listing.catalog().without(listing.dropped());
+        RemoteCatalog catalog = listing.usable();
         Optional<RemoteSegment> last = catalog.newest();
         if (last.isEmpty()) {
 

@@ -130,8 +130,7 @@ final class EmptyLeaders implements LeadGate, PartitionWatcher {
         }
 
         private void listed(RemoteListing listing) {
-            Optional<RemoteSegment> newest =
-                    listing.catalog().without(listing.dropped()).newest();
+            Optional<RemoteSegment> newest = listing.usable().newest();
             if (!listing.faults().isEmpty()) {
                 failed(listing.faults().getFirst());
             } else if (listing.highestEpoch() > leaderEpoch) {

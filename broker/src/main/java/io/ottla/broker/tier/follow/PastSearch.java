@@ -136,9 +136,7 @@ final class PastSearch {
         Lineage lineage = new Lineage(past.epochs(), logStartOffset, past.endOffset());
         long ownCovered = listing.reliableWith(leaderLocalStartOffset)
                 .coveredUntil(Math.max(logStartOffset, log.tier().localStartOffset()), Lineage.of(log));
-        long skippedCovered = listing.catalog()
-                .without(listing.dropped())
-                .coveredUntil(Math.max(logStartOffset, leaderLocalStartOffset), lineage);
+        long skippedCovered = listing.usable().coveredUntil(Math.max(logStartOffset, leaderLocalStartOffset), lineage);
         if (ownCovered < log.logEndOffset()) {
             failed.accept("this replica has the records from offset " + ownCovered
                     + " on, which the bucket and the leader lack. Save its folder, and then move the log's start to "
