@@ -41,12 +41,14 @@ public final class FutureReplicas {
     private final Disk disk;
     private final Placement placement;
     private final FolderRemoval removal;
+    private final LogCreation creation;
 
-    FutureReplicas(LogDirs dirs, Disk disk, Placement placement, FolderRemoval removal) {
+    FutureReplicas(LogDirs dirs, Disk disk, Placement placement, FolderRemoval removal, LogCreation creation) {
         this.dirs = dirs;
         this.disk = disk;
         this.placement = placement;
         this.removal = removal;
+        this.creation = creation;
     }
 
     /**
@@ -82,7 +84,7 @@ public final class FutureReplicas {
      * deletes it.
      */
     private void discardUnfinished(FutureFolder future) {
-        dirs.discardUnfinished(future.folder(), true);
+        creation.discardUnfinished(future.folder(), true);
         try {
             if (disk.exists(future.folder())) {
                 String deletedName = PartitionFolder.deletedNameOf(future.partition(), dirs.newId());

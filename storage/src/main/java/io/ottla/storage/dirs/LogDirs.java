@@ -5,9 +5,7 @@ import static io.ottla.storage.dirs.FolderContent.folderOf;
 import io.ottla.storage.Moment;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.Disk;
-import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.log.LogConfig;
-import io.ottla.storage.log.LogRecovery;
 import io.ottla.storage.log.PendingDeletions;
 import io.ottla.storage.log.RecoveredLog;
 import io.ottla.storage.log.RecoveryRequest;
@@ -18,9 +16,7 @@ import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,9 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class LogDirs implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirs.class);
 
-    /** The highest number of entries of {@link #chosen}. The oldest entry is removed first. */
-    private static final int CHOSEN_MAX = 10_000;
-
     private final Disk disk;
     private final String clusterId;
     private final List<Path> configured;
@@ -58,8 +51,8 @@ public final class LogDirs implements AutoCloseable {
     private final List<AutoCloseable> locks;
     private final Placement placement = new Placement();
     private final FutureReplicas futures;
-    private final Map<TopicPartition, LogDir> chosen = new LinkedHashMap<>();
-    private Set<Uuid> cordoned = Set.of();
+    private final FolderChoice choice;
+    private final LogCreation creation;
 
     LogDirs(
             Disk disk,
@@ -75,8 +68,10 @@ public final class LogDirs implements AutoCloseable {
         this.reserve = request.reserve();
         this.ids = request.ids();
         this.removal = new FolderRemoval(disk, online);
-        this.futures = new FutureReplicas(this, disk, placement, removal);
+        this.creation = new LogCreation(disk, removal, ids);
+        this.futures = new FutureReplicas(this, disk, placement, removal, creation);
         this.online = new CopyOnWriteArrayList<>(online);
+        this.choice = new FolderChoice(this.online, placement);
         this.locks = List.copyOf(locks);
     }
 
@@ -266,100 +261,14 @@ public final class LogDirs implements AutoCloseable {
         dirOf(partition).ifPresent(dir -> {
             throw new IllegalStateException("the log of " + partition + " exists already, in " + dir);
         });
-        LogDir dir = dirOfNew(partition);
-        Path folder = folderOf(dir, partition);
+        LogDir dir = choice.dirOfNew(partition);
         forgetEarlierLog(partition, dir);
-        online.stream().filter(other -> other != dir).forEach(other -> setAsideRest(other, partition, topicId));
-        removal.forceAllBut(dir);
-        boolean isNew = false;
-        try {
-            setAsideIfOther(dir, folder, partition, topicId);
-            isNew = isMissingOrEmpty(folder);
-            // The first flush makes the folder durable. Until then the log is empty.
-            disk.createFolders(folder);
-            PartitionMetadata.write(disk, folder, topicId);
-            if (isCopied) {
-                PartitionMetadata.force(disk, folder);
-            }
-            RecoveredLog log = LogRecovery.recover(
-                    disk, RecoveryRequest.ofNew(partition, folder, config, producerSettings, nowMs));
-            placement.put(partition, dir);
-            chosen.remove(partition);
-            return log;
-        } catch (IOException refused) {
-            discardUnfinished(folder, isNew);
-            throw StorageFailure.of(dir.path(), "creating the folder of " + partition, refused);
-        } catch (StorageFailure refused) {
-            discardUnfinished(folder, isNew);
-            throw refused;
-        }
-    }
-
-    /**
-     * Renames a log that stayed in another data folder because its removal failed. The broker would not start with two
-     * logs of one partition.
-     */
-    private void setAsideRest(LogDir dir, TopicPartition partition, Uuid topicId) {
-        Path folder = folderOf(dir, partition);
-        try {
-            if (isMissingOrEmpty(folder)) {
-                if (disk.exists(folder)) {
-                    // The broker was killed while it removed this folder. Without a flush, a power failure could
-                    // bring the deleted files back.
-                    disk.forceDirectory(folder);
-                }
-            } else if (PartitionMetadata.read(disk, folder).orElse(topicId).equals(topicId)) {
-                Path kept = removal.rename(dir, folder, PartitionFolder.strayNameOf(partition, newId()));
-                LOG.warn("Renamed {}, which could not be removed earlier, to {}", folder, kept.getFileName());
-            }
-        } catch (NoPermissionException unreadable) {
-            LOG.warn("Could not look for an earlier log of {}: {}", partition, unreadable.getMessage());
-        } catch (IOException refused) {
-            throw StorageFailure.of(dir.path(), "looking for an earlier log of " + partition, refused);
-        }
-    }
-
-    /** A kill can leave an empty folder behind. */
-    private boolean isMissingOrEmpty(Path folder) throws IOException {
-        return disk.stat(folder).kind() == Disk.Kind.MISSING
-                || disk.list(folder).isEmpty();
-    }
-
-    /**
-     * Removes the folder of a log or copy that could not be created. The next attempt may be in another data folder,
-     * and the broker would not start with two logs of one partition.
-     */
-    void discardUnfinished(Path folder, boolean isNew) {
-        if (!isNew) {
-            return;
-        }
-        try {
-            if (disk.stat(folder).kind() == Disk.Kind.FOLDER) {
-                // The topic id is deleted first, because this works even if too many files are open. In that case, the
-                // next steps fail and leave an empty folder, which the next start ignores.
-                disk.delete(folder.resolve(PartitionMetadata.FILE_NAME));
-                for (String name : disk.list(folder)) {
-                    disk.delete(folder.resolve(name));
-                }
-                disk.delete(folder);
-                // Otherwise, a power failure could bring the folder back.
-                disk.forceDirectory(folder.getParent());
-            }
-        } catch (IOException refused) {
-            LOG.warn("Could not remove {}, where a log could not be created: {}", folder, refused.getMessage());
-        }
-    }
-
-    /**
-     * Renames the log of an earlier topic with the same name. Its folder is still there if an earlier attempt to rename
-     * it failed.
-     */
-    private void setAsideIfOther(LogDir dir, Path folder, TopicPartition partition, Uuid topicId) throws IOException {
-        Optional<Uuid> found = PartitionMetadata.read(disk, folder);
-        if (found.isPresent() && !found.get().equals(topicId)) {
-            Path kept = removal.rename(dir, folder, PartitionFolder.strayNameOf(partition, found.get()));
-            LOG.warn("Renamed {}, which belongs to an earlier topic, to {}", folder, kept.getFileName());
-        }
+        RecoveryRequest request =
+                RecoveryRequest.ofNew(partition, folderOf(dir, partition), config, producerSettings, nowMs);
+        RecoveredLog log = creation.create(dir, online, request, topicId, isCopied);
+        placement.put(partition, dir);
+        choice.forget(partition);
+        return log;
     }
 
     /**
@@ -390,7 +299,7 @@ public final class LogDirs implements AutoCloseable {
 
     /** The folders with these ids get no new partitions, unless all folders are cordoned. */
     public void cordon(List<Uuid> ids) {
-        cordoned = Set.copyOf(ids);
+        choice.cordon(ids);
     }
 
     /**
@@ -398,27 +307,7 @@ public final class LogDirs implements AutoCloseable {
      * partition is created.
      */
     public void choose(TopicPartition partition, LogDir dir) {
-        chosen.put(partition, dir);
-        if (chosen.size() > CHOSEN_MAX) {
-            chosen.remove(chosen.keySet().iterator().next());
-        }
-    }
-
-    private LogDir dirOfNew(TopicPartition partition) {
-        LogDir dir = chosen.get(partition);
-        return dir != null && online.contains(dir) && !cordoned.contains(dir.id()) ? dir : leastFilled();
-    }
-
-    /** Prefers folders that are not cordoned, then folders with enough space, then folders with few partitions. */
-    private LogDir leastFilled() {
-        if (online.size() == 1) {
-            return online.getFirst();
-        }
-        return online.stream()
-                .min(Comparator.<LogDir, Boolean>comparing(dir -> cordoned.contains(dir.id()))
-                        .thenComparing(LogDir::isShortOfRoom)
-                        .thenComparingInt(placement::countIn))
-                .orElseThrow(() -> new IllegalStateException("all data folders are offline"));
+        choice.choose(partition, dir);
     }
 
     /**
