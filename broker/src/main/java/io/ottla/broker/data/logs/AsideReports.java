@@ -5,21 +5,21 @@ import io.ottla.storage.TopicPartition;
 
 /** Tells the controller that a replica with an open log steps aside, or returns. Safe from any thread. */
 public final class AsideReports {
-    private final LogFolderOwner logs;
+    private final FolderStatus status;
     private final KeeperThread keeper;
 
-    AsideReports(LogFolderOwner logs, KeeperThread keeper) {
-        this.logs = logs;
+    AsideReports(FolderStatus status, KeeperThread keeper) {
+        this.status = status;
         this.keeper = keeper;
     }
 
     /** Reports the replica in {@code LOST}. It stays there even if its log moves to another data folder. */
     public void stepAside(ReplicaId replica) {
-        keeper.execute(() -> logs.report(logs.replicaDirs().stepAside(replica)));
+        keeper.execute(() -> status.report(status.replicaDirs().stepAside(replica)));
     }
 
     /** Reports the replica in its data folder, unless its log has failed meanwhile. */
     public void comeBack(ReplicaId replica, TopicPartition name) {
-        keeper.execute(() -> logs.report(logs.replicaDirs().comeBack(replica, name)));
+        keeper.execute(() -> status.report(status.replicaDirs().comeBack(replica, name)));
     }
 }

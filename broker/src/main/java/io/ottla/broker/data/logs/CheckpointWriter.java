@@ -19,17 +19,11 @@ final class CheckpointWriter {
     private final LogDirs dirs;
     private final KeeperThread keeper;
     private final Consumer<StorageFailure> failed;
-    private final Ledgers ledgers;
 
     CheckpointWriter(LogDirs dirs, KeeperThread keeper, Consumer<StorageFailure> failed) {
         this.dirs = dirs;
         this.keeper = keeper;
         this.failed = failed;
-        this.ledgers = new Ledgers(dirs, keeper, failed);
-    }
-
-    Ledgers ledgers() {
-        return ledgers;
     }
 
     /**

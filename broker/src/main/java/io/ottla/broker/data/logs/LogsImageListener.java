@@ -99,7 +99,7 @@ public final class LogsImageListener {
     }
 
     private void apply(ClusterView view, ImageDelta delta) {
-        logs.follow(view);
+        logs.status().follow(view);
         // Deletions come first: the change may also create a new topic of the same name.
         delta.topics().forEach((id, change) -> {
             if (change instanceof ImageDelta.Deleted deleted) {
@@ -117,7 +117,7 @@ public final class LogsImageListener {
         });
         configure(view, delta);
         if (delta.features()) {
-            logs.reportMisplaced();
+            logs.status().reportMisplaced();
         }
     }
 
@@ -152,13 +152,13 @@ public final class LogsImageListener {
                 if (!isHere) {
                     kept.add(name);
                 } else if (mustReportFolder(changed, partition, view)
-                        || logs.replicaDirs().wasAside(topicId, partition)) {
-                    logs.reportFolder(topicId, partition);
+                        || logs.status().replicaDirs().wasAside(topicId, partition)) {
+                    logs.status().reportFolder(topicId, partition);
                 }
                 lead(name, topicId);
             } else if (isHere && kept.remove(name)) {
                 // If the folder of a kept log has failed, no empty log may take its place before the next start.
-                logs.reportFolder(topicId, partition);
+                logs.status().reportFolder(topicId, partition);
             } else if (isHere) {
                 logs.open(name, topicId, view);
             } else if (wasHere) {

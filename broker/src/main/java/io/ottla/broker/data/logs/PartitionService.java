@@ -90,14 +90,14 @@ public final class PartitionService {
     public CompletionStage<Void> reportMisplaced(Consumer<List<Assignment>> reports) {
         CompletableFuture<Void> reported = new CompletableFuture<>();
         keeper.execute(() -> {
-            store.logs().reportMisplaced(reports);
+            store.logs().status().reportMisplaced(reports);
             reported.complete(null);
         });
         return reported;
     }
 
     public AsideReports asideReports() {
-        return new AsideReports(store.logs(), keeper);
+        return new AsideReports(store.logs().status(), keeper);
     }
 
     /** Applies changes of the cluster's image. */
@@ -110,7 +110,7 @@ public final class PartitionService {
     }
 
     public Ledgers ledgers() {
-        return store.logs().checkpoints().ledgers();
+        return store.ledgers();
     }
 
     public LogStarts logStarts() {

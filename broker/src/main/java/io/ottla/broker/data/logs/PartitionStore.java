@@ -19,6 +19,7 @@ public final class PartitionStore {
     private final List<LogDir> dirsAtStart;
     private final ClusterViews views;
     private final Partitions partitions;
+    private final Ledgers ledgers;
     private final LogFolderOwner logs;
     private final ReplicaMoves moves;
 
@@ -41,16 +42,17 @@ public final class PartitionStore {
                 failure -> keeper.execute(() -> failed(failure)),
                 (topicId, partition) -> keeper.execute(() -> logFailed(topicId, partition)));
         this.partitions = new Partitions(shards, views, threads.flushers(), threads.readers(), environments::ofShard);
-        this.logs = new LogFolderOwner(dirs, views, partitions, keeper, threads.recoverers(), offlineDirs);
+        this.ledgers = new Ledgers(dirs, keeper, this::failed);
+        this.logs = new LogFolderOwner(dirs, views, partitions, threads, ledgers, offlineDirs);
         this.moves = new ReplicaMoves(logs, views, partitions, keeper, threads.copiers(), environments);
     }
 
     private void failed(StorageFailure failure) {
-        logs.failed(failure);
+        logs.status().failed(failure);
     }
 
     private void logFailed(Uuid topicId, int partition) {
-        logs.reportFailed(topicId, partition);
+        logs.status().reportFailed(topicId, partition);
     }
 
     ClusterViews views() {
@@ -59,6 +61,10 @@ public final class PartitionStore {
 
     Partitions partitions() {
         return partitions;
+    }
+
+    Ledgers ledgers() {
+        return ledgers;
     }
 
     LogFolderOwner logs() {
@@ -81,7 +87,6 @@ public final class PartitionStore {
      * @param clean whether to mark the folders as clean. A folder with a log to recover gets no mark
      */
     void closeDirs(long brokerEpoch, boolean clean) {
-        Ledgers ledgers = logs.checkpoints().ledgers();
         if (clean) {
             dirs.markCleanShutdown(brokerEpoch, ledgers.writeLast(logs.uncleanDirs()));
         }

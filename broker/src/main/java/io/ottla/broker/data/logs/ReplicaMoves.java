@@ -77,8 +77,9 @@ public final class ReplicaMoves {
         this.keeper = keeper;
         this.copiers = copiers;
         this.environments = environments;
-        logs.cancelMovesWith(
-                name -> !running.containsKey(name) || running.get(name).cancel());
+        logs.status()
+                .cancelMovesWith(
+                        name -> !running.containsKey(name) || running.get(name).cancel());
     }
 
     /**
@@ -95,7 +96,7 @@ public final class ReplicaMoves {
                     public void moved(ReplicaMove move) {
                         keeper.execute(() -> {
                             ReplicaMoves.this.moved(move);
-                            logs.moveEnded(move.partition());
+                            logs.status().moveEnded(move.partition());
                             takeWaiting(move.partition());
                         });
                     }
@@ -104,7 +105,7 @@ public final class ReplicaMoves {
                     public void dropped(ReplicaMove move) {
                         keeper.execute(() -> {
                             ReplicaMoves.this.dropped(move);
-                            logs.moveEnded(move.partition());
+                            logs.status().moveEnded(move.partition());
                             takeWaiting(move.partition());
                         });
                     }
@@ -217,7 +218,7 @@ public final class ReplicaMoves {
         } catch (Shortage passing) {
             throw passing;
         } catch (StorageFailure failure) {
-            logs.failed(failure);
+            logs.status().failed(failure);
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
     }
@@ -273,7 +274,7 @@ public final class ReplicaMoves {
 
     private void moved(ReplicaMove move) {
         running.remove(move.partition(), move);
-        logs.swapped(move.partition(), move.topicId(), move.future().dir());
+        logs.status().swapped(move.partition(), move.topicId(), move.future().dir());
         long delayMs =
                 views.current().settingsOf(move.partition().topic()).log().fileDeleteDelayMs();
         try {
@@ -281,16 +282,16 @@ public final class ReplicaMoves {
                     .noteSwapped(move.future(), move.swap(), Moment.later(keeper.nowMs(), delayMs))
                     .ifPresent(logs::deleteLater);
             logs.checkpoints().writeAll();
-            logs.reportFolder(move.topicId(), move.partition().partition());
+            logs.status().reportFolder(move.topicId(), move.partition().partition());
         } catch (StorageFailure failure) {
-            logs.failed(failure);
+            logs.status().failed(failure);
         }
     }
 
     private void dropped(ReplicaMove move) {
         running.remove(move.partition(), move);
         if (!move.cancel()) {
-            logs.swapped(move.partition(), move.topicId(), move.from());
+            logs.status().swapped(move.partition(), move.topicId(), move.from());
         }
         if (isOnlyLog(move)) {
             LOG.error(
@@ -321,7 +322,7 @@ public final class ReplicaMoves {
             // If the copy stayed, the next start would resume the move.
             keeper.later(PAUSE_MS, () -> drop(future));
         } catch (StorageFailure failure) {
-            logs.failed(failure);
+            logs.status().failed(failure);
         }
     }
 

@@ -88,16 +88,16 @@ final class StartupRecovery {
             LogDirs dirs,
             ClusterViews views,
             Partitions partitions,
-            KeeperThread keeper,
-            Executor recoverers,
+            DiskThreads threads,
+            Ledgers ledgers,
             Owner owner) {
         this.dirs = dirs;
         this.views = views;
         this.partitions = partitions;
-        this.keeper = keeper;
-        this.recoverers = recoverers;
+        this.keeper = threads.keeper();
+        this.recoverers = threads.recoverers();
         this.owner = owner;
-        this.trust = new StartupTrust(dirs, owner.checkpoints().ledgers());
+        this.trust = new StartupTrust(dirs, ledgers);
     }
 
     /** A log that was found, with the id of its topic. */
