@@ -21,9 +21,7 @@ import io.ottla.broker.security.sasl.SaslSettings;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -53,44 +51,9 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private static final int NO_BODY = -1;
     private static final int UNKNOWN_LENGTH = 0;
     private static final int OK = 200;
-    private static final String API = "/api/";
+    static final String API = "/api/";
 
-    /**
-     * Under this prefix, the console keeps the answer open. It sends the same JSON as under {@link #API}, on one line.
-     * Whenever the JSON changes, it is sent again on another line.
-     */
-    private static final String LIVE = "/live/";
-
-    /**
-     * A live answer ends after this time, and the page asks again. Browsers open only a few connections to a server. If
-     * many pages are open, some have to wait until the answer to another page ends.
-     */
-    private static final long LIVE_MS = 15_000;
-
-    /** The most live answers at a time. Further ones end after the first line. */
-    private static final int LIVE_MAX = 500;
-
-    private static final long PATIENCE_S = 10;
-
-    private static final String SCRIPT = "text/javascript; charset=utf-8";
-
-    /** The files of the page, with their types. */
-    private static final Map<String, String> FILES = Map.ofEntries(
-            Map.entry("/console.html", "text/html; charset=utf-8"),
-            Map.entry("/console.css", "text/css; charset=utf-8"),
-            Map.entry("/elements.js", SCRIPT),
-            Map.entry("/words.js", SCRIPT),
-            Map.entry("/requests.js", SCRIPT),
-            Map.entry("/dialog.js", SCRIPT),
-            Map.entry("/actions.js", SCRIPT),
-            Map.entry("/pages.js", SCRIPT),
-            Map.entry("/cluster.js", SCRIPT),
-            Map.entry("/hot.js", SCRIPT),
-            Map.entry("/payload.js", SCRIPT),
-            Map.entry("/sending.js", SCRIPT),
-            Map.entry("/topic.js", SCRIPT),
-            Map.entry("/group.js", SCRIPT),
-            Map.entry("/console.js", SCRIPT));
+    static final long PATIENCE_S = 10;
 
     /**
      * Headers that restrict the browser. It runs only the console's own scripts, sends requests only to the console, and
@@ -113,20 +76,16 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private final Optional<SaslSettings> logins;
     private final ExecutorService threads;
     private final Semaphore weights = new Semaphore(Weight.TOTAL);
-    private final Semaphore liveAnswers = new Semaphore(LIVE_MAX);
-    private final AtomicReference<ClusterClient.Home> home = new AtomicReference<>();
+    private final LiveAnswers live;
 
-    /** Set before {@link #home}. */
-    private final AtomicReference<Api.OwnFacts> own = new AtomicReference<>();
-
-    /** Set before {@link #home}. */
-    private final AtomicReference<Writes> writes = new AtomicReference<>(Writes.NONE);
+    /** Null until {@link #serve}. */
+    private final AtomicReference<Serving> serving = new AtomicReference<>();
 
     /** The API for all viewers of a broker without logins. */
     private final AtomicReference<Api> api = new AtomicReference<>();
 
-    /** The APIs of the users of a broker with logins. Set before {@link #home}. */
-    private final AtomicReference<Users<Api>> users = new AtomicReference<>();
+    /** @param users the APIs of the users of a broker with logins */
+    private record Serving(ClusterClient.Home home, Api.OwnFacts own, Writes writes, Optional<Users<Api>> users) {}
 
     private record Answer(int status, String type, byte[] body) {
         static Answer json(int status, byte[] json) {
@@ -150,6 +109,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         this.metrics = metrics;
         this.clockMs = clockMs;
         this.logins = logins;
+        this.live = new LiveAnswers(weights, clockMs);
         // Classes for TLS are named only in this branch, so that they are not loaded without it.
         if (tls.isPresent()) {
             TlsSockets sockets = new TlsSockets(tls.get());
@@ -221,18 +181,15 @@ public final class ConsoleEndpoint implements AutoCloseable {
             Findings.Source found,
             OwnQueues led,
             Writes allowed) {
-        own.set(new Api.OwnFacts(metrics, found, led));
-        writes.set(allowed);
         if (allowed == Writes.ALL && logins.isEmpty() && !address().getAddress().isLoopbackAddress()) {
             LOG.warn(
                     "Anyone who reaches the console can change settings and offsets. Use a listener with logins, or let"
                             + " ottla.console.listener begin with localhost");
         }
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
-        if (logins.isPresent()) {
-            users.set(new Users<>(new PasswordLogins(logins.get(), security), new UserApis(known), clockMs));
-        }
-        home.set(known);
+        Optional<Users<Api>> users =
+                logins.map(sasl -> new Users<>(new PasswordLogins(sasl, security), new UserApis(known), clockMs));
+        serving.set(new Serving(known, new Api.OwnFacts(metrics, found, led), allowed, users));
     }
 
     /** Logs in to the broker, and makes the APIs of users. */
@@ -251,7 +208,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
         @Override
         public Api create(ClientLogin login) {
-            return new Api(known.as(login), own.get(), writes.get(), threads, clockMs);
+            return newApi(known.as(login));
         }
 
         @Override
@@ -277,28 +234,20 @@ public final class ConsoleEndpoint implements AutoCloseable {
             }
             if (exchange.getRequestMethod().equals("POST")) {
                 Browser.discardBody(exchange);
-            } else if (isLive(exchange) && answer.status() == OK && liveAnswers.tryAcquire()) {
-                try {
-                    sendChanges(exchange, path.substring(LIVE.length()), answer.body());
-                } finally {
-                    liveAnswers.release();
-                }
+            } else if (LiveAnswers.isLive(exchange) && answer.status() == OK) {
+                live.follow(exchange, () -> api(exchange), answer.body());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static boolean isLive(HttpExchange exchange) {
-        return exchange.getRequestMethod().equals("GET")
-                && exchange.getRequestURI().getRawPath().startsWith(LIVE);
-    }
-
     private void send(HttpExchange exchange, Answer answer) throws IOException {
         Headers headers = exchange.getResponseHeaders();
         RULES.forEach(headers::set);
         // The page offers only the changes that are switched on.
-        headers.set("X-Ottla-Writes", writes.get().value());
+        Serving now = serving.get();
+        headers.set("X-Ottla-Writes", (now == null ? Writes.NONE : now.writes()).value());
         headers.set("Content-Type", answer.type());
         if (answer.status() == Refusal.UNAUTHORIZED) {
             // The browser then asks the user for a name and a password.
@@ -306,7 +255,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         }
         if (exchange.getRequestMethod().equals("HEAD")) {
             exchange.sendResponseHeaders(answer.status(), NO_BODY);
-        } else if (isLive(exchange)) {
+        } else if (LiveAnswers.isLive(exchange)) {
             // Without this header, an nginx proxy would hold the lines back until the answer ends.
             headers.set("X-Accel-Buffering", "no");
             exchange.sendResponseHeaders(answer.status(), UNKNOWN_LENGTH);
@@ -316,41 +265,6 @@ public final class ConsoleEndpoint implements AutoCloseable {
             exchange.getResponseBody().write(answer.body());
             // Closing the exchange would first wait for the rest of the request.
             exchange.getResponseBody().flush();
-        }
-    }
-
-    /**
-     * Sends the JSON again whenever it changes. Returns after an error. The page then asks again, and gets the error as
-     * an answer.
-     */
-    private void sendChanges(HttpExchange exchange, String path, byte[] first) throws InterruptedException {
-        long endMs = clockMs.getAsLong() + LIVE_MS;
-        byte[] sent = first;
-        try {
-            while (clockMs.getAsLong() < endMs) {
-                api(exchange).awaitNext();
-                byte[] next = renewed(exchange, path);
-                if (!Arrays.equals(next, sent)) {
-                    Browser.sendLine(exchange, next);
-                    sent = next;
-                }
-            }
-        } catch (InterruptedException e) {
-            throw e;
-        } catch (Exception e) {
-            LOG.debug("A live answer ends early", e);
-        }
-    }
-
-    /** Returns the present answer for an open page. The call counts as a request in progress. */
-    private byte[] renewed(HttpExchange exchange, String path) throws Exception {
-        if (!weights.tryAcquire(PATIENCE_S, TimeUnit.SECONDS)) {
-            throw Refusal.unavailable("too many others use the console: try again");
-        }
-        try {
-            return api(exchange).get(path, exchange.getRequestURI().getRawQuery());
-        } finally {
-            weights.release();
         }
     }
 
@@ -369,12 +283,14 @@ public final class ConsoleEndpoint implements AutoCloseable {
                 Api unused = apiOfUser(exchange);
             }
             String path = exchange.getRequestURI().getRawPath();
-            if (isLive(exchange)) {
-                return Answer.json(OK, live(exchange, path));
+            if (LiveAnswers.isLive(exchange)) {
+                return Answer.json(OK, LiveAnswers.first(exchange, () -> api(exchange)));
             }
-            return path.startsWith(API)
-                    ? Answer.json(OK, ask(exchange, path.substring(API.length())))
-                    : file(exchange, path);
+            if (path.startsWith(API)) {
+                return Answer.json(OK, ask(exchange, path.substring(API.length())));
+            }
+            PageFile file = PageFile.read(exchange.getRequestMethod(), path);
+            return new Answer(OK, file.type(), file.content());
         } catch (Refusal e) {
             return Answer.error(e.status(), e.getMessage());
         } catch (InterruptedException e) {
@@ -389,14 +305,6 @@ public final class ConsoleEndpoint implements AutoCloseable {
             LOG.error("A request to the console failed", e);
             return Answer.error(500, "the console failed; the broker's log says why");
         }
-    }
-
-    private byte[] live(HttpExchange exchange, String path) throws Exception {
-        if (Weight.of("GET", path) != Weight.PAGE) {
-            throw new Refusal(400, "hot keys and messages are not sent live: ask for them under " + API);
-        }
-        return api(exchange)
-                .get(path.substring(LIVE.length()), exchange.getRequestURI().getRawQuery());
     }
 
     private byte[] ask(HttpExchange exchange, String path) throws Exception {
@@ -414,15 +322,19 @@ public final class ConsoleEndpoint implements AutoCloseable {
         if (logins.isPresent()) {
             return apiOfUser(exchange);
         }
-        ClusterClient.Home known = home();
+        ClusterClient.Home known = serving().home();
         if (api.get() == null) {
-            api.compareAndSet(null, new Api(known, own.get(), writes.get(), threads, clockMs));
+            api.compareAndSet(null, newApi(known));
         }
         return api.get();
     }
 
-    private ClusterClient.Home home() throws Refusal {
-        ClusterClient.Home known = home.get();
+    private Api newApi(ClusterClient.Home home) {
+        return new Api(home, serving.get().own(), serving.get().writes(), threads, clockMs);
+    }
+
+    private Serving serving() throws Refusal {
+        Serving known = serving.get();
         if (known == null) {
             throw Refusal.unavailable("the broker is starting");
         }
@@ -434,26 +346,11 @@ public final class ConsoleEndpoint implements AutoCloseable {
         if (authorization == null) {
             throw new Refusal(Refusal.UNAUTHORIZED, "log in with the name and password of a user of the brokers");
         }
-        ClusterClient.Home unused = home();
+        Users<Api> users = serving().users().orElseThrow();
         try {
-            return users.get().find(authorization).orElseThrow(Refusal::wrongLogin);
+            return users.find(authorization).orElseThrow(Refusal::wrongLogin);
         } catch (Users.TooManyUsersException e) {
             throw Refusal.unavailable("too many others use the console: try again");
-        }
-    }
-
-    private static Answer file(HttpExchange exchange, String path) throws IOException, Refusal {
-        String method = exchange.getRequestMethod();
-        if (!method.equals("GET") && !method.equals("HEAD")) {
-            throw new Refusal(405, "only GET is answered here");
-        }
-        String name = path.equals("/") ? "/console.html" : path;
-        String type = FILES.get(name);
-        if (type == null) {
-            throw Refusal.notFound("there is no such page");
-        }
-        try (InputStream file = ConsoleEndpoint.class.getResourceAsStream(name.substring(1))) {
-            return new Answer(OK, type, file.readAllBytes());
         }
     }
 

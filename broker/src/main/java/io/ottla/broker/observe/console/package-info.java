@@ -33,7 +33,7 @@
  * connections.
  *
  * <p><b>Live answers.</b> An HTTP request costs the broker more than rendering a page. So an open page does not send a
- * request each second. Under {@code /live}, {@link io.ottla.broker.observe.console.ConsoleEndpoint} keeps an answer open for
+ * request each second. Under {@code /live}, {@link io.ottla.broker.observe.console.LiveAnswers} keeps an answer open for
  * some seconds, and sends the page again when it has changed.
  *
  * <p><b>Rates</b> of bytes and requests come from the counters in {@link io.ottla.broker.metrics.Metrics}. Rates of

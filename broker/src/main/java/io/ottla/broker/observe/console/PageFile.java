@@ -1,0 +1,43 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.broker.observe.console.request.Refusal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+
+/** A file of the console's page, from the jar. */
+record PageFile(String type, byte[] content) {
+    private static final String SCRIPT = "text/javascript; charset=utf-8";
+
+    /** The files of the page, with their types. */
+    private static final Map<String, String> FILES = Map.ofEntries(
+            Map.entry("/console.html", "text/html; charset=utf-8"),
+            Map.entry("/console.css", "text/css; charset=utf-8"),
+            Map.entry("/elements.js", SCRIPT),
+            Map.entry("/words.js", SCRIPT),
+            Map.entry("/requests.js", SCRIPT),
+            Map.entry("/dialog.js", SCRIPT),
+            Map.entry("/actions.js", SCRIPT),
+            Map.entry("/pages.js", SCRIPT),
+            Map.entry("/cluster.js", SCRIPT),
+            Map.entry("/hot.js", SCRIPT),
+            Map.entry("/payload.js", SCRIPT),
+            Map.entry("/sending.js", SCRIPT),
+            Map.entry("/topic.js", SCRIPT),
+            Map.entry("/group.js", SCRIPT),
+            Map.entry("/console.js", SCRIPT));
+
+    static PageFile read(String method, String path) throws IOException, Refusal {
+        if (!method.equals("GET") && !method.equals("HEAD")) {
+            throw new Refusal(405, "only GET is answered here");
+        }
+        String name = path.equals("/") ? "/console.html" : path;
+        String type = FILES.get(name);
+        if (type == null) {
+            throw Refusal.notFound("there is no such page");
+        }
+        try (InputStream file = PageFile.class.getResourceAsStream(name.substring(1))) {
+            return new PageFile(type, file.readAllBytes());
+        }
+    }
+}
