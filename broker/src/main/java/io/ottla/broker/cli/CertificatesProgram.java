@@ -13,17 +13,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
  * The command {@code ottla certificates}: makes certificates for a trial of TLS, and prints how to use them. The
  * launcher sets the machine's name as a system property ({@code ottla.machine}).
  */
-public final class CertificatesProgram {
+final class CertificatesProgram extends Command {
     private static final String HOST = "--host";
     private static final String CLIENT = "--client";
     private static final String DAYS = "--days";
@@ -34,22 +32,14 @@ public final class CertificatesProgram {
     private static final int DAYS_MAX = 36_500;
 
     private final String machine;
-    private final PrintStream out;
-    private final PrintStream err;
 
     CertificatesProgram(String machine, PrintStream out, PrintStream err) {
+        super(out, err);
         this.machine = machine;
-        this.out = out;
-        this.err = err;
     }
 
-    public static void main(String[] args) {
-        StandardOutputLogging.use();
-        String machine = System.getProperty("ottla.machine", "");
-        System.exit(new CertificatesProgram(machine, System.out, System.err).run(args));
-    }
-
-    private static CommandSpec spec() {
+    @Override
+    CommandSpec spec(String name) {
         CommandSpec certificates = CommandSpec.create();
         certificates
                 .usageMessage()
@@ -71,7 +61,6 @@ public final class CertificatesProgram {
         certificates.addOption(OptionSpec.builder(REPLACE)
                 .description("Replaces the files of an earlier run. All clients then need their new ones.")
                 .build());
-        certificates.addOption(CommandLineModel.helpOption());
         return certificates;
     }
 
@@ -87,34 +76,19 @@ public final class CertificatesProgram {
         return OptionSpec.builder(name).paramLabel(label).type(type);
     }
 
-    /** Returns the exit code. */
-    int run(String... args) {
-        CommandSpec root = CommandSpec.create().name("ottla");
-        root.addSubcommand("certificates", spec());
+    @Override
+    int execute(ParseResult parsed) {
         try {
-            ParseResult parsed = new CommandLine(root).parseArgs(args).subcommand();
-            if (parsed.isUsageHelpRequested()) {
-                out.print(parsed.commandSpec().commandLine().getUsageMessage());
-            } else {
-                make(parsed);
-            }
+            make(parsed);
             return ExitCode.OK;
-        } catch (ParameterException e) {
-            return fail(CommandLineModel.reason(e) + "; see 'ottla certificates --help'", ExitCode.WRONG_USE);
-        } catch (SettingsException e) {
-            return fail(e.getMessage(), ExitCode.WRONG_USE);
         } catch (FileAlreadyExistsException e) {
             return fail(
-                    e.getFile() + " exists already; give another folder by --output, or replace all files by --replace",
-                    ExitCode.FAILED);
+                    ExitCode.FAILED,
+                    e.getFile()
+                            + " exists already; give another folder by --output, or replace all files by --replace");
         } catch (IOException e) {
-            return fail("cannot write the certificates: " + Program.reason(e), ExitCode.FAILED);
+            return fail(ExitCode.FAILED, "cannot write the certificates: " + Program.reason(e));
         }
-    }
-
-    private int fail(String message, int exitCode) {
-        err.println("ottla: " + message);
-        return exitCode;
     }
 
     private void make(ParseResult parsed) throws IOException {

@@ -1,18 +1,24 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.cli.connect.KeptConnections;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.peer.PeerAddress;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The common parts of the commands that ask a running cluster. */
-final class ClientCommand {
+abstract class ClientCommand extends Command {
     private static final String SERVERS = "--bootstrap-server";
     private static final String COMMAND_CONFIG = "--command-config";
 
-    private ClientCommand() {}
+    ClientCommand(PrintStream out, PrintStream err) {
+        super(out, err);
+    }
 
     static void addOptions(CommandSpec command) {
         command.usageMessage().abbreviateSynopsis(true);
@@ -40,8 +46,27 @@ final class ClientCommand {
                 .orElse(ClientSecurity.NONE);
     }
 
+    static List<PeerAddress> addresses(ParseResult parsed) {
+        return servers(parsed).stream()
+                .map(each -> new PeerAddress(each.host(), each.port()))
+                .toList();
+    }
+
+    static KeptConnections connect(ParseResult parsed) {
+        return new KeptConnections(new Connector(security(parsed)));
+    }
+
+    final void say(String line) {
+        out.println(printable(line));
+    }
+
+    @Override
+    final void complain(String message) {
+        super.complain(printable(message));
+    }
+
     /** Keeps the cluster's texts from controlling the terminal. */
-    static String printable(String line) {
+    private static String printable(String line) {
         return line.replaceAll("\\p{Cc}", "?");
     }
 }

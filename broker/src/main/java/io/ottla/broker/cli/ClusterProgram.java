@@ -22,17 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
  * The command {@code ottla cluster}. It starts several nodes on this machine, and stops them at Ctrl-C. It starts each
  * node by the script {@code bin/ottla}. The system property {@code ottla.launcher} has the path of this script.
  */
-public final class ClusterProgram {
+final class ClusterProgram extends Command {
     private static final int NODES = 3;
     private static final int NODES_MAX = 9;
     private static final int PORT = 9092;
@@ -43,8 +41,6 @@ public final class ClusterProgram {
 
     private final Path launcher;
     private final InputStream in;
-    private final PrintStream out;
-    private final PrintStream err;
 
     /**
      * True once the cluster is ready, and false again if the program fails later. The shutdown hook reads it to choose
@@ -53,19 +49,13 @@ public final class ClusterProgram {
     private volatile boolean isServing;
 
     ClusterProgram(Path launcher, InputStream in, PrintStream out, PrintStream err) {
+        super(out, err);
         this.launcher = launcher;
         this.in = in;
-        this.out = out;
-        this.err = err;
     }
 
-    public static void main(String[] args) {
-        StandardOutputLogging.use();
-        Path launcher = Path.of(System.getProperty("ottla.launcher", "bin/ottla"));
-        System.exit(new ClusterProgram(launcher, System.in, System.out, System.err).run(args));
-    }
-
-    private static CommandSpec spec() {
+    @Override
+    CommandSpec spec(String name) {
         CommandSpec cluster = CommandSpec.create();
         cluster.usageMessage()
                 .description(
@@ -108,7 +98,6 @@ public final class ClusterProgram {
                 .description("Gives a new data folder to each node that has lost its own, and fills it from the other"
                         + " nodes. One node must still have its data.")
                 .build());
-        cluster.addOption(CommandLineModel.helpOption());
         return cluster;
     }
 
@@ -120,19 +109,10 @@ public final class ClusterProgram {
                 .build();
     }
 
-    /**
-     * Runs the cluster until the process gets a signal. Returns an exit code only if the cluster does not start, as for
-     * {@code --help} or a wrong option.
-     */
-    int run(String... args) {
-        CommandSpec root = CommandSpec.create().name("ottla");
-        root.addSubcommand("cluster", spec());
+    /** Runs the cluster until the process gets a signal. Returns an exit code only if the cluster does not start. */
+    @Override
+    int execute(ParseResult parsed) throws InterruptedException {
         try {
-            ParseResult parsed = new CommandLine(root).parseArgs(args).subcommand();
-            if (parsed.isUsageHelpRequested()) {
-                out.print(parsed.commandSpec().commandLine().getUsageMessage());
-                return ExitCode.OK;
-            }
             LocalCluster cluster = cluster(parsed);
             if (parsed.hasMatchedOption(CONSOLE_WRITES)) {
                 cluster.allowChanges();
@@ -142,21 +122,9 @@ public final class ClusterProgram {
             return testPort.isPresent()
                     ? serveTests(cluster, replacesLost, testPort.get())
                     : serve(cluster, replacesLost);
-        } catch (ParameterException e) {
-            return fail(CommandLineModel.reason(e) + "; see 'ottla cluster --help'", ExitCode.WRONG_USE);
-        } catch (SettingsException e) {
-            return fail(e.getMessage(), ExitCode.WRONG_USE);
         } catch (IOException | BrokerStartException e) {
-            return fail("cannot start the cluster: " + Program.reason(e), ExitCode.FAILED);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return ExitCode.FAILED;
+            return fail(ExitCode.FAILED, "cannot start the cluster: " + Program.reason(e));
         }
-    }
-
-    private int fail(String message, int exitCode) {
-        err.println("ottla: " + message);
-        return exitCode;
     }
 
     private LocalCluster cluster(ParseResult parsed) {
@@ -248,7 +216,7 @@ public final class ClusterProgram {
         Optional<String> failure = cluster.start(nodes);
         // Ctrl-C during the start ends the nodes. That is not reported as their failure.
         if (failure.isPresent() && !cluster.isStopping()) {
-            err.println("ottla: " + failure.get());
+            complain(failure.get());
         }
         return failure.isEmpty();
     }

@@ -68,7 +68,6 @@ final class FormatCommandLine {
                 .type(List.class)
                 .auxiliaryTypes(String.class)
                 .build());
-        format.addOption(CommandLineModel.helpOption());
         return format;
     }
 

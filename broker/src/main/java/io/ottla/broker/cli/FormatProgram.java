@@ -2,7 +2,6 @@ package io.ottla.broker.cli;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.node.format.FolderFormat;
 import io.ottla.controller.decide.Ids;
 import io.ottla.storage.dirs.DataFolderException;
@@ -11,67 +10,54 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.security.SecureRandom;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The main class of the commands {@code ottla format} and {@code ottla random-uuid}. */
-public final class FormatProgram {
-    private final PrintStream out;
-    private final PrintStream err;
+/** The commands {@code ottla format} and {@code ottla random-uuid}. */
+final class FormatProgram extends Command {
+    private static final String RANDOM_UUID = "random-uuid";
+
     private final SecureRandom random = new SecureRandom();
 
     FormatProgram(PrintStream out, PrintStream err) {
-        this.out = out;
-        this.err = err;
+        super(out, err);
     }
 
-    public static void main(String[] args) {
-        StandardOutputLogging.use();
-        // The program itself reports an unusable folder. Log lines would only repeat the error.
+    /** Turns off the log of this process. The command reports an unusable folder, and log lines would repeat that. */
+    static FormatProgram withoutLog(PrintStream out, PrintStream err) {
         if (LoggerFactory.getLogger("io.ottla") instanceof Logger own) {
             own.setLevel(Level.OFF);
         }
-        System.exit(new FormatProgram(System.out, System.err).run(args));
+        return new FormatProgram(out, err);
     }
 
-    /** Returns the exit code. */
-    int run(String... args) {
-        CommandSpec root = CommandSpec.create().name("ottla");
-        root.addSubcommand("format", FormatCommandLine.spec());
-        CommandSpec randomUuid = CommandSpec.create().addOption(CommandLineModel.helpOption());
+    @Override
+    CommandSpec spec(String name) {
+        CommandSpec command = name.equals(RANDOM_UUID) ? randomUuid() : FormatCommandLine.spec();
+        // Kafka's tool takes the beginning of an option's name, and the last value of a repeated option.
+        command.parser().abbreviatedOptionsAllowed(true).overwrittenOptionsAllowed(true);
+        return command;
+    }
+
+    private static CommandSpec randomUuid() {
+        CommandSpec randomUuid = CommandSpec.create();
         randomUuid.usageMessage().description("Prints a new random id, for a cluster or a data folder.");
-        root.addSubcommand("random-uuid", randomUuid);
-        try {
-            // Kafka's tool takes the beginning of an option's name, and the last value of a repeated option.
-            ParseResult parsed = new CommandLine(root)
-                    .setAbbreviatedOptionsAllowed(true)
-                    .setOverwrittenOptionsAllowed(true)
-                    .parseArgs(args)
-                    .subcommand();
-            if (parsed.isUsageHelpRequested()) {
-                out.print(parsed.commandSpec().commandLine().getUsageMessage());
-            } else if (parsed.commandSpec() == randomUuid) {
-                out.println(Ids.random(random));
-            } else {
-                FolderFormat format = new FolderFormat(FormatCommandLine.options(parsed), random);
-                format.warnings().forEach(warning -> err.println("ottla: " + warning));
-                format.run(new FileDisk(), System.currentTimeMillis(), out::println);
-            }
-            return ExitCode.OK;
-        } catch (ParameterException e) {
-            String command = e.getCommandLine().getCommandSpec().qualifiedName();
-            return fail(CommandLineModel.reason(e) + "; see '" + command + " --help'", ExitCode.WRONG_USE);
-        } catch (SettingsException e) {
-            return fail(e.getMessage(), ExitCode.WRONG_USE);
-        } catch (DataFolderException | IOException e) {
-            return fail("cannot format: " + Program.reason(e), ExitCode.FAILED);
-        }
+        return randomUuid;
     }
 
-    private int fail(String message, int exitCode) {
-        err.println("ottla: " + message);
-        return exitCode;
+    @Override
+    int execute(ParseResult parsed) {
+        if (parsed.commandSpec().name().equals(RANDOM_UUID)) {
+            out.println(Ids.random(random));
+            return ExitCode.OK;
+        }
+        try {
+            FolderFormat format = new FolderFormat(FormatCommandLine.options(parsed), random);
+            format.warnings().forEach(this::complain);
+            format.run(new FileDisk(), System.currentTimeMillis(), out::println);
+            return ExitCode.OK;
+        } catch (DataFolderException | IOException e) {
+            return fail(ExitCode.FAILED, "cannot format: " + Program.reason(e));
+        }
     }
 }

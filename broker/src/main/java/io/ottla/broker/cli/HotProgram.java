@@ -2,7 +2,6 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.cli.connect.KeptConnections;
-import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.observe.hot.HotFinder;
 import io.ottla.broker.observe.hot.HotReport;
 import io.ottla.wire.api.ApiKey;
@@ -14,59 +13,29 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla hot}: names the hot partitions, with their keys and clients. */
-public final class HotProgram {
+final class HotProgram extends ClientCommand {
     private static final String TOPIC = "--topic";
 
-    private final PrintStream out;
-    private final PrintStream err;
-
     HotProgram(PrintStream out, PrintStream err) {
-        this.out = out;
-        this.err = err;
+        super(out, err);
     }
 
-    public static void main(String[] args) throws InterruptedException {
-        StandardOutputLogging.use();
-        System.exit(new HotProgram(System.out, System.err).run(args));
-    }
-
-    private static CommandSpec spec() {
+    @Override
+    CommandSpec spec(String name) {
         CommandSpec hot = CommandSpec.create();
         hot.usageMessage()
                 .description(
                         "Names the hot partitions, their keys and clients, and what helps.",
                         "Takes about 5 s, and changes nothing. On Kafka, it names no clients.")
                 .footer("%nExit codes: 0 success, 1 refused or failed, 2 wrong option or setting.");
-        ClientCommand.addOptions(hot);
-        hot.addOption(CommandLineModel.option(TOPIC, "NAME", "Looks only at this topic.")
-                        .type(String.class)
-                        .build())
-                .addOption(CommandLineModel.helpOption());
-        return CommandSpec.create().name("ottla").addSubcommand("hot", hot);
-    }
-
-    /** Returns the exit code. */
-    int run(String... args) throws InterruptedException {
-        try {
-            ParseResult parsed = new CommandLine(spec()).parseArgs(args).subcommand();
-            if (parsed.isUsageHelpRequested()) {
-                out.print(parsed.commandSpec().commandLine().getUsageMessage());
-                return ExitCode.OK;
-            }
-            return print(find(parsed));
-        } catch (ParameterException e) {
-            return fail(ExitCode.WRONG_USE, CommandLineModel.reason(e) + "; see 'ottla hot --help'");
-        } catch (SettingsException e) {
-            return fail(ExitCode.WRONG_USE, e.getMessage());
-        } catch (IOException e) {
-            return fail(ExitCode.FAILED, e.getMessage());
-        }
+        addOptions(hot);
+        return hot.addOption(CommandLineModel.option(TOPIC, "NAME", "Looks only at this topic.")
+                .type(String.class)
+                .build());
     }
 
     private static HotReport find(ParseResult parsed) throws IOException, InterruptedException {
@@ -75,11 +44,10 @@ public final class HotProgram {
                 .allowAutoTopicCreation(false)
                 .topics(topic.map(name -> List.of(new MetadataRequest.MetadataRequestTopic().name(name)))
                         .orElse(null));
-        Connector connector = new Connector(ClientCommand.security(parsed), HotFinder.ANSWER_TIMEOUT_MS);
+        Connector connector = new Connector(security(parsed), HotFinder.ANSWER_TIMEOUT_MS);
         try (KeptConnections connections = new KeptConnections(connector)) {
             MetadataResponse cluster = connections.askAny(
-                    ClientCommand.servers(parsed),
-                    broker -> broker.ask(ApiKey.METADATA, request, MetadataResponse::read));
+                    servers(parsed), broker -> broker.ask(ApiKey.METADATA, request, MetadataResponse::read));
             HotFinder finder = new HotFinder(connections.toBrokersOf(cluster));
             return topic.isPresent() ? finder.inTopic(onlyTopic(cluster)) : finder.inCluster(cluster);
         }
@@ -96,18 +64,15 @@ public final class HotProgram {
         return topic;
     }
 
-    private int print(HotReport report) {
+    @Override
+    int execute(ParseResult parsed) throws IOException, InterruptedException {
+        HotReport report = find(parsed);
         if (report.topics().isEmpty() && !report.notes().isEmpty()) {
             return fail(
                     ExitCode.FAILED,
                     "found no traffic, but could not ask all partitions. " + String.join(" ", report.notes()));
         }
-        HotText.lines(report).forEach(line -> out.println(ClientCommand.printable(line)));
+        HotText.lines(report).forEach(this::say);
         return ExitCode.OK;
-    }
-
-    private int fail(int exitCode, String message) {
-        err.println("ottla: " + ClientCommand.printable(message));
-        return exitCode;
     }
 }

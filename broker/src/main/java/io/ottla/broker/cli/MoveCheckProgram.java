@@ -15,67 +15,48 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla move-check}: tells if Ottla can take the place of a running cluster of Kafka. */
-public final class MoveCheckProgram {
+final class MoveCheckProgram extends ClientCommand {
     private static final String CONFIG = "--config";
 
-    private final PrintStream out;
-    private final PrintStream err;
-
     MoveCheckProgram(PrintStream out, PrintStream err) {
-        this.out = out;
-        this.err = err;
+        super(out, err);
     }
 
-    public static void main(String[] args) {
-        StandardOutputLogging.use();
-        System.exit(new MoveCheckProgram(System.out, System.err).run(args));
-    }
-
-    private static CommandSpec spec() {
+    @Override
+    CommandSpec spec(String name) {
         CommandSpec check = CommandSpec.create();
         check.usageMessage()
                 .description("Asks a running cluster of Kafka, and tells if Ottla can take its place. Changes nothing.")
                 .footer("%nExit codes: 0 no obstacle, 1 obstacles, 2 the check could not be made.");
-        ClientCommand.addOptions(check);
+        addOptions(check);
         check.addOption(CommandLineModel.option(CONFIG, "FILE", "The server.properties of the node on this machine.")
                 .type(Path.class)
                 .build());
-        check.addOption(CommandLineModel.helpOption());
         return check;
     }
 
-    /** Returns the exit code. */
-    int run(String... args) {
-        CommandSpec root = CommandSpec.create().name("ottla");
-        root.addSubcommand("move-check", spec());
+    /** The exit code 1 stands for obstacles, so a check that fails ends with 2. */
+    @Override
+    int execute(ParseResult parsed) {
         try {
-            ParseResult parsed = new CommandLine(root).parseArgs(args).subcommand();
-            if (parsed.isUsageHelpRequested()) {
-                out.print(parsed.commandSpec().commandLine().getUsageMessage());
-                return ExitCode.OK;
-            }
             return check(parsed);
-        } catch (ParameterException e) {
-            return fail(CommandLineModel.reason(e) + "; see 'ottla move-check --help'");
-        } catch (SettingsException | IOException e) {
-            return fail(e.getMessage());
+        } catch (IOException e) {
+            return fail(ExitCode.WRONG_USE, e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return fail("interrupted");
+            return fail(ExitCode.WRONG_USE, "interrupted");
         }
     }
 
     private int check(ParseResult parsed) throws IOException, InterruptedException {
         Optional<Path> file = CommandLineModel.value(parsed, CONFIG, Path.class);
         Optional<GivenKeys> keys = file.map(MoveCheckProgram::read);
-        ClientSecurity security = ClientCommand.security(parsed);
-        ClusterSurvey.Result cluster = new ClusterSurvey(security).of(ClientCommand.servers(parsed));
+        ClientSecurity security = security(parsed);
+        ClusterSurvey.Result cluster = new ClusterSurvey(security).of(servers(parsed));
         MoveReport report = new MoveReport(cluster.facts());
         report.add(cluster.health().findings());
         if (keys.isPresent()) {
@@ -91,7 +72,7 @@ public final class MoveCheckProgram {
                 report.add(new StoreCheck(settings, clusterId, tiered).findings());
             }
         }
-        report.lines().forEach(line -> out.println(ClientCommand.printable(line)));
+        report.lines().forEach(this::say);
         return report.hasObstacles() ? ExitCode.FAILED : ExitCode.OK;
     }
 
@@ -101,10 +82,5 @@ public final class MoveCheckProgram {
             throw new SettingsException(file + " sets no key that Ottla knows; name a node's server.properties");
         }
         return keys;
-    }
-
-    private int fail(String message) {
-        err.println("ottla: " + ClientCommand.printable(message));
-        return ExitCode.WRONG_USE;
     }
 }

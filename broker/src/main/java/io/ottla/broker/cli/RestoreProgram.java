@@ -1,15 +1,11 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.balance.CommandClock;
-import io.ottla.broker.cli.connect.Connector;
-import io.ottla.broker.cli.connect.KeptConnections;
 import io.ottla.broker.cli.restore.Restore;
 import io.ottla.broker.cli.restore.Target;
 import io.ottla.broker.config.KeyPrefix;
 import io.ottla.broker.config.Settings;
-import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.node.machine.ObjectStores;
-import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.object.ObjectStore;
@@ -21,43 +17,35 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla restore}. */
-public final class RestoreProgram {
+final class RestoreProgram extends ClientCommand {
 
     private static final String TOPIC = "--topic";
     private static final String TAKE_OVER = "--take-over";
 
     private final Map<String, String> variables;
-    private final PrintStream out;
-    private final PrintStream err;
 
     RestoreProgram(Map<String, String> variables, PrintStream out, PrintStream err) {
+        super(out, err);
         this.variables = variables;
-        this.out = out;
-        this.err = err;
     }
 
-    public static void main(String[] args) throws InterruptedException {
-        StandardOutputLogging.use();
-        System.exit(new RestoreProgram(System.getenv(), System.out, System.err).run(args));
-    }
-
-    private static CommandSpec spec() {
+    @Override
+    CommandSpec spec(String name) {
         CommandSpec restore = CommandSpec.create();
         restore.usageMessage()
                 .description(
                         "Brings topics back from the bucket of tiered storage, at their old offsets, with their settings and their groups' offsets.",
                         "Never overwrites a topic. After an interruption, the same command goes on.")
                 .footer("%nExit codes: 0 success, 1 something is not restored, 2 wrong option or setting.");
-        ClientCommand.addOptions(restore);
+        addOptions(restore);
         BucketOptions.addTo(restore);
-        restore.addOption(CommandLineModel.option(TOPIC, "NAME", "Topics, separated by commas; all by default.")
+        return restore.addOption(CommandLineModel.option(TOPIC, "NAME", "Topics, separated by commas; all by default.")
                         .type(List.class)
                         .auxiliaryTypes(String.class)
                         .splitRegex(",")
@@ -65,29 +53,14 @@ public final class RestoreProgram {
                 .addOption(OptionSpec.builder(TAKE_OVER)
                         .description(
                                 "Claims the bucket of a cluster that is gone. Without it, that bucket is only read.")
-                        .build())
-                .addOption(CommandLineModel.helpOption());
-        return CommandSpec.create().name("ottla").addSubcommand("restore", restore);
+                        .build());
     }
 
-    /** Returns the exit code. */
-    int run(String... args) throws InterruptedException {
-        try {
-            ParseResult parsed = new CommandLine(spec()).parseArgs(args).subcommand();
-            if (parsed.isUsageHelpRequested()) {
-                out.print(parsed.commandSpec().commandLine().getUsageMessage());
-                return ExitCode.OK;
-            }
-            List<String> problems = restore(topics(parsed), BucketOptions.settings(parsed, variables), parsed);
-            problems.forEach(this::complain);
-            return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
-        } catch (ParameterException e) {
-            complain(CommandLineModel.reason(e) + "; see 'ottla restore --help'");
-            return ExitCode.WRONG_USE;
-        } catch (SettingsException e) {
-            complain(e.getMessage());
-            return ExitCode.WRONG_USE;
-        }
+    @Override
+    int execute(ParseResult parsed) throws InterruptedException {
+        List<String> problems = restore(topics(parsed), BucketOptions.settings(parsed, variables), parsed);
+        problems.forEach(this::complain);
+        return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
     /** An empty variable in a script must not stand for all topics. */
@@ -103,27 +76,16 @@ public final class RestoreProgram {
     private List<String> restore(List<String> topics, Settings settings, ParseResult parsed)
             throws InterruptedException {
         RandomGenerator random = new SecureRandom();
-        List<PeerAddress> servers = ClientCommand.servers(parsed).stream()
-                .map(each -> new PeerAddress(each.host(), each.port()))
-                .toList();
-        try (var connections = new KeptConnections(new Connector(ClientCommand.security(parsed)));
+        try (var connections = connect(parsed);
                 ObjectStore store =
                         ObjectStores.open(settings.tier().orElseThrow().store(), random)) {
             TierSettings tier = KeyPrefix.settle(settings, store, this::say);
             say("Restoring from " + tier.store() + (tier.keyPrefix().isEmpty() ? "" : ", prefix " + tier.keyPrefix()));
             var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));
-            return new Restore(bucket, new Target(connections, servers, CommandClock.REAL), random, this::say)
+            return new Restore(bucket, new Target(connections, addresses(parsed), CommandClock.REAL), random, this::say)
                     .run(topics, parsed.matchedOptionValue(TAKE_OVER, false));
         } catch (IOException e) {
             return List.of("the restore has stopped, and can be repeated: " + RefusalReason.of(e));
         }
-    }
-
-    private void say(String line) {
-        out.println(ClientCommand.printable(line));
-    }
-
-    private void complain(String message) {
-        err.println("ottla: " + ClientCommand.printable(message));
     }
 }

@@ -7,35 +7,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** The command {@code ottla salvage}: lists or prints the records that were cut off logs. The broker may be running. */
-public final class SalvageProgram {
+final class SalvageProgram extends Command {
     private static final String RECORDS = "--records";
 
     /** Enough for the folder of {@code ottla cluster}, which has the data folders of its nodes. */
     private static final int DEPTH_MAX = 4;
 
-    private final PrintStream out;
-    private final PrintStream err;
     private int exitCode = ExitCode.OK;
 
     SalvageProgram(PrintStream out, PrintStream err) {
-        this.out = out;
-        this.err = err;
+        super(out, err);
     }
 
-    public static void main(String[] args) {
-        StandardOutputLogging.use();
-        System.exit(new SalvageProgram(System.out, System.err).run(args));
-    }
-
-    private static CommandSpec spec() {
+    @Override
+    CommandSpec spec(String name) {
         CommandSpec salvage = CommandSpec.create();
         salvage.usageMessage()
                 .description("Lists the files with records that a broker has cut off its logs. Changes nothing.")
@@ -51,37 +42,30 @@ public final class SalvageProgram {
         salvage.addOption(OptionSpec.builder(RECORDS)
                 .description("Prints the records, each as a line of JSON.")
                 .build());
-        salvage.addOption(CommandLineModel.helpOption());
         return salvage;
     }
 
-    /** Returns the exit code. */
+    @Override
     int run(String... args) {
-        CommandSpec root = CommandSpec.create().name("ottla");
-        root.addSubcommand("salvage", spec());
-        try {
-            ParseResult parsed = new CommandLine(root).parseArgs(args).subcommand();
-            if (parsed.isUsageHelpRequested()) {
-                out.print(parsed.commandSpec().commandLine().getUsageMessage());
-            } else {
-                List<Path> paths =
-                        parsed.commandSpec().positionalParameters().getFirst().getValue();
-                paths.forEach(path -> salvage(path, parsed.hasMatchedOption(RECORDS)));
-            }
-        } catch (ParameterException e) {
-            fail(CommandLineModel.reason(e) + "; see 'ottla salvage --help'", ExitCode.WRONG_USE);
-        }
-        if (out.checkError()) {
-            fail("the output is incomplete, since it could not be written", ExitCode.FAILED);
-        }
+        int code = super.run(args);
+        return out.checkError()
+                ? fail(ExitCode.FAILED, "the output is incomplete, since it could not be written")
+                : code;
+    }
+
+    @Override
+    int execute(ParseResult parsed) {
+        List<Path> paths =
+                parsed.commandSpec().positionalParameters().getFirst().getValue();
+        paths.forEach(path -> salvage(path, parsed.hasMatchedOption(RECORDS)));
         return exitCode;
     }
 
     private void salvage(Path given, boolean withRecords) {
         if (!Files.isDirectory(given) && !isKeptFile(given)) {
-            fail(
-                    given + " is neither a folder nor a file named *.log.cut-*; give a folder of log.dirs",
-                    ExitCode.WRONG_USE);
+            exitCode = fail(
+                    ExitCode.WRONG_USE,
+                    given + " is neither a folder nor a file named *.log.cut-*; give a folder of log.dirs");
             return;
         }
         List<Path> files = find(given, DEPTH_MAX);
@@ -119,7 +103,7 @@ public final class SalvageProgram {
         try {
             int unreadableBytes = new KeptFile(file).read(out::println);
             if (unreadableBytes > 0) {
-                err.println("ottla: skipped " + unreadableBytes + " damaged bytes of " + file);
+                complain("skipped " + unreadableBytes + " damaged bytes of " + file);
             }
         } catch (IOException refused) {
             cannotRead(file, refused);
@@ -127,11 +111,6 @@ public final class SalvageProgram {
     }
 
     private void cannotRead(Path path, IOException refused) {
-        fail("cannot read " + path + ": " + RefusalReason.of(refused), ExitCode.FAILED);
-    }
-
-    private void fail(String message, int code) {
-        err.println("ottla: " + message);
-        exitCode = code;
+        exitCode = fail(ExitCode.FAILED, "cannot read " + path + ": " + RefusalReason.of(refused));
     }
 }

@@ -27,7 +27,7 @@ class ClusterExitCodeTest {
                 "-Dottla.launcher=" + launcher,
                 "-cp",
                 System.getProperty("java.class.path"),
-                ClusterProgram.class.getName(),
+                Commands.class.getName(),
                 "cluster",
                 "--nodes",
                 "1",

@@ -1,0 +1,36 @@
+package io.ottla.broker.cli;
+
+import java.io.PrintStream;
+import java.nio.file.Path;
+
+/** The main class of each {@link Command}. A broker starts by {@link Main}, which loads none of them. */
+public final class Commands {
+    private Commands() {}
+
+    public static void main(String[] args) {
+        StandardOutputLogging.use();
+        System.exit(run(args, System.out, System.err));
+    }
+
+    private static int run(String[] args, PrintStream out, PrintStream err) {
+        return switch (args[0]) {
+            case "balance", "drain" -> new BalanceProgram(out, err).run(args);
+            case "certificates" -> new CertificatesProgram(System.getProperty("ottla.machine", ""), out, err).run(args);
+            case "cluster" -> new ClusterProgram(launcher(), System.in, out, err).run(args);
+            case "format", "random-uuid" -> FormatProgram.withoutLog(out, err).run(args);
+            case "hot" -> new HotProgram(out, err).run(args);
+            case "move-check" -> new MoveCheckProgram(out, err).run(args);
+            case "remote" -> new RemoteProgram(out, err).run(args);
+            case "restore" -> new RestoreProgram(System.getenv(), out, err).run(args);
+            case "salvage" -> new SalvageProgram(out, err).run(args);
+            default -> {
+                err.println("ottla: there is no command '" + args[0] + "'; see 'ottla --help'");
+                yield ExitCode.WRONG_USE;
+            }
+        };
+    }
+
+    private static Path launcher() {
+        return Path.of(System.getProperty("ottla.launcher", "bin/ottla"));
+    }
+}
