@@ -1,9 +1,9 @@
 package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.balance.Balancer;
-import io.ottla.broker.cli.balance.CommandClock;
 import io.ottla.broker.cli.balance.Goal;
 import io.ottla.broker.control.balance.ClusterAdmin;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.controller.balance.BalanceException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -119,7 +119,7 @@ final class BalanceProgram extends ClientCommand {
                     connections,
                     addresses(parsed),
                     parsed.matchedOptionValue(KEEP_FREE, ClusterAdmin.KEEP_FREE_PERCENT));
-            Balancer balancer = new Balancer(cluster, CommandClock.REAL, this::say);
+            Balancer balancer = new Balancer(cluster, ClientClock.REAL, this::say);
             if (parsed.matchedOptionValue(APPLY, false)) {
                 balancer.apply(goal, CommandLineModel.value(parsed, THROTTLE, Long.class));
             } else {

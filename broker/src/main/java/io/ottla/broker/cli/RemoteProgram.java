@@ -1,10 +1,10 @@
 package io.ottla.broker.cli;
 
-import io.ottla.broker.cli.balance.CommandClock;
 import io.ottla.broker.cli.move.Export;
 import io.ottla.broker.config.KeyPrefix;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.node.machine.ObjectStores;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
 import io.ottla.storage.disk.RefusalReason;
@@ -65,7 +65,7 @@ final class RemoteProgram extends ClientCommand {
             var bucket = new Bucket(
                     store,
                     new RemoteKeys(KeyPrefix.settle(settings, store, this::say).keyPrefix()));
-            new Export(bucket, settings.configs().given(), connections, addresses(parsed), CommandClock.REAL)
+            new Export(bucket, settings.configs().given(), connections, addresses(parsed), ClientClock.REAL)
                     .run(this::say);
         }
     }

@@ -1,11 +1,11 @@
 package io.ottla.broker.cli;
 
-import io.ottla.broker.cli.balance.CommandClock;
 import io.ottla.broker.cli.restore.Restore;
 import io.ottla.broker.cli.restore.Target;
 import io.ottla.broker.config.KeyPrefix;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.node.machine.ObjectStores;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.storage.disk.RefusalReason;
 import io.ottla.storage.object.ObjectStore;
@@ -82,7 +82,7 @@ final class RestoreProgram extends ClientCommand {
             TierSettings tier = KeyPrefix.settle(settings, store, this::say);
             say("Restoring from " + tier.store() + (tier.keyPrefix().isEmpty() ? "" : ", prefix " + tier.keyPrefix()));
             var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));
-            return new Restore(bucket, new Target(connections, addresses(parsed), CommandClock.REAL), random, this::say)
+            return new Restore(bucket, new Target(connections, addresses(parsed), ClientClock.REAL), random, this::say)
                     .run(topics, parsed.matchedOptionValue(TAKE_OVER, false));
         } catch (IOException e) {
             return List.of("the restore has stopped, and can be repeated: " + RefusalReason.of(e));

@@ -1,5 +1,6 @@
 package io.ottla.broker.peer;
 
+import io.ottla.storage.Backoff;
 import java.util.random.RandomGenerator;
 
 /**
@@ -8,22 +9,20 @@ import java.util.random.RandomGenerator;
  * {@link PeerConnection}.
  */
 final class ReconnectPause {
-    private static final int DOUBLINGS_MAX = 20;
     private static final double SPREAD = 0.2;
 
-    private final PeerSettings.Times times;
+    private final Backoff backoff;
     private final RandomGenerator random;
     private int failures;
 
     ReconnectPause(PeerSettings.Times times, RandomGenerator random) {
-        this.times = times;
+        this.backoff = new Backoff(times.firstPauseMs(), times.longestPauseMs());
         this.random = random;
     }
 
     /** Notes a failure, and returns the pause after it. */
     long nextMs() {
-        long fullMs = Math.min((long) times.firstPauseMs() << failures, times.longestPauseMs());
-        failures = Math.min(failures + 1, DOUBLINGS_MAX);
+        long fullMs = backoff.pauseMs(++failures);
         return Math.round(fullMs * (1 + SPREAD * (2 * random.nextDouble() - 1)));
     }
 

@@ -1,21 +1,20 @@
 package io.ottla.broker.tier;
 
+import io.ottla.broker.dispatch.quota.TokenBucket;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 /** Limits the rate of all uploads together. A part may go once the earlier parts are paid for. Safe from any thread. */
 final class CopyQuota {
-    private static final double SECOND_MS = 1_000;
+    private static final long SECOND_MS = 1_000;
 
     private final LongSupplier steadyMs;
-    private final AtomicReference<Debt> debt;
+    private final AtomicReference<TokenBucket> credit;
     private volatile long bytesPerSecond = Long.MAX_VALUE;
-
-    private record Debt(double bytes, long atMs) {}
 
     CopyQuota(LongSupplier steadyMs) {
         this.steadyMs = steadyMs;
-        debt = new AtomicReference<>(new Debt(0, steadyMs.getAsLong()));
+        credit = new AtomicReference<>(new TokenBucket(0, steadyMs.getAsLong()));
     }
 
     void limit(long newBytesPerSecond) {
@@ -26,14 +25,13 @@ final class CopyQuota {
     long charge(long bytes) {
         double rate = (double) bytesPerSecond;
         while (true) {
-            Debt before = debt.get();
-            long nowMs = steadyMs.getAsLong();
+            TokenBucket before = credit.get();
             // Idle time earns the bytes of one second at most.
-            double owed = Math.max(-rate, before.bytes() - rate * (nowMs - before.atMs()) / SECOND_MS);
-            if (owed > 0) {
-                return (long) Math.ceil(Math.min(1, owed / rate) * SECOND_MS);
+            TokenBucket refilled = before.refilled(rate, SECOND_MS, steadyMs.getAsLong());
+            if (refilled.isOverdrawn()) {
+                return Math.min(SECOND_MS, refilled.debtMs(rate));
             }
-            if (debt.compareAndSet(before, new Debt(owed + bytes, nowMs))) {
+            if (credit.compareAndSet(before, refilled.minus((double) bytes))) {
                 return 0;
             }
         }

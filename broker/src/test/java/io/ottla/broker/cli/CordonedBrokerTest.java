@@ -3,13 +3,13 @@ package io.ottla.broker.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.cli.balance.CommandClock;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.cli.connect.KeptConnections;
 import io.ottla.broker.cli.move.Export;
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.object.FolderStore;
 import io.ottla.storage.remote.Bucket;
@@ -91,7 +91,7 @@ class CordonedBrokerTest {
                             Map.of("rlmm.config.remote.log.metadata.topic.num.partitions", "1"),
                             calls,
                             List.of(new PeerAddress(first.getHost(), first.getPort())),
-                            CommandClock.REAL)
+                            ClientClock.REAL)
                     .run(lines::add);
         }
 

@@ -4,6 +4,7 @@ import io.ottla.broker.control.balance.ClusterAdmin;
 import io.ottla.broker.control.balance.Cordon;
 import io.ottla.broker.control.balance.Snapshot;
 import io.ottla.broker.control.balance.Throttle;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Layout;
 import io.ottla.controller.balance.Move;
@@ -24,10 +25,10 @@ public final class Balancer {
     private static final long YIELD_MS = 3_000;
 
     private final ClusterAdmin cluster;
-    private final CommandClock clock;
+    private final ClientClock clock;
     private final Consumer<String> out;
 
-    public Balancer(ClusterAdmin cluster, CommandClock clock, Consumer<String> out) {
+    public Balancer(ClusterAdmin cluster, ClientClock clock, Consumer<String> out) {
         this.cluster = cluster;
         this.clock = clock;
         this.out = out;

@@ -4,6 +4,7 @@ import io.ottla.broker.control.balance.ClusterAdmin;
 import io.ottla.broker.control.balance.Cordon;
 import io.ottla.broker.control.balance.Snapshot;
 import io.ottla.broker.control.balance.Throttle;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Move;
 import io.ottla.controller.balance.Steps;
@@ -28,7 +29,7 @@ final class Mover {
 
     private final ClusterAdmin cluster;
     private final Throttle throttle;
-    private final CommandClock clock;
+    private final ClientClock clock;
     private final Consumer<String> out;
 
     /** Requests that may be repeated. */
@@ -41,7 +42,7 @@ final class Mover {
         R ask() throws IOException;
     }
 
-    Mover(ClusterAdmin cluster, Throttle throttle, CommandClock clock, Consumer<String> out) {
+    Mover(ClusterAdmin cluster, Throttle throttle, ClientClock clock, Consumer<String> out) {
         this.cluster = cluster;
         this.throttle = throttle;
         this.clock = clock;

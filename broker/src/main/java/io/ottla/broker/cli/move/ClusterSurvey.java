@@ -1,10 +1,10 @@
 package io.ottla.broker.cli.move;
 
-import io.ottla.broker.cli.balance.CommandClock;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.peer.client.BrokerConnection;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.image.ConfigResource;
@@ -90,7 +90,7 @@ public final class ClusterSurvey {
             throw new IOException(silent.firstEntry().getValue());
         }
         List<Finding> ofQuorum = overview.levels().containsKey(MetadataVersion.FEATURE)
-                ? new QuorumCheck(() -> quorum(reached.isEmpty() ? bootstrapServers : reached), CommandClock.REAL)
+                ? new QuorumCheck(() -> quorum(reached.isEmpty() ? bootstrapServers : reached), ClientClock.REAL)
                         .findings()
                 : List.of();
         return new Result(

@@ -1,10 +1,10 @@
 package io.ottla.broker.cli.move;
 
-import io.ottla.broker.cli.balance.CommandClock;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.control.balance.AdminCalls;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.ExportNote;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * @param keys a broker's settings, which may say how Kafka wants the topic
  */
 public record Export(
-        Bucket bucket, Map<String, String> keys, AdminCalls calls, List<PeerAddress> servers, CommandClock clock) {
+        Bucket bucket, Map<String, String> keys, AdminCalls calls, List<PeerAddress> servers, ClientClock clock) {
     private static final String OF_TOPIC = "rlmm.config.remote.log.metadata.topic.";
     private static final int PARTITIONS = 50;
     private static final int REPLICAS = 3;

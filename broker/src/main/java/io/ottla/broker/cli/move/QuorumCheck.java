@@ -1,6 +1,6 @@
 package io.ottla.broker.cli.move;
 
-import io.ottla.broker.cli.balance.CommandClock;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.wire.message.DescribeQuorumResponse.PartitionData;
 import io.ottla.wire.message.DescribeQuorumResponse.ReplicaState;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import java.util.Optional;
  * Watches the metadata quorum until each voter has fetched again, and has the records that were committed when the check
  * began. A single look would miss a voter that has just died.
  */
-record QuorumCheck(Source source, CommandClock clock) {
+record QuorumCheck(Source source, ClientClock clock) {
     /** A healthy voter fetches twice a second. */
     private static final long PATIENCE_MS = 5_000;
 

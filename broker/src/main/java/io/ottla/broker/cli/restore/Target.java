@@ -1,9 +1,9 @@
 package io.ottla.broker.cli.restore;
 
-import io.ottla.broker.cli.balance.CommandClock;
 import io.ottla.broker.control.balance.AdminCalls;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.tier.restore.RetentionDefaults;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -51,11 +51,11 @@ public final class Target {
 
     private final AdminCalls calls;
     private final Set<PeerAddress> addresses;
-    private final CommandClock clock;
+    private final ClientClock clock;
     private final Map<Integer, PeerAddress> running = new TreeMap<>();
     private final Map<RemotePartition, MetadataResponsePartition> partitions = new HashMap<>();
 
-    public Target(AdminCalls calls, List<PeerAddress> bootstrapServers, CommandClock clock) {
+    public Target(AdminCalls calls, List<PeerAddress> bootstrapServers, ClientClock clock) {
         this.calls = calls;
         this.addresses = new LinkedHashSet<>(bootstrapServers);
         this.clock = clock;

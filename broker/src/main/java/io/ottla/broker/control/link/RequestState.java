@@ -1,5 +1,6 @@
 package io.ottla.broker.control.link;
 
+import io.ottla.storage.Backoff;
 import java.util.Optional;
 
 /**
@@ -16,8 +17,7 @@ import java.util.Optional;
  * leader has answered. If both answer, the first answer counts.
  */
 final class RequestState {
-    private static final int FIRST_PAUSE_MS = 50;
-    private static final int DOUBLINGS_MAX = 3;
+    private static final Backoff BACKOFF = new Backoff(50, 400);
 
     private final long deadlineMs;
     private Optional<ActiveNode> lastTried = Optional.empty();
@@ -61,8 +61,7 @@ final class RequestState {
     void failed(int failedAttempt, long nowMs) {
         if (failedAttempt == attempt) {
             isSent = false;
-            pausedUntilMs = nowMs + ((long) FIRST_PAUSE_MS << Math.min(failures, DOUBLINGS_MAX));
-            failures++;
+            pausedUntilMs = nowMs + BACKOFF.pauseMs(++failures);
         }
     }
 }

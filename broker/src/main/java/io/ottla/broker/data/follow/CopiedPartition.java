@@ -1,12 +1,12 @@
 package io.ottla.broker.data.follow;
 
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.storage.Backoff;
 import java.util.Optional;
 
 /** A partition that is copied from its leader, with the leader's last answer about it. Owned by a shard. */
 final class CopiedPartition {
-    private static final int FIRST_PAUSE_MS = 10;
-    private static final int DOUBLED_MAX = 16;
+    private static final Backoff BACKOFF = new Backoff(10, 655_360);
 
     private final Partition partition;
 
@@ -111,6 +111,6 @@ final class CopiedPartition {
 
     /** The pause after the last failure. It doubles with each further failure in a row, up to {@code longestMs}. */
     long pauseMs(int longestMs) {
-        return Math.min((long) FIRST_PAUSE_MS << Math.min(failures - 1, DOUBLED_MAX), longestMs);
+        return Math.min(BACKOFF.pauseMs(failures), longestMs);
     }
 }

@@ -1,5 +1,7 @@
 package io.ottla.broker.data.repair;
 
+import io.ottla.storage.Backoff;
+
 /**
  * Decides when one replica steps aside, is repaired, and returns. Pure: the caller passes the facts and the time, and
  * does the work of each {@link Stage} that is entered.
@@ -49,7 +51,7 @@ final class Absence {
 
     static final long ANSWER_PATIENCE_MS = 3_000;
     static final long PROGRESS_PATIENCE_MS = 10_000;
-    static final long LONGEST_PAUSE_MS = 600_000;
+    static final int LONGEST_PAUSE_MS = 600_000;
 
     /** Replicas with the same trouble leave this far apart, so that each usually knows of those before it. */
     private static final long STAGGER_MS = 500;
@@ -57,14 +59,13 @@ final class Absence {
     /** A damaged replica that gets the lead back keeps it this long. It may have what the last leader could not read. */
     private static final long TENURE_MS = 3_000;
 
-    private static final long FIRST_PAUSE_MS = 1_000;
+    private static final Backoff PAUSES = new Backoff(1_000, LONGEST_PAUSE_MS);
     private static final long LONGEST_PAUSE_OF_LEADER_MS = 60_000;
 
     /** A disk may refuse writes although it shows free space, as under a quota. */
     private static final long SHORTEST_STAY_MS = 5_000;
 
-    private static final long FIRST_STAY_MS = 20_000;
-    private static final int DOUBLINGS_MAX = 16;
+    private static final Backoff STAYS = new Backoff(20_000, LONGEST_PAUSE_MS);
 
     private Stage stage = Stage.SERVING;
     private boolean isWorkDone;
@@ -178,7 +179,7 @@ final class Absence {
      * may need to delete segments. It then stays out of sync, unless nothing was written meanwhile.
      */
     private boolean waitsForRoom(Situation now, long ageMs) {
-        long stayMs = now.room() == Situation.Room.ENOUGH ? SHORTEST_STAY_MS : doubled(FIRST_STAY_MS);
+        long stayMs = now.room() == Situation.Room.ENOUGH ? SHORTEST_STAY_MS : STAYS.pauseMs(attempts);
         return now.isOut() && now.canBeSpared() && ageMs < stayMs;
     }
 
@@ -195,12 +196,8 @@ final class Absence {
         if (attempts == 0 || isForRoom || now.blocksWrites()) {
             return 0;
         }
-        long pauseMs = doubled(FIRST_PAUSE_MS);
+        long pauseMs = PAUSES.pauseMs(attempts);
         // With equal pauses, two followers that have left together would do so for ever.
         return now.leads() ? Math.min(pauseMs, LONGEST_PAUSE_OF_LEADER_MS) : pauseMs + now.rank() * pauseMs / 2;
-    }
-
-    private long doubled(long firstMs) {
-        return Math.min(firstMs << Math.min(attempts - 1, DOUBLINGS_MAX), LONGEST_PAUSE_MS);
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.hot;
 
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.util.Comparator;
@@ -27,14 +28,14 @@ public final class HotFinder {
     private static final long STEP_BYTES = 32 << 20;
 
     private final BrokerCalls brokers;
-    private final Time time;
+    private final ClientClock time;
 
     /** @param brokers must ask in the name of the user who gets the report */
     public HotFinder(BrokerCalls brokers) {
-        this(brokers, Time.SYSTEM);
+        this(brokers, ClientClock.REAL);
     }
 
-    HotFinder(BrokerCalls brokers, Time time) {
+    HotFinder(BrokerCalls brokers, ClientClock time) {
         this.brokers = brokers;
         this.time = time;
     }
@@ -67,7 +68,7 @@ public final class HotFinder {
         long endMs = time.steadyMs() + EXAMINE_MS;
         surveys.forEach(survey -> survey.readKeys(budget(EXAMINE_MS, surveys.size())));
         if (areClientsCounted) {
-            time.waitUntil(endMs);
+            time.sleep(endMs - time.steadyMs());
         }
         List<HotReport.Topic> found = surveys.stream()
                 .map(TopicSurvey::report)

@@ -1,12 +1,14 @@
 package io.ottla.broker.observe.hot;
 
+import io.ottla.broker.peer.client.ClientClock;
+
 /** Limits the time and the bytes that samples take. */
 final class ReadBudget {
-    private final Time time;
+    private final ClientClock time;
     private final long endMs;
     private long bytesLeft;
 
-    ReadBudget(Time time, long durationMs, long bytes) {
+    ReadBudget(ClientClock time, long durationMs, long bytes) {
         this.time = time;
         this.endMs = time.steadyMs() + durationMs;
         this.bytesLeft = bytes;

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.hot;
 
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.storage.TopicPartition;
@@ -28,7 +29,7 @@ final class RecentWrites {
     private static final long CLOCK_ERROR_MS = 60_000;
 
     private final Inquiry inquiry;
-    private final Time time;
+    private final ClientClock time;
 
     /** @param answeredMs the time of each leader's answer */
     private record Round(Map<TopicPartition, Long> offsets, Map<Integer, Long> answeredMs) {}
@@ -46,7 +47,7 @@ final class RecentWrites {
         }
     }
 
-    RecentWrites(Inquiry inquiry, Time time) {
+    RecentWrites(Inquiry inquiry, ClientClock time) {
         this.inquiry = inquiry;
         this.time = time;
     }
@@ -105,7 +106,7 @@ final class RecentWrites {
     private Watch watchOnce(List<LedPartition> all) throws InterruptedException {
         long startMs = time.steadyMs();
         Round starts = ask(all, PartitionReads.LATEST);
-        time.waitUntil(startMs + WATCH_MS);
+        time.sleep(startMs + WATCH_MS - time.steadyMs());
         return new Watch(starts, ask(all, PartitionReads.LATEST));
     }
 

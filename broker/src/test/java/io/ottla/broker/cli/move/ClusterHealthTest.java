@@ -2,7 +2,7 @@ package io.ottla.broker.cli.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.cli.balance.CommandClock;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.ottla.wire.message.DescribeQuorumResponse.PartitionData;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** A cluster that cannot spare a node has obstacles. */
-class ClusterHealthTest implements CommandClock {
+class ClusterHealthTest implements ClientClock {
     private static final long COMMITTED = 100;
 
     private final MetadataResponsePartition partition = new MetadataResponsePartition()
@@ -33,6 +33,11 @@ class ClusterHealthTest implements CommandClock {
     private final List<Integer> fenced = new ArrayList<>();
     private final SortedMap<Integer, String> silent = new TreeMap<>();
     private long nowMs = 1_000;
+
+    @Override
+    public long nowMs() {
+        return steadyMs();
+    }
 
     @Override
     public long steadyMs() {

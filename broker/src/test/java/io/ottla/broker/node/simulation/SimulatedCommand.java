@@ -1,12 +1,12 @@
 package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.cli.balance.Balancer;
-import io.ottla.broker.cli.balance.CommandClock;
 import io.ottla.broker.cli.balance.Goal;
 import io.ottla.broker.control.balance.AdminCalls;
 import io.ottla.broker.control.balance.ClusterAdmin;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A command of {@code ottla}, which runs while the cluster's time passes. */
-final class SimulatedCommand implements AdminCalls, CommandClock {
+final class SimulatedCommand implements AdminCalls, ClientClock {
     static final List<PeerAddress> BOOTSTRAP = List.of(new PeerAddress(ClusterPlan.HOST + 1, ClusterPlan.BROKER_PORT));
 
     private final SimulatedCluster cluster;
@@ -106,6 +106,11 @@ final class SimulatedCommand implements AdminCalls, CommandClock {
             sleep(ms);
         }
         return (R) answers.getFirst();
+    }
+
+    @Override
+    public long nowMs() {
+        return steadyMs();
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
@@ -40,7 +41,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** For tests: lets a finder ask the handlers of a simulated broker, in virtual time. */
-final class SearchedBroker implements BrokerCalls, Time {
+final class SearchedBroker implements BrokerCalls, ClientClock {
     /** The broker also answers under this id, as if it were another leader. */
     static final int SECOND_ID = SimulatedBroker.NODE_ID + 1;
 
@@ -139,8 +140,9 @@ final class SearchedBroker implements BrokerCalls, Time {
     }
 
     @Override
-    public void waitUntil(long steadyMs) {
+    public void sleep(long ms) {
+        long endMs = steadyMs() + ms;
         traffic.run();
-        broker.advanceShardsOnly(Math.max(0, steadyMs - steadyMs()));
+        broker.advanceShardsOnly(Math.max(0, endMs - steadyMs()));
     }
 }

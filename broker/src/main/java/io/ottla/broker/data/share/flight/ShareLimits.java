@@ -3,6 +3,7 @@ package io.ottla.broker.data.share.flight;
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.FeaturesImage;
+import io.ottla.storage.Backoff;
 
 /**
  * The settings of a share group that govern its records in flight.
@@ -36,16 +37,5 @@ public record ShareLimits(
     /** These limits, for a window that must not grow. */
     public ShareLimits withoutRoom() {
         return new ShareLimits(lockDurationMs, deliveryCountLimit, 0, allowsRenewal, hasDeadLetters, backoff);
-    }
-
-    /** The pause after a failed attempt. It doubles with each attempt, and is never shorter than the first. */
-    public record Backoff(int firstMs, int maxMs) {
-        long delayMs(int deliveryCount) {
-            if (deliveryCount == 0) {
-                return 0;
-            }
-            long doubledMs = (long) firstMs << Math.min(deliveryCount - 1, Integer.SIZE);
-            return Math.min(doubledMs, Math.max(firstMs, maxMs));
-        }
     }
 }

@@ -303,7 +303,7 @@ public final class SharePartition<W> {
     }
 
     private Span awaitingRetry(Span span, long nowMs) {
-        long delayMs = limits.backoff().delayMs(span.deliveryCount());
+        long delayMs = limits.backoff().pauseMs(span.deliveryCount());
         return delayMs == 0
                 ? span.as(RecordState.AVAILABLE)
                 : span.as(RecordState.BACKING_OFF, new Span.Hold(null, nowMs + delayMs));

@@ -238,9 +238,9 @@ final class NaivePartition {
     private void retry(long offset) {
         long delayMs = limits.backoff().firstMs();
         for (int attempt = 1;
-                attempt < at(offset).deliveries && delayMs < limits.backoff().maxMs();
+                attempt < at(offset).deliveries && delayMs < limits.backoff().longestMs();
                 attempt++) {
-            delayMs = Math.min(2 * delayMs, limits.backoff().maxMs());
+            delayMs = Math.min(2 * delayMs, limits.backoff().longestMs());
         }
         set(offset, delayMs == 0 ? RecordState.AVAILABLE : RecordState.BACKING_OFF, 0);
         at(offset).untilMs = delayMs == 0 ? Long.MAX_VALUE : nowMs + delayMs;

@@ -1,6 +1,7 @@
 package io.ottla.broker.data.share.flight;
 
 import io.ottla.broker.data.deadletter.DeadLetters;
+import io.ottla.storage.Backoff;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ abstract class OnSharePartition {
     static final int REJECT = 3;
     static final int RENEW = 4;
     static final int LOCK_MS = 30_000;
-    static final ShareLimits.Backoff AT_ONCE = new ShareLimits.Backoff(0, 0);
+    static final Backoff AT_ONCE = new Backoff(0, 0);
     static final ShareLimits USUAL = new ShareLimits(LOCK_MS, 5, 100, true, true, AT_ONCE);
 
     final OutlinedLog log = new OutlinedLog();

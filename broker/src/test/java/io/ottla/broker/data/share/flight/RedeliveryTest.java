@@ -3,6 +3,7 @@ package io.ottla.broker.data.share.flight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.deadletter.DeadLetters;
+import io.ottla.storage.Backoff;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class RedeliveryTest extends OnSharePartition {
 
     @Test
     void theBackoffDoublesUpToItsLimit() {
-        partition.limits(new ShareLimits(LOCK_MS, 5, 100, true, true, new ShareLimits.Backoff(100, 500)));
+        partition.limits(new ShareLimits(LOCK_MS, 5, 100, true, true, new Backoff(100, 500)));
         log.append(1);
         fetch("a");
         for (int delayMs : List.of(100, 200, 400, 500)) {

@@ -1,6 +1,7 @@
 package io.ottla.broker.data.share.flight;
 
 import io.ottla.broker.data.share.state.StateWrite;
+import io.ottla.storage.Backoff;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.ArrayList;
@@ -131,7 +132,7 @@ class SharePartitionModelTest {
                     random.nextInt(5, 80),
                     random.nextInt(5) > 0,
                     random.nextBoolean(),
-                    new ShareLimits.Backoff(random.nextBoolean() ? 0 : 50 * random.nextInt(1, 4), random.nextInt(800)));
+                    new Backoff(random.nextBoolean() ? 0 : 50 * random.nextInt(1, 4), random.nextInt(800)));
         }
     }
 }

@@ -1,10 +1,10 @@
-package io.ottla.broker.observe.hot;
+package io.ottla.broker.peer.client;
 
 import java.util.concurrent.TimeUnit;
 
-/** The clocks and the waiting of a search, which tests replace. */
-interface Time {
-    Time SYSTEM = new Time() {
+/** The clocks and the waiting of a thread that asks brokers. Tests and simulations replace them. */
+public interface ClientClock {
+    ClientClock REAL = new ClientClock() {
         @Override
         public long nowMs() {
             return System.currentTimeMillis();
@@ -16,8 +16,8 @@ interface Time {
         }
 
         @Override
-        public void waitUntil(long steadyMs) throws InterruptedException {
-            TimeUnit.MILLISECONDS.sleep(steadyMs - steadyMs());
+        public void sleep(long ms) throws InterruptedException {
+            TimeUnit.MILLISECONDS.sleep(ms);
         }
     };
 
@@ -27,5 +27,6 @@ interface Time {
     /** The time by a clock that never jumps. */
     long steadyMs();
 
-    void waitUntil(long steadyMs) throws InterruptedException;
+    /** Returns at once unless {@code ms} is positive. */
+    void sleep(long ms) throws InterruptedException;
 }
