@@ -1,7 +1,10 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.observe.console.Condition;
+import io.ottla.broker.observe.console.ConditionSource;
 import java.util.List;
+import java.util.Set;
 
 /**
  * One feature of a broker. Its constructor takes the parts that it needs. {@link BrokerRole} then calls the methods
@@ -10,7 +13,7 @@ import java.util.List;
  * <p>A part that starts something adds its stop to {@link Node#parts} at once. A failed start thus stops only what has
  * been started.
  */
-interface BrokerPart {
+interface BrokerPart extends ConditionSource {
     /** Adds the part's listeners for images of the cluster's metadata. */
     default void follow(ControllerAccess cluster) {}
 
@@ -27,4 +30,10 @@ interface BrokerPart {
 
     /** Clients are let in. Timeouts start only now, because clients could not send heartbeats before. */
     default void begin() {}
+
+    /** The problems of the part that the console shows. Unlike the steps above, it is called at any time. */
+    @Override
+    default List<Condition> conditions(Set<String> topics, boolean seesCluster) {
+        return List.of();
+    }
 }

@@ -146,7 +146,8 @@ final class BrokerRole {
                 () -> repairs().map(Repairs::snapshot).orElse(List.of()),
                 () -> replication.copied().map(CopiedPartitions::kept).orElse(List.of()),
                 tier.tiering().isPresent() ? Optional.of(tiers()) : Optional.empty(),
-                node.budget());
+                node.budget(),
+                parts);
     }
 
     private Tiers tiers() {

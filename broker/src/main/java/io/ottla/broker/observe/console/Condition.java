@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param level how urgent it is
  * @param cause the path of the page that shows the cause, such as {@code groups/billing}; null for the start page
  */
-record Condition(Level level, String sentence, String cause) {
+public record Condition(Level level, String sentence, String cause) {
     private static final String CLUSTER = "cluster";
 
     /** The share of a volume that should stay free. */
@@ -23,7 +23,7 @@ record Condition(Level level, String sentence, String cause) {
 
     private static final int PERCENT = 100;
 
-    enum Level {
+    public enum Level {
         GOOD,
         WARNING,
         BAD

@@ -26,7 +26,8 @@ public record Findings(
             Supplier<List<ReplicaStatus>> replicas,
             Supplier<List<KeptOffsets>> kept,
             Optional<Tiers> tiers,
-            StateBudget budget) {
+            StateBudget budget,
+            List<? extends ConditionSource> parts) {
         /** Returns the findings in the topics that the brokers have named to a viewer. */
         Findings in(Set<String> topics, boolean seesCluster) {
             return new Findings(
@@ -37,11 +38,15 @@ public record Findings(
                     kept.get().stream()
                             .filter(one -> topics.contains(one.partition().topic()))
                             .toList(),
-                    Stream.concat(
-                                    seesCluster ? Strain.memory(budget).stream() : Stream.empty(),
-                                    tiers.stream().flatMap(both -> both.conditions(topics, seesCluster).stream()))
-                            .sorted(Comparator.comparing(Condition::level).reversed())
-                            .toList());
+                    conditions(topics, seesCluster));
+        }
+
+        private List<Condition> conditions(Set<String> topics, boolean seesCluster) {
+            Stream<Condition> ofSources = Stream.<ConditionSource>concat(tiers.stream(), parts.stream())
+                    .flatMap(source -> source.conditions(topics, seesCluster).stream());
+            return Stream.concat(seesCluster ? Strain.memory(budget).stream() : Stream.empty(), ofSources)
+                    .sorted(Comparator.comparing(Condition::level).reversed())
+                    .toList();
         }
 
         boolean isTiered(String topic) {

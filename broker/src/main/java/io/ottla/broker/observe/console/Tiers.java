@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Describes both tiers of tiered topics. Each leader tells its offsets. Kafka's protocol has no request for remote sizes
  * and troubles, so these are known only for the partitions that this broker leads.
  */
-public record Tiers(Supplier<TierSnapshot> own, Predicate<String> isTiered) {
+public record Tiers(Supplier<TierSnapshot> own, Predicate<String> isTiered) implements ConditionSource {
     /** The timestamps of ListOffsets for the first offset on the disk, and for the last one in the bucket. */
     private static final long EARLIEST_LOCAL = -4;
 
@@ -35,7 +35,8 @@ public record Tiers(Supplier<TierSnapshot> own, Predicate<String> isTiered) {
     private static final Duration WAIT_MAX = Duration.ofMinutes(15);
 
     /** The problems in the topics that a viewer sees. Their reasons name the store, and so are about the cluster. */
-    List<Condition> conditions(Set<String> topics, boolean seesCluster) {
+    @Override
+    public List<Condition> conditions(Set<String> topics, boolean seesCluster) {
         TierSnapshot tier = own.get();
         List<Led> led = tier.partitions().stream()
                 .filter(one -> topics.contains(one.name().topic()))

@@ -66,7 +66,7 @@ class FindingsTest {
     void allIsNotWellWhileTheBudgetRunsOut(long bytes, boolean seesCluster, Condition.Level level, String sentence) {
         StateBudget budget = new StateBudget(1_000_000, kind -> {});
         budget.open(StateKind.GROUPS).set(bytes);
-        var source = new Findings.Source(() -> false, List::of, List::of, Optional.empty(), budget);
+        var source = new Findings.Source(() -> false, List::of, List::of, Optional.empty(), budget, List.of());
 
         Condition first =
                 Condition.of(HEALTHY, source.in(Set.of(), seesCluster), "").getFirst();
@@ -76,13 +76,26 @@ class FindingsTest {
     }
 
     @Test
+    void theConditionsOfAllPartsAreShownByUrgency() {
+        var warning = new Condition(Condition.Level.WARNING, "slow", null);
+        var bad = new Condition(Condition.Level.BAD, "broken", null);
+        List<ConditionSource> parts =
+                List.of((topics, seesCluster) -> List.of(warning), (topics, seesCluster) -> List.of(bad));
+        var source =
+                new Findings.Source(() -> false, List::of, List::of, Optional.empty(), StateBudget.unlimited(), parts);
+
+        assertThat(Condition.of(HEALTHY, source.in(Set.of(), true), "")).containsExactly(bad, warning);
+    }
+
+    @Test
     void hiddenTopicsAreNeitherNamedNorCounted() {
         Findings.Source source = new Findings.Source(
                 () -> false,
                 () -> List.of(replica("secret", 0, State.DAMAGED), replica("t", 1, State.REPAIRING)),
                 () -> List.of(kept("secret", 9), kept("t", 3)),
                 Optional.empty(),
-                StateBudget.unlimited());
+                StateBudget.unlimited(),
+                List.of());
 
         assertThat(source.in(Set.of("t"), true).toJson().toString()).isEqualToIgnoringWhitespace("""
                 {"diskHanging": false, "replicaCount": 1, "replicas": [
@@ -107,7 +120,8 @@ class FindingsTest {
     void aHangingDiskIsShownAlthoughItHoldsUpTheWatch() throws Exception {
         var home =
                 new ClusterClient.Home(1, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), new LongAdder());
-        var hanging = new Findings.Source(() -> true, List::of, List::of, Optional.empty(), StateBudget.unlimited());
+        var hanging = new Findings.Source(
+                () -> true, List::of, List::of, Optional.empty(), StateBudget.unlimited(), List.of());
         Api api = new Api(
                 home,
                 new Api.OwnFacts(new MetricsRegistry(), hanging, new OwnQueues(Optional::empty)),
