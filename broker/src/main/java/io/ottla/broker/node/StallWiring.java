@@ -23,7 +23,7 @@ final class StallWiring implements BrokerPart {
     /** The metadata log is synced all the time, which a busy disk delays. Clients notice only if leaders change. */
     private static final long METADATA_MS = 10_000;
 
-    /** The keeper passes changes of leaders to the partitions. It also has long tasks, such as creating many logs. */
+    /** The keeper opens logs, and stores their truncations. It also has long tasks, such as creating many logs. */
     private static final long KEEPER_MS = 30_000;
 
     private final Node node;

@@ -6,9 +6,9 @@ import io.ottla.storage.TopicPartition;
 /** Tells the controller that a replica with an open log steps aside, or returns. Safe from any thread. */
 public final class AsideReports {
     private final FolderStatus status;
-    private final KeeperThread keeper;
+    private final UrgentTasks keeper;
 
-    AsideReports(FolderStatus status, KeeperThread keeper) {
+    AsideReports(FolderStatus status, UrgentTasks keeper) {
         this.status = status;
         this.keeper = keeper;
     }

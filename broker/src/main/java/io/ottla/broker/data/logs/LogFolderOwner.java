@@ -49,6 +49,7 @@ final class LogFolderOwner {
     private final ClusterViews views;
     private final Partitions partitions;
     private final KeeperThread keeper;
+    private final UrgentTasks urgent;
     private final Executor recoverers;
     private final Ledgers ledgers;
     private final FolderStatus status;
@@ -75,6 +76,7 @@ final class LogFolderOwner {
         this.views = views;
         this.partitions = partitions;
         this.keeper = threads.keeper();
+        this.urgent = new UrgentTasks(keeper);
         this.recoverers = threads.recoverers();
         this.ledgers = ledgers;
         this.status = new FolderStatus(dirs, views, partitions, ledgers, offlineDirs, deleting.keySet());
@@ -113,6 +115,10 @@ final class LogFolderOwner {
 
     CheckpointWriter checkpoints() {
         return checkpoints;
+    }
+
+    UrgentTasks urgent() {
+        return urgent;
     }
 
     FolderStatus status() {
@@ -210,6 +216,7 @@ final class LogFolderOwner {
 
     /** Creates the log of a partition, unless it exists. */
     void open(TopicPartition name, Uuid topicId, ClusterView view) {
+        urgent.runWaiting();
         if (deleting.containsKey(name)) {
             // An earlier topic of this name is being deleted, and its folder still has the name.
             openAfterDeletion.put(name, () -> open(name, topicId, view));
@@ -295,6 +302,7 @@ final class LogFolderOwner {
     }
 
     private void deleted(TopicPartition name, Uuid topicId, long delayMs) {
+        urgent.runWaiting();
         status.replicaDirs().deleted(topicId, name.partition());
         discard(name, delayMs);
         ledgers.forget(topicId, name.partition());
@@ -324,6 +332,7 @@ final class LogFolderOwner {
         }
         waitingDeletions++;
         keeper.later(deletion.dueMs() - keeper.nowMs(), () -> {
+            urgent.runWaiting();
             waitingDeletions--;
             run(deletion);
         });

@@ -23,7 +23,7 @@ public final class LogStarts {
     public void note(Partition partition) {
         Map<TopicPartition, Long> start =
                 Map.of(partition.name(), partition.log().logStartOffset());
-        worker.execute(() -> logs.checkpoints().note(OffsetCheckpoint.LOG_START_OFFSET, start, false));
+        logs.urgent().execute(() -> logs.checkpoints().note(OffsetCheckpoint.LOG_START_OFFSET, start, false));
     }
 
     /**

@@ -27,9 +27,10 @@ import java.util.function.Supplier;
 /**
  * Follows the cluster's metadata image, and opens, deletes and configures this broker's partitions accordingly.
  *
- * <p>Each change has two steps. The thread that delivers the image publishes the new view at once. The keeper's thread,
- * which owns the data folders, then does the slow work, one change after the other. Until a partition is open, requests
- * for it can wait in the shard's table.
+ * <p>Each change has two steps. The thread that delivers the image publishes the new view at once, and tells the open
+ * partitions of their leaders. The keeper's thread, which owns the data folders, then does the slow work, one change
+ * after the other. It repeats the leaders, for logs that were on their way to a shard. Until a partition is open,
+ * requests for it can wait in the shard's table.
  */
 public final class LogsImageListener {
     private final ClusterViews views;
@@ -91,10 +92,26 @@ public final class LogsImageListener {
         ClusterView after = before.follow(image, delta);
         boolean wasReplaced = views.isReplaced();
         views.publish(after);
+        for (ImageDelta.TopicDelta change : delta.topics().values()) {
+            if (change instanceof ImageDelta.Changed changed) {
+                leadAtOnce(changed, after);
+            }
+        }
         worker.execute(() -> apply(after, delta));
         if ((after.isStopping() && !before.isStopping()) || views.isReplaced() != wasReplaced) {
             // This also concerns replicas that were out of sync already. Their partitions are not part of the change.
             worker.execute(() -> image.topics().all().forEach(topic -> configure(topic, after)));
+        }
+    }
+
+    /** A leader that a reassignment removes must stop leading as well, though its log is deleted later. */
+    private void leadAtOnce(ImageDelta.Changed changed, ClusterView view) {
+        for (int partition : changed.partitions()) {
+            PartitionRegistration before = changed.before().partition(partition);
+            if (view.hosts(before)
+                    && (view.hosts(changed.after().partition(partition)) || before.leader() == view.nodeId())) {
+                lead(nameOf(changed.after(), partition), changed.after().id());
+            }
         }
     }
 

@@ -16,11 +16,14 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs.Assignment;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.TopicsImage;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.LogDir;
+import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -97,7 +100,7 @@ public final class PartitionService {
     }
 
     public AsideReports asideReports() {
-        return new AsideReports(store.logs().status(), keeper);
+        return new AsideReports(store.logs().status(), store.logs().urgent());
     }
 
     /** Applies changes of the cluster's image. */
@@ -139,8 +142,7 @@ public final class PartitionService {
                     partitions.tableOf(shard),
                     intervals,
                     () -> store.views().current().producers(),
-                    (checkpoint, offsets, complete) ->
-                            keeper.execute(() -> logs.checkpoints().note(checkpoint, offsets, complete)),
+                    this::checkpoint,
                     deletion -> keeper.execute(() -> logs.run(deletion)));
             housekeepings.add(housekeeping);
             shard.send(housekeeping::start);
@@ -154,6 +156,15 @@ public final class PartitionService {
                     housekeeping::checkpointCleaner);
         }
         return imageListener.start(image, beforeStop, deletedTopics);
+    }
+
+    /** The file is written in the keeper's usual order. On a slow disk, one write then serves many notes. */
+    private void checkpoint(OffsetCheckpoint checkpoint, Map<TopicPartition, Long> offsets, boolean complete) {
+        CheckpointWriter checkpoints = store.logs().checkpoints();
+        store.logs().urgent().execute(() -> checkpoints.note(checkpoint, offsets, false));
+        if (complete) {
+            keeper.execute(() -> checkpoints.note(checkpoint, Map.of(), true));
+        }
     }
 
     /**
@@ -225,7 +236,9 @@ public final class PartitionService {
         long offset = partition.log().recoveryPoint();
         long logStartOffset = partition.log().logStartOffset();
         Runnable told = () -> shard.sendEvenIfFull(turn -> stored.run());
-        keeper.execute(() -> store.logs().checkpoints().store(partition.name(), logStartOffset, offset, told));
+        store.logs()
+                .urgent()
+                .execute(() -> store.logs().checkpoints().store(partition.name(), logStartOffset, offset, told));
     }
 
     /**

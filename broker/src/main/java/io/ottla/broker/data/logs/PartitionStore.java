@@ -37,10 +37,8 @@ public final class PartitionStore {
         this.dirs = dirs;
         this.dirsAtStart = dirs.online();
         KeeperThread keeper = threads.keeper();
-        this.views = new ClusterViews(
-                before,
-                failure -> keeper.execute(() -> failed(failure)),
-                (topicId, partition) -> keeper.execute(() -> logFailed(topicId, partition)));
+        this.views =
+                new ClusterViews(before, failure -> logs().urgent().execute(() -> failed(failure)), this::logFailed);
         this.partitions = new Partitions(shards, views, threads.flushers(), threads.readers(), environments::ofShard);
         this.ledgers = new Ledgers(dirs, keeper, this::failed);
         this.logs = new LogFolderOwner(dirs, views, partitions, threads, ledgers, offlineDirs);
@@ -52,7 +50,7 @@ public final class PartitionStore {
     }
 
     private void logFailed(Uuid topicId, int partition) {
-        logs.status().reportFailed(topicId, partition);
+        logs.urgent().execute(() -> logs.status().reportFailed(topicId, partition));
     }
 
     ClusterViews views() {

@@ -94,7 +94,7 @@ public final class ReplicaMoves {
                 new ShardMoves.Outcome() {
                     @Override
                     public void moved(ReplicaMove move) {
-                        keeper.execute(() -> {
+                        logs.urgent().execute(() -> {
                             ReplicaMoves.this.moved(move);
                             logs.status().moveEnded(move.partition());
                             takeWaiting(move.partition());
@@ -103,7 +103,7 @@ public final class ReplicaMoves {
 
                     @Override
                     public void dropped(ReplicaMove move) {
-                        keeper.execute(() -> {
+                        logs.urgent().execute(() -> {
                             ReplicaMoves.this.dropped(move);
                             logs.status().moveEnded(move.partition());
                             takeWaiting(move.partition());

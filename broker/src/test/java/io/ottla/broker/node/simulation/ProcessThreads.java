@@ -24,17 +24,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The threads of a {@link SimulatedProcess}, and the faults that hold up some of them. */
 final class ProcessThreads implements Threads {
     final MainThread main;
+    final DiskSpeed speed = new DiskSpeed();
     private final Machine machine;
     private final ClusterPlan plan;
     private final int shardCount;
     private final List<Owner> owners = new ArrayList<>();
     private final List<ShardOwner> dataShards = new ArrayList<>();
     private final List<MainThread> waiters = new ArrayList<>();
-    private final TaskQueue keeper;
+    private final KeeperOwner keeper;
     private final TaskQueue pools;
     private Optional<ControllerOwner> controller = Optional.empty();
     private long diskIsSlowUntilMs;
@@ -46,7 +48,7 @@ final class ProcessThreads implements Threads {
         this.machine = machine;
         this.shardCount = shardCount;
         main = add(new MainThread(machine::steadyMs));
-        keeper = newQueue();
+        keeper = add(new KeeperOwner(machine::steadyMs, speed));
         pools = newQueue();
     }
 
@@ -123,30 +125,35 @@ final class ProcessThreads implements Threads {
     }
 
     boolean isDiskSlow() {
-        return machine.steadyMs() < diskIsSlowUntilMs;
+        return machine.steadyMs() < diskIsSlowUntilMs || speed.isAnySlow() || waits().anyMatch(DiskWaits::isWaiting);
     }
 
     /** Called within each write to the disk. */
     void writes(Path file) {
         dataShards.forEach(shard -> shard.writes(file));
+        keeper.waits.waitUntil(machine.steadyMs() + speed.writeMs(file), file);
+    }
+
+    private Stream<DiskWaits> waits() {
+        return Stream.concat(dataShards.stream().map(shard -> shard.waits), Stream.of(keeper.waits));
     }
 
     List<DiskCall> pendingDiskCalls() {
-        return dataShards.stream()
-                .flatMap(shard -> shard.pendingCalls().stream())
-                .toList();
+        return waits().flatMap(thread -> thread.pendingCalls().stream()).toList();
     }
 
     void heal() {
         owners.forEach(owner -> owner.holdUntil(0));
         dataShards.forEach(shard -> shard.hangUntil(0));
+        waits().forEach(DiskWaits::end);
+        speed.heal();
         diskIsSlowUntilMs = 0;
     }
 
     void kill() {
         main.kill();
         waiters.forEach(MainThread::kill);
-        dataShards.forEach(ShardOwner::kill);
+        waits().forEach(DiskWaits::kill);
     }
 
     @Override
@@ -154,7 +161,7 @@ final class ProcessThreads implements Threads {
         boolean isForData = name.equals("shard");
         Shards shards = Shards.withoutThreads(isForData ? shardCount : count, SHARD_INBOX_CAPACITY);
         for (Shard shard : shards.all()) {
-            ShardOwner owner = add(new ShardOwner(shard, machine));
+            ShardOwner owner = add(new ShardOwner(shard, machine, isForData ? speed : new DiskSpeed()));
             if (isForData) {
                 dataShards.add(owner);
             }

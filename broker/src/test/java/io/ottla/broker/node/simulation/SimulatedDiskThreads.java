@@ -16,10 +16,10 @@ final class SimulatedDiskThreads implements RunningDiskThreads, KeeperThread {
 
     private final Machine machine;
     private final MainThread main;
-    private final TaskQueue keeper;
+    private final KeeperOwner keeper;
     private final TaskQueue pools;
 
-    SimulatedDiskThreads(Machine machine, MainThread main, TaskQueue keeper, TaskQueue pools) {
+    SimulatedDiskThreads(Machine machine, MainThread main, KeeperOwner keeper, TaskQueue pools) {
         this.machine = machine;
         this.main = main;
         this.keeper = keeper;
@@ -37,12 +37,12 @@ final class SimulatedDiskThreads implements RunningDiskThreads, KeeperThread {
 
     @Override
     public void execute(Runnable task) {
-        keeper.execute(task);
+        keeper.tasks.execute(task);
     }
 
     @Override
     public void later(long delayMs, Runnable task) {
-        keeper.after(delayMs, task);
+        keeper.tasks.after(delayMs, task);
     }
 
     @Override
@@ -95,7 +95,7 @@ final class SimulatedDiskThreads implements RunningDiskThreads, KeeperThread {
     @Override
     public void endRest() {
         endFlushes();
-        main.await(() -> keeper.workAtMs() > machine.steadyMs(), Owner.NEVER);
-        keeper.clear();
+        main.await(() -> !keeper.waits.isWaiting() && keeper.workAtMs() > machine.steadyMs(), Owner.NEVER);
+        keeper.tasks.clear();
     }
 }

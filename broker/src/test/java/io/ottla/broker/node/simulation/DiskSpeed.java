@@ -1,0 +1,32 @@
+package io.ottla.broker.node.simulation;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The time that a write takes in each data folder of a simulated process. The metadata log is never slowed down. */
+final class DiskSpeed {
+    private final Map<Path, Long> writeMs = new LinkedHashMap<>();
+
+    void set(Path dir, long ms) {
+        writeMs.put(dir, ms);
+        writeMs.remove(dir, 0L);
+    }
+
+    boolean isAnySlow() {
+        return !writeMs.isEmpty();
+    }
+
+    long writeMs(Path file) {
+        for (Map.Entry<Path, Long> dir : writeMs.entrySet()) {
+            if (file.startsWith(dir.getKey())) {
+                return dir.getValue();
+            }
+        }
+        return 0;
+    }
+
+    void heal() {
+        writeMs.clear();
+    }
+}
