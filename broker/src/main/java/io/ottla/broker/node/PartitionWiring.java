@@ -9,7 +9,9 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.logs.PartitionStore;
 import io.ottla.broker.data.logs.RunningDiskThreads;
 import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.data.partition.SlowDisks;
 import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.observe.console.Condition;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.decide.Ids;
@@ -19,6 +21,7 @@ import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.io.Uuid;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -34,6 +37,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     private final PartitionHost partitions;
     private final Metrics metrics;
     private final Executor keeper;
+    private final SlowDisks slowDisks;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private Supplier<Set<Uuid>> deletedTopics = Set::of;
     /**
@@ -65,6 +69,8 @@ final class PartitionWiring implements BrokerPart, ImageListener {
                 threads,
                 new PartitionService(store, threads, storage.housekeeping(), storage.cleaner()),
                 node.threads());
+        slowDisks = new SlowDisks(shards, node.machine()::steadyMs, threads::writers);
+        slowDisks.watch(service().partitions());
         node.parts().add("The host of the partitions", () -> close(brokerEpoch.getAsLong()));
     }
 
@@ -84,6 +90,17 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         beforeStop = cluster.beforeStop();
         deletedTopics = cluster.controller()::deletedTopics;
         cluster.controller().addListener(this);
+    }
+
+    @Override
+    public List<Condition> conditions(Set<String> topics, boolean seesCluster) {
+        return slowDisks.slow().stream()
+                .filter(dir -> seesCluster)
+                .map(dir -> new Condition(
+                        Condition.Level.WARNING,
+                        "The disk of " + dir + " is slow. Check the device and its load, or move its partitions.",
+                        null))
+                .toList();
     }
 
     /** Completes when all logs that were found at the start are open, or with the exception that prevented it. */

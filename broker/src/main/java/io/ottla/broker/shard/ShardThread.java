@@ -45,6 +45,7 @@ final class ShardThread {
     private volatile long sleepsUntilMs;
     private volatile boolean stopping;
     private volatile boolean broken;
+    private volatile boolean admitsVisitors = true;
     /** Null unless the idle time is measured. */
     private volatile IdleClock idle;
 
@@ -70,6 +71,10 @@ final class ShardThread {
 
     void start() {
         thread.start();
+    }
+
+    void admitVisitors(boolean admits) {
+        admitsVisitors = admits;
     }
 
     IdleClock measureIdleTime() {
@@ -99,7 +104,7 @@ final class ShardThread {
     /** Takes turns on the caller's thread while there are messages and no other thread holds the shard. */
     void visit() {
         for (int turns = 0; shard.hasMessages(); turns++) {
-            if (turns == VISITOR_TURNS_MAX) {
+            if (turns == VISITOR_TURNS_MAX || !admitsVisitors) {
                 wakeIfAsleep();
                 return;
             }

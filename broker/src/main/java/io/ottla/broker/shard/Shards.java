@@ -66,6 +66,13 @@ public final class Shards implements AutoCloseable {
         return bursts.get();
     }
 
+    /** Sets whether the senders of messages may take the shard's turns. They should not while a turn may be long. */
+    public void admitVisitors(Shard shard, boolean admits) {
+        if (!threads.isEmpty()) {
+            threads.get(shard.index()).admitVisitors(admits);
+        }
+    }
+
     /** Adds a gauge for the length of each inbox. */
     public void register(Metrics metrics) {
         for (Shard shard : shards) {

@@ -36,6 +36,9 @@ final class LogAppender {
     private long stagedFirstTimestamp;
     private long lastStagedMs;
 
+    /** Null unless another thread writes the first staged batches. */
+    private BackgroundWrite background;
+
     /** Null while the log is sound. */
     private ProducerDoubts doubts;
 
@@ -230,6 +233,9 @@ final class LogAppender {
 
     /** Writes all staged batches. */
     void write() throws IOException {
+        if (background != null) {
+            awaitBackground();
+        }
         if (staged.isEmpty()) {
             return;
         }
@@ -238,18 +244,51 @@ final class LogAppender {
                 "a write moves the log's end forward",
                 stagedEndOffset,
                 log.logEndOffset);
+        log.segments.active().write(staged.buffers(), staged.count());
+        noteWritten(staged.count(), staged.bytes(), stagedEndOffset);
+        discard();
+    }
+
+    /** Moves the log's end past the first staged batches, which are in the file. */
+    private void noteWritten(int count, long bytes, long endOffset) throws IOException {
         LogSegment active = log.segments.active();
         CacheClock cacheClock = log.environment.cacheClock();
-        cacheClock.passed(staged.bytes());
-        active.write(staged.buffers(), staged.count());
+        cacheClock.passed(bytes);
         log.cached.noteWritten(log.logEndOffset, cacheClock.age());
-        for (int i = 0; i < staged.count(); i++) {
+        for (int i = 0; i < count; i++) {
             active.noteAppended(
                     staged.view(memory().written(), i), log.config.segments().indexIntervalBytes());
         }
-        discard();
-        log.logEndOffset = stagedEndOffset;
+        log.logEndOffset = endOffset;
         log.changed = true;
+    }
+
+    StagedBatches staged() {
+        return staged;
+    }
+
+    BackgroundWrite background() {
+        return background;
+    }
+
+    BackgroundWrite beginBackground() throws IOException {
+        Invariant.check(
+                background == null && !staged.isEmpty() && !staged.borrowsBuffers(),
+                "one write at a time runs in the background, and it writes copies");
+        LogSegment active = log.segments.active();
+        background = new BackgroundWrite(active.pinForWrite(), active.sizeBytes(), staged, stagedEndOffset);
+        return background;
+    }
+
+    /** Waits for the write in the background. Batches that were staged after its beginning stay staged. */
+    void awaitBackground() throws IOException {
+        background.await();
+        noteWritten(background.count(), background.bytes(), background.endOffset());
+        staged.removeFirst(background.count(), background.bytes());
+        background = null;
+        if (staged.isEmpty()) {
+            discard();
+        }
     }
 
     /** Closes the active segment and starts a new one at {@code baseOffset}. No batch may be staged. */
@@ -312,7 +351,11 @@ final class LogAppender {
 
     /** Drops the staged batches. If they were not written, {@link #restartAt} must follow before the next batch. */
     void discard() {
-        if (!staged.isEmpty()) {
+        if (background != null) {
+            background.cancel();
+            background = null;
+        }
+        if (staged != StagedBatches.NONE) {
             memory().giveBack(staged);
             staged = StagedBatches.NONE;
         }

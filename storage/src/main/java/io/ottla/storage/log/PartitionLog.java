@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The log of one partition. One thread owns it and calls all methods; none of them waits for another thread.
+ * The log of one partition. One thread owns it and calls all methods. They wait for no other, except for {@link #writes}.
  *
  * <p>Appending, reading, flushing and truncating are methods of this class. Other jobs have a class each:
  * {@link #epochs}, {@link #search}, {@link #compactor}, {@link #coldReads}, {@link #producers}, {@link #tier}.
@@ -93,17 +93,12 @@ public final class PartitionLog {
         return log.segments.sizeBytes();
     }
 
-    /**
-     * The state of the log's producers, for verifying transactions, and for listing and expiring producers. Staging a
-     * batch updates this state.
-     */
+    /** The state of the log's producers and their transactions. Staging a batch updates it. */
     public ProducerStateTable producers() {
         return log.producers;
     }
 
-    /**
-     * Tells if the data folder has room for more records. Check this before staging records of clients or coordinators.
-     */
+    /** Tells if the data folder has room. Check this before staging records of clients or coordinators. */
     public SpaceGauge space() {
         return log.space;
     }
@@ -131,6 +126,10 @@ public final class PartitionLog {
 
     public LogTier tier() {
         return new LogTier(this, log, guard);
+    }
+
+    public BackgroundWrites writes() {
+        return new BackgroundWrites(log, appender);
     }
 
     public LogCompactor compactor() {

@@ -17,6 +17,9 @@ final class StagedBatches {
     private int count;
     private long bytes;
 
+    /** The first batches are copies, which no longer need the memory of their senders. */
+    private int copies;
+
     /** Adds the batch between the position and the limit of {@code buffer}. It must stay unchanged until the write. */
     void add(ByteBuffer buffer) {
         if (count == buffers.length) {
@@ -51,10 +54,35 @@ final class StagedBatches {
         return view.wrap(buffers[index], starts[index]);
     }
 
+    boolean borrowsBuffers() {
+        return copies < count;
+    }
+
+    /** Replaces the senders' buffers by copies. */
+    void copyBorrowed() {
+        for (; copies < count; copies++) {
+            ByteBuffer borrowed = buffers[copies];
+            buffers[copies] =
+                    ByteBuffer.allocate(borrowed.remaining()).put(borrowed).flip();
+            starts[copies] = 0;
+        }
+    }
+
+    /** Removes the first batches, which are copies with {@code removedBytes} together. */
+    void removeFirst(int removed, long removedBytes) {
+        System.arraycopy(buffers, removed, buffers, 0, count - removed);
+        System.arraycopy(starts, removed, starts, 0, count - removed);
+        Arrays.fill(buffers, count - removed, count, null);
+        count -= removed;
+        copies -= removed;
+        bytes -= removedBytes;
+    }
+
     /** Removes all batches. */
     void clear() {
         Arrays.fill(buffers, 0, count, null);
         count = 0;
+        copies = 0;
         bytes = 0;
     }
 }

@@ -126,6 +126,11 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         log.write(sizeBytes, batches, 0, count);
     }
 
+    /** The file, for a write at its end by another thread. The caller unpins it. */
+    public PinnedFile pinForWrite() throws IOException {
+        return log.opened().pin();
+    }
+
     /** Counts and indexes a batch that {@link #write} has written. Called for each batch in order. */
     public void noteAppended(RecordBatch batch, int indexIntervalBytes) throws IOException {
         if (sizeBytes == 0) {

@@ -31,6 +31,7 @@ final class LeaderFetcher {
 
     private static final int RECONNECT_PAUSE_MS = 50;
     private static final int SLOW_DISK_PAUSE_MS = 100;
+    private static final int WRITE_PAUSE_MS = 10;
     private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
     private static final Optional<String> LOG_FAILED = Optional.of("its log failed");
     private static final Optional<String> DISK_REFUSED = Optional.of("the disk refused its records");
@@ -97,10 +98,11 @@ final class LeaderFetcher {
     /**
      * Names a partition in the next request. This tells the leader that this broker has all records before the fetch
      * offset. If {@code flush.messages} requires a flush of these records, the partition is named only after the flush.
-     * It also waits until an earlier truncation has ended.
+     * It also waits until an earlier truncation or write has ended.
      */
     private void begin(CopiedPartition one, ShardTurn turn) {
-        boolean awaitsCut = repair.isBusy(one.partition());
+        boolean awaitsCut =
+                repair.isBusy(one.partition()) || one.partition().log().writes().isUnderWay();
         if (awaitsCut || one.partition().awaitsFlush()) {
             boolean lacksRoom = !awaitsCut && table.isFlushPostponed(one.partition());
             if (lacksRoom) {
@@ -143,7 +145,7 @@ final class LeaderFetcher {
      */
     private void goOn(ShardTurn turn) {
         answered.removeIf(this::noteIfOver);
-        if (answered.stream().anyMatch(one -> one.partition().log().hasStaged())) {
+        if (answered.stream().anyMatch(one -> one.partition().log().writes().borrowsBuffers())) {
             // The table writes the staged records at the end of this burst. This method runs again after that.
             turn.atEndOfBurst(this::goOn);
             return;
@@ -181,16 +183,18 @@ final class LeaderFetcher {
     /** Tells if a partition is no longer copied. If it still has records to write, the answer's memory is kept. */
     private boolean noteIfOver(CopiedPartition one) {
         boolean isOver = !isCurrent(one);
-        isAnswerKept |= isOver && one.partition().log().hasStaged();
+        isAnswerKept |= isOver && one.partition().log().writes().borrowsBuffers();
         return isOver;
     }
 
     /**
-     * True if the next request must wait for the flush of a partition. If a full disk has postponed the flush, the
-     * other partitions do not wait for it.
+     * True if the next request must wait for the flush of a partition. If its disk is full or slow, the other
+     * partitions do not wait for it.
      */
     private boolean isFlushedSoon(CopiedPartition one) {
-        return one.partition().awaitsFlush() && !table.isFlushPostponed(one.partition());
+        return one.partition().awaitsFlush()
+                && !table.isFlushPostponed(one.partition())
+                && !table.writes().isSlow(one.partition());
     }
 
     private void lookForFlush(ShardTurn turn) {
@@ -203,7 +207,20 @@ final class LeaderFetcher {
         }
     }
 
+    /** Leaves a partition out of the requests until its slow disk has taken the records, so that the others go on. */
+    private void settleAfterWrite(CopiedPartition one, ShardTurn turn) {
+        session.exclude(one.partition().id());
+        turn.timers().at(turn.nowMs() + WRITE_PAUSE_MS, nowMs -> {
+            answered.add(one);
+            turn.atEndOfBurst(this::goOn);
+        });
+    }
+
     private void settle(CopiedPartition one, ShardTurn turn) {
+        if (isCurrent(one) && one.partition().log().hasStaged()) {
+            settleAfterWrite(one, turn);
+            return;
+        }
         long highWatermark = one.partition().highWatermark();
         Optional<String> fault = table.failures().guarded(one.partition(), turn, one::settle, () -> LOG_FAILED);
         if (one.partition().highWatermark() > highWatermark) {

@@ -3,6 +3,9 @@ package io.ottla.broker.data.logs;
 import io.ottla.broker.data.cleaner.CleanerWork;
 import io.ottla.broker.data.partition.DiskWork;
 import io.ottla.storage.compaction.IoBudget;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,6 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class PartitionThreads implements RunningDiskThreads {
     private static final int FLUSH_THREADS = 4;
     private static final int READ_THREADS = 4;
+    /** For each slow data folder. */
+    private static final int WRITE_THREADS = 8;
     /** Used only when the broker stops. With many threads, the file system can write many fsyncs together. */
     private static final int CLOSE_THREADS = 16;
 
@@ -35,7 +40,7 @@ public final class PartitionThreads implements RunningDiskThreads {
     /** The longest pause of a throttled compaction. A cancelled compaction ends only after its pause. */
     private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
 
-    private static final long RECOVERY_THREAD_IDLE_S = 5;
+    private static final long THREAD_IDLE_S = 5;
     private static final Logger LOG = LoggerFactory.getLogger(PartitionThreads.class);
 
     private final LongSupplier clockMs;
@@ -43,6 +48,7 @@ public final class PartitionThreads implements RunningDiskThreads {
     private final ExecutorService flushers = Executors.newFixedThreadPool(FLUSH_THREADS, named("ottla-flusher"));
     private final ExecutorService readers = Executors.newFixedThreadPool(READ_THREADS, named("ottla-reader"));
     private final ExecutorService closers = Executors.newFixedThreadPool(CLOSE_THREADS, named("ottla-closer"));
+    private final Map<Path, ExecutorService> writers = new ConcurrentHashMap<>();
     private final ThreadPoolExecutor cleaners;
     private final ExecutorService copiers;
     private final ScheduledThreadPoolExecutor recoverers;
@@ -59,7 +65,7 @@ public final class PartitionThreads implements RunningDiskThreads {
                 named("ottla-cleaner"));
         this.copiers = Executors.newFixedThreadPool(moveThreads, named("ottla-mover"));
         this.recoverers = scheduled(recoveryThreads, "ottla-recovery");
-        recoverers.setKeepAliveTime(RECOVERY_THREAD_IDLE_S, TimeUnit.SECONDS);
+        recoverers.setKeepAliveTime(THREAD_IDLE_S, TimeUnit.SECONDS);
         recoverers.allowCoreThreadTimeOut(true);
     }
 
@@ -116,6 +122,16 @@ public final class PartitionThreads implements RunningDiskThreads {
     @Override
     public DiskWork readers() {
         return on(readers);
+    }
+
+    @Override
+    public DiskWork writers(Path dir) {
+        return on(writers.computeIfAbsent(dir, any -> {
+            ThreadPoolExecutor threads = scheduled(WRITE_THREADS, "ottla-writer");
+            threads.setKeepAliveTime(THREAD_IDLE_S, TimeUnit.SECONDS);
+            threads.allowCoreThreadTimeOut(true);
+            return threads;
+        }));
     }
 
     @Override
@@ -177,6 +193,9 @@ public final class PartitionThreads implements RunningDiskThreads {
 
     @Override
     public void endFlushes() throws InterruptedException {
+        for (ExecutorService threads : writers.values()) {
+            end(threads, FLUSH_PATIENCE_S);
+        }
         end(flushers, FLUSH_PATIENCE_S);
         end(readers);
         end(cleaners);

@@ -242,6 +242,10 @@ final class ShardMoves {
      * yet, and another step follows.
      */
     private void finish(ReplicaMove move, Partition partition, long fromOffset, ShardTurn turn) {
+        if (partition.log().writes().isUnderWay()) {
+            // On a slow disk, a busy log always has staged batches.
+            table.writes().writeNow(partition, turn);
+        }
         long end = partition.log().logEndOffset();
         if (!move.copy().hasRoomFor(LAST_PIECE_BYTES, turn.nowMs())) {
             tryLater(move, turn);

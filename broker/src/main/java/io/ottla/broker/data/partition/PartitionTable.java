@@ -56,6 +56,7 @@ public final class PartitionTable {
     private final EarlyRequests early = new EarlyRequests();
     private final Watchers watchers = new Watchers();
     private final ReplicatedPartitions replicated = new ReplicatedPartitions(this);
+    private final PartitionWrites writes = new PartitionWrites(this);
     private final PartitionLifecycle lifecycle;
     /** Null until a topic has a delay. */
     private DelayedPartitions delayed;
@@ -109,6 +110,10 @@ public final class PartitionTable {
      */
     public void watch(PartitionWatcher watcher, ShardTurn turn) {
         watchers.add(watcher, allOnline(), turn);
+    }
+
+    public PartitionWrites writes() {
+        return writes;
     }
 
     Watchers watchers() {
@@ -360,6 +365,7 @@ public final class PartitionTable {
 
     /** Stops passing flushes and reads to background threads. */
     void stopFlushing() {
+        writes.stop();
         flushes.stop();
         awaitedFlushes.stop();
         coldReads.open();
@@ -424,7 +430,7 @@ public final class PartitionTable {
     }
 
     void finish(Partition partition, ShardTurn turn) {
-        partition.writeStaged();
+        writes.write(partition, turn);
         flushIfDue(partition, turn);
         partition.settle(turn.steadyMs());
         dirtyCheckpoints.note(partition);
@@ -437,9 +443,9 @@ public final class PartitionTable {
         (partition.flushesBeforeAcks() ? awaitedFlushes : flushes).flushIfDue(partition, turn);
     }
 
-    /** Runs {@code task} when the running flushes that acknowledgements wait for have ended. */
+    /** Runs {@code task} when the running writes and flushes that acknowledgements wait for have ended. */
     public void afterAwaitedFlushes(Runnable task) {
-        awaitedFlushes.afterRunning(task);
+        writes.afterRunning(() -> awaitedFlushes.afterRunning(task));
     }
 
     /** True if a full disk, for example, has postponed the flush of a partition. */

@@ -134,7 +134,7 @@ public final class ReplicatedPartitions {
             if (batch.receiver().isAnswered()) {
                 continue;
             }
-            if (batch.partition().log().hasStaged()) {
+            if (batch.partition().log().writes().borrowsBuffers()) {
                 // The answer to an earlier batch led to another append to the same log. This batch is answered when
                 // that append is written.
                 note(batch, turn);

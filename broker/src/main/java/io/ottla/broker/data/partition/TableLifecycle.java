@@ -110,7 +110,14 @@ final class TableLifecycle implements PartitionLifecycle {
         }
         // The batches of the old leader epoch are written first. If this broker no longer leads, partition.lead() below
         // sends an error to the producers that still wait for an answer.
-        table.failures().guarded(partition, turn, () -> table.finish(partition, turn));
+        table.failures().guarded(partition, turn, () -> {
+            if (leadership.leads()
+                    && leadership.epoch() != partition.leadership().epoch()) {
+                // The new epoch begins at the log's end, so even a slow disk has to take the batches now.
+                partition.writeStaged();
+            }
+            table.finish(partition, turn);
+        });
         if (table.online(name) == partition) {
             partition.configure(settings);
             table.noteCompacted(partition);

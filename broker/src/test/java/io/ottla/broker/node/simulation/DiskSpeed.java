@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The time that a write takes in each data folder of a simulated process. The metadata log is never slowed down. */
+/** The time that a write takes in each data folder of a simulated process. Only shards, writers and the keeper wait. */
 final class DiskSpeed {
     private final Map<Path, Long> writeMs = new LinkedHashMap<>();
 

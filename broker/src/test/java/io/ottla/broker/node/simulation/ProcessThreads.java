@@ -101,8 +101,17 @@ final class ProcessThreads implements Threads {
         return controller;
     }
 
-    /** Delays all work that needs the disk, except for that of the shards and the controller. */
+    /**
+     * Delays all work that needs the disk, except for that of the shards and the controller. In a hurried cluster, each
+     * write to one folder also takes another time from now on.
+     */
     void slowDisk(long ms) {
+        if (plan.pace() == Pace.HURRIED) {
+            List<Path> dirs = plan.logDirs();
+            speed.set(
+                    dirs.get(machine.random().nextInt(dirs.size())),
+                    12L * machine.random().nextInt(4));
+        }
         keeper.holdUntil(machine.steadyMs() + ms);
         pools.holdUntil(machine.steadyMs() + ms);
         diskIsSlowUntilMs = Math.max(diskIsSlowUntilMs, machine.steadyMs() + ms);
@@ -171,7 +180,7 @@ final class ProcessThreads implements Threads {
 
     @Override
     public RunningDiskThreads startDiskThreads(StorageSettings storage) {
-        return new SimulatedDiskThreads(machine, main, keeper, pools);
+        return new SimulatedDiskThreads(machine, main, keeper, pools, speed);
     }
 
     @Override

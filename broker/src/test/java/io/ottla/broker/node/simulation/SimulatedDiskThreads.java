@@ -6,6 +6,7 @@ import io.ottla.broker.data.logs.KeeperThread;
 import io.ottla.broker.data.logs.RunningDiskThreads;
 import io.ottla.broker.data.partition.DiskWork;
 import io.ottla.broker.node.machine.Machine;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -18,8 +19,10 @@ final class SimulatedDiskThreads implements RunningDiskThreads, KeeperThread {
     private final MainThread main;
     private final KeeperOwner keeper;
     private final TaskQueue pools;
+    private final DiskSpeed speed;
 
-    SimulatedDiskThreads(Machine machine, MainThread main, KeeperOwner keeper, TaskQueue pools) {
+    SimulatedDiskThreads(Machine machine, MainThread main, KeeperOwner keeper, TaskQueue pools, DiskSpeed speed) {
+        this.speed = speed;
         this.machine = machine;
         this.main = main;
         this.keeper = keeper;
@@ -64,6 +67,12 @@ final class SimulatedDiskThreads implements RunningDiskThreads, KeeperThread {
     @Override
     public DiskWork readers() {
         return this::submit;
+    }
+
+    /** The bytes reach the file at once, and the call returns late. */
+    @Override
+    public DiskWork writers(Path dir) {
+        return (task, done) -> submit(task, failure -> pools.after(speed.writeMs(dir), () -> done.accept(failure)));
     }
 
     @Override
