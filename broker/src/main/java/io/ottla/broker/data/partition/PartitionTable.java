@@ -240,14 +240,17 @@ public final class PartitionTable {
     }
 
     private void findUnopened(TopicPartition name, PartitionReceiver receiver) {
-        switch (knowledge.replicaLocation(name)) {
-            case HERE -> {
-                Hosted.Opening opening = new Hosted.Opening();
-                opening.waiting().add(receiver);
-                hosted.put(name, opening);
-            }
-            case ELSEWHERE -> receiver.missing(ErrorCode.NOT_LEADER_OR_FOLLOWER);
-            case NOWHERE -> receiver.missing(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        ErrorCode error = switch (knowledge.replicaLocation(name)) {
+            case HERE -> ErrorCode.NONE;
+            case ELSEWHERE -> ErrorCode.NOT_LEADER_OR_FOLLOWER;
+            case NOWHERE -> ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+        };
+        if (error == ErrorCode.NONE) {
+            Hosted.Opening opening = new Hosted.Opening();
+            opening.waiting().add(receiver);
+            hosted.put(name, opening);
+        } else {
+            receiver.missing(error);
         }
     }
 
