@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,19 @@ public final class MatrixFile {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Replaces the files in {@code folder} by those of {@code cells}, sorted by client, version and broker. */
+    static void store(Path folder, List<MatrixCell> cells) throws IOException {
+        for (String suite :
+                read(folder).stream().map(MatrixCell::suite).distinct().toList()) {
+            Files.delete(folder.resolve(suite + EXTENSION));
+        }
+        cells.stream()
+                .sorted(Comparator.comparing(MatrixCell::client)
+                        .thenComparing(MatrixCell::version)
+                        .thenComparing(MatrixCell::target))
+                .forEach(cell -> append(folder, cell));
     }
 
     /** Reads the last result of each cell. Suites are sorted by name. Cells are in the order of their first run. */

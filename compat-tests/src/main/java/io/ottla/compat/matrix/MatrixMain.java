@@ -15,10 +15,13 @@ import java.util.TreeSet;
  * tested.
  *
  * <p>The program exits with 1 if a feature that must work on Ottla has failed or was not tested. {@code write} also
- * writes {@code docs/compatibility.md}. If a feature works for the first time, {@code write} adds it to the features
- * that must work ({@link AllowedCells}).
+ * stores the results in {@value #RESULTS}, and renders {@value #PAGE} from them. If a feature works for the first time,
+ * {@code write} adds it to the features that must work ({@link AllowedCells}).
  */
 public final class MatrixMain {
+    static final String RESULTS = "compat-tests/results";
+    static final String PAGE = "docs/compatibility.md";
+
     private static final int NAMED_ARGUMENTS = 3;
 
     private MatrixMain() {}
@@ -41,7 +44,8 @@ public final class MatrixMain {
             }
         }
         if (isWritten) {
-            Files.writeString(root.resolve("docs/compatibility.md"), MatrixPage.render(cells));
+            MatrixFile.store(root.resolve(RESULTS), cells);
+            Files.writeString(root.resolve(PAGE), MatrixPage.render(MatrixFile.read(root.resolve(RESULTS))));
         }
         lost.forEach(line -> System.out.println("LOST " + line));
         System.exit(lost.isEmpty() ? 0 : 1);

@@ -3,12 +3,13 @@ package io.ottla.compat.matrix;
 import io.ottla.compat.process.TargetKind;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
  * Renders the compatibility matrix as the page {@code docs/compatibility.md}: a summary, the APIs, and a table for each
- * suite. It reads and writes no files.
+ * suite of clients or applications. It reads and writes no files.
  */
 final class MatrixPage {
     private static final String HEAD = """
@@ -33,6 +34,9 @@ final class MatrixPage {
         · was not run.
         """;
 
+    /** Each cell of these suites is a single test. The page counts them, and links to their results. */
+    private static final Set<String> OF_SINGLE_TESTS = Set.of("examples", "image", "share-groups", "tools");
+
     private MatrixPage() {}
 
     static String render(List<MatrixCell> cells) {
@@ -47,6 +51,7 @@ final class MatrixPage {
             page.append(apis(apis));
         }
         page.append(DETAILS);
+        suites.keySet().removeAll(OF_SINGLE_TESTS);
         suites.forEach((suite, its) -> page.append("\n### " + suite + "\n\n").append(new SuiteTable(its).text()));
         return page.toString();
     }
@@ -54,7 +59,9 @@ final class MatrixPage {
     /** The row of a suite in the summary. A suite that does not run on Kafka has only Ottla's number. */
     private static String sum(String suite, SuiteResults results) {
         long onReference = results.working(TargetKind.REFERENCE);
-        String link = "| [" + suite + "](#" + suite + ") | ";
+        String place =
+                OF_SINGLE_TESTS.contains(suite) ? "../" + MatrixMain.RESULTS + "/" + suite + ".tsv" : "#" + suite;
+        String link = "| [" + suite + "](" + place + ") | ";
         return onReference == 0
                 ? link + "| " + results.working(TargetKind.OTTLA) + " |\n"
                 : link + onReference + " | " + results.workingOnBoth() + " |\n";

@@ -28,7 +28,8 @@ class AllowedFeaturesTest {
      * These lists name features after test methods or APIs. The names are not strings in the code, so this test cannot
      * find them. {@code AllowedToolsTest} checks {@code tools.txt}.
      */
-    private static final Set<String> MADE_OF_OTHER_NAMES = Set.of("tools.txt", "examples.txt", "apis.txt");
+    private static final Set<String> MADE_OF_OTHER_NAMES =
+            Set.of("tools.txt", "examples.txt", "share-groups.txt", "apis.txt");
 
     private static final Set<String> WITHOUT_SOURCES = Set.of("allowed", "target", "node_modules");
     private static final Pattern SOURCE = Pattern.compile(".*\\.(java|py|mjs)");

@@ -61,6 +61,15 @@ class MatrixPageTest {
     }
 
     @Test
+    void countsSingleTestsAndLinksToTheirResults() {
+        String page = MatrixPage.render(
+                List.of(new MatrixCell("tools", "TopicCommand", "4", "create", TargetKind.OTTLA, Verdict.PASS, "")));
+        assertThat(page)
+                .contains("| [tools](../compat-tests/results/tools.tsv) | | 1 |\n")
+                .doesNotContain("TopicCommand");
+    }
+
+    @Test
     void showsTheVersionsOfEachApi() {
         String page = MatrixPage.render(List.of(
                 api("Produce (0)", TargetKind.OTTLA, "0 to 12"),

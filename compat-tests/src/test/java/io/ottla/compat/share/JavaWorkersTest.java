@@ -20,10 +20,12 @@ import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's own share consumer at work. */
+@ExtendWith(ShareCells.class)
 class JavaWorkersTest extends OnQueueBroker {
     private static final Map<String, Object> EXPLICIT = Map.of("share.acknowledgement.mode", "explicit");
 

@@ -19,8 +19,10 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests how the admin client reads, changes and deletes the offsets of a share group, and the group itself. */
+@ExtendWith(ShareCells.class)
 class ShareGroupAdminTest extends OnShareGroup {
     private TopicPartition first() {
         return new TopicPartition(name, 0);

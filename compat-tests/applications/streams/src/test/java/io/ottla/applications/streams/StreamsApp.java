@@ -23,18 +23,30 @@ final class StreamsApp implements AutoCloseable {
         this.streams = streams;
     }
 
-    /** Starts the application, and waits until it is running. */
+    /** Starts the application in a classic group, and waits until it is running. */
     static StreamsApp start(Target target, String name, Topology topology, Path stateFolder) {
         Properties settings = new Properties();
+        // Short, because a closed application does not leave its group. The next start waits for this timeout.
+        settings.put("session.timeout.ms", "2000");
+        settings.put("heartbeat.interval.ms", "300");
+        return start(target, name, topology, stateFolder, settings);
+    }
+
+    /** Starts the application in a streams group, whose tasks the broker assigns (KIP-1071). */
+    static StreamsApp startInStreamsGroup(Target target, String name, Topology topology, Path stateFolder) {
+        Properties settings = new Properties();
+        settings.put("group.protocol", "streams");
+        return start(target, name, topology, stateFolder, settings);
+    }
+
+    private static StreamsApp start(
+            Target target, String name, Topology topology, Path stateFolder, Properties settings) {
         settings.put("application.id", name);
         settings.put("bootstrap.servers", target.bootstrap());
         settings.put("state.dir", stateFolder.toString());
         settings.put("processing.guarantee", "exactly_once_v2");
         settings.put("replication.factor", "1");
         settings.put("commit.interval.ms", "100");
-        // Short, because a closed application does not leave its group. The next start waits for this timeout.
-        settings.put("session.timeout.ms", "2000");
-        settings.put("heartbeat.interval.ms", "300");
         settings.put("auto.offset.reset", "earliest");
         settings.put("default.key.serde", Serdes.String().getClass().getName());
         settings.put("default.value.serde", Serdes.String().getClass().getName());

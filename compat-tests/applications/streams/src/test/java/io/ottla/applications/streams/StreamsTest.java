@@ -73,6 +73,19 @@ class StreamsTest extends OnBothTargets {
         });
     }
 
+    @Test
+    void aStreamsGroupGetsItsInternalTopicsAndTasksFromTheBroker() throws Exception {
+        STREAMS.check(target, "streams group (group.protocol=streams), EOS v2", () -> {
+            String name = uniqueTopic("streams-group");
+            Topics topics = new Topics(target);
+            topics.create(name + "-in", name + "-out");
+            try (StreamsApp app = StreamsApp.startInStreamsGroup(target, name, windows(name), folder)) {
+                topics.send(name + "-in", START_MS, "1=tea", "2=ale", "3=tea");
+                assertThat(topics.committed(name + "-out", 3)).contains("tea@0=1", "ale@0=1", "tea@0=2");
+            }
+        });
+    }
+
     /**
      * Counts values by the hour. Hour 0 begins at {@link #START_MS}. For example, {@code tea@1=2} stands for two teas
      * in hour 1. Grouping by another key sends the records through a repartition topic.
