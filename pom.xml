@@ -22,11 +22,11 @@
     <module>build-tools/config-codegen</module>
     <module>wire</module>
     <module>storage</module>
-    <module>s3</module>
+    <module>extensions/s3</module>
     <module>controller</module>
-    <module>plugin-bridge</module>
+    <module>extensions/plugin-bridge</module>
     <module>demo</module>
-    <module>image/tools</module>
+    <module>package/image/tools</module>
     <module>broker</module>
     <module>junit/ottla-junit</module>
     <module>junit/ottla-junit-spring</module>

@@ -381,6 +381,11 @@
                     <include>bin/check</include>
                     <include>bin/kafka-server-*.sh</include>
                     <include>bin/launcher/*</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}/package</directory>
+                  <includes>
                     <include>image/**</include>
                     <include>monitoring/**</include>
                   </includes>
@@ -393,15 +398,15 @@
                   <targetPath>demo</targetPath>
                 </resource>
                 <resource>
-                  <directory>${maven.multiModuleProjectDirectory}/s3/target/lib</directory>
+                  <directory>${maven.multiModuleProjectDirectory}/extensions/s3/target/lib</directory>
                   <targetPath>s3</targetPath>
                 </resource>
                 <resource>
-                  <directory>${maven.multiModuleProjectDirectory}/image/tools/target/lib</directory>
+                  <directory>${maven.multiModuleProjectDirectory}/package/image/tools/target/lib</directory>
                   <targetPath>tools</targetPath>
                 </resource>
                 <resource>
-                  <directory>${maven.multiModuleProjectDirectory}/image/tools</directory>
+                  <directory>${maven.multiModuleProjectDirectory}/package/image/tools</directory>
                   <includes>
                     <include>classes</include>
                   </includes>

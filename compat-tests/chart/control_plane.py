@@ -18,7 +18,7 @@ Json = dict[str, Any]
 T = TypeVar("T")
 
 ROOT = Path(__file__).resolve().parents[2]
-CHART = ROOT / "chart"
+CHART = ROOT / "package/chart"
 WORK = Path(os.environ["WORK"])
 KUBECONFIG = WORK / "kubeconfig"
 SERVER = "https://127.0.0.1:6443"

@@ -49,7 +49,7 @@ class Values(unittest.TestCase):
                          ["big=10000000000", "list=a,b", "num.partitions=6", "off=false", r'text=\u0020\"a\"\\\nb\"', "zero=0"])
 
     def test_monitoring_has_the_alerts_and_the_dashboard_unchanged(self) -> None:
-        alerts, dashboard = ROOT / "monitoring/alerts.yml", ROOT / "monitoring/dashboard.json"
+        alerts, dashboard = ROOT / "package/monitoring/alerts.yml", ROOT / "package/monitoring/dashboard.json"
         objects = render("--set-file", f"monitoring.alerts={alerts},monitoring.dashboard={dashboard}",
                          monitoring={"podMonitor": True, "labels": {"release": "prometheus"}})
         self.assertEqual(objects["PrometheusRule/ottla"]["spec"], yaml.safe_load(alerts.read_text()))

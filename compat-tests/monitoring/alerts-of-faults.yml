@@ -1,6 +1,6 @@
 # Cases for 'promtool test rules': faults that last, and faults that the cluster overcomes by itself.
 rule_files:
-  - ../../monitoring/alerts.yml
+  - ../../package/monitoring/alerts.yml
 
 evaluation_interval: 1m
 

@@ -1,6 +1,6 @@
 # Cases for 'promtool test rules': tiered storage.
 rule_files:
-  - ../../monitoring/alerts.yml
+  - ../../package/monitoring/alerts.yml
 
 evaluation_interval: 1m
 

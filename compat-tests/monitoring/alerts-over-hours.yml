@@ -2,7 +2,7 @@
 #
 # The notation is that of alerts-over-time.yml.
 rule_files:
-  - ../../monitoring/alerts.yml
+  - ../../package/monitoring/alerts.yml
 
 evaluation_interval: 4m
 

@@ -2,7 +2,7 @@
 #
 # Each series has a value for each interval: '7x2' stands for 7 7 7, '7-1x2' for 7 6 5, and '_' for no value.
 rule_files:
-  - ../../monitoring/alerts.yml
+  - ../../package/monitoring/alerts.yml
 
 evaluation_interval: 1m
 

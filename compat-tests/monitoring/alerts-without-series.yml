@@ -2,7 +2,7 @@
 #
 # The notation is that of alerts-over-time.yml. 'stale' ends a series, as a failed scrape does.
 rule_files:
-  - ../../monitoring/alerts.yml
+  - ../../package/monitoring/alerts.yml
 
 evaluation_interval: 1m
 

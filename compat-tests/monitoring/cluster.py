@@ -149,7 +149,7 @@ class Prometheus:
         targets = [cluster.instance(node) for node in range(1, NODES + 1)]
         settings = {
             "global": {"scrape_interval": "1s", "scrape_timeout": "1s", "evaluation_interval": "1s"},
-            "rule_files": [str(ROOT / "monitoring" / "alerts.yml")],
+            "rule_files": [str(ROOT / "package/monitoring" / "alerts.yml")],
             "scrape_configs": [
                 {"job_name": "ottla", "static_configs": [{"targets": targets}]},
                 {"job_name": "tiered", "static_configs": [{"targets": [tiered.instance]}]},

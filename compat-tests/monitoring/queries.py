@@ -93,7 +93,7 @@ def panels(began):
 
 
 def check_dashboard(cluster, tiered, prometheus, began):
-    dashboard = json.loads((ROOT / "monitoring" / "dashboard.json").read_text())
+    dashboard = json.loads((ROOT / "package/monitoring" / "dashboard.json").read_text())
     shown = {panel["title"]: panel for panel in dashboard["panels"] if panel["type"] != "row"}
     expected = panels(began)
     assert shown.keys() == expected.keys(), f"panels without a check, or the reverse: {shown.keys() ^ expected.keys()}"

@@ -5,6 +5,7 @@
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ottla-plugin-bridge</artifactId>
   <name>Ottla :: plugin-bridge</name>

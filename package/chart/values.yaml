@@ -68,9 +68,9 @@ monitoring:
   # Makes a PodMonitor for the Prometheus Operator.
   podMonitor: false
   interval: 30s
-  # The text of a PrometheusRule: --set-file monitoring.alerts=monitoring/alerts.yml
+  # The text of a PrometheusRule: --set-file monitoring.alerts=package/monitoring/alerts.yml
   alerts: ""
-  # The text of a ConfigMap for Grafana's sidecar: --set-file monitoring.dashboard=monitoring/dashboard.json
+  # The text of a ConfigMap for Grafana's sidecar: --set-file monitoring.dashboard=package/monitoring/dashboard.json
   dashboard: ""
   # The labels by which your Prometheus selects these objects.
   labels: {}

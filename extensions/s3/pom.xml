@@ -7,40 +7,64 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>ottla-tools</artifactId>
-  <name>Ottla :: tools</name>
-  <description>Apache Kafka's command line tools, and what makes them start fast.</description>
+  <artifactId>ottla-s3</artifactId>
+  <name>Ottla :: s3</name>
+  <description>Lets tiered storage use a bucket with the API of Amazon S3.</description>
 
   <dependencies>
     <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-storage</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <!-- The SDK's asynchronous client is left out. It would bring another version of Netty. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <version>${aws-sdk.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-tools</artifactId>
-      <version>${kafka.version}</version>
-      <scope>runtime</scope>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>apache5-client</artifactId>
+      <version>${aws-sdk.version}</version>
     </dependency>
-    <!-- Has kafka-storage. -->
+    <!-- Gets credentials for roles, such as those of service accounts in Kubernetes. -->
     <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
-      <scope>runtime</scope>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sts</artifactId>
+      <version>${aws-sdk.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
-    <!-- The tools log by SLF4J. This library writes their lines, and starts faster than Logback. -->
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
-      <version>${slf4j.version}</version>
-      <scope>runtime</scope>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-testkit</artifactId>
+      <scope>test</scope>
     </dependency>
-    <!-- Some classes of Kafka's server library refer to Log4j's API. -->
     <dependency>
-      <groupId>org.apache.logging.log4j</groupId>
-      <artifactId>log4j-to-slf4j</artifactId>
-      <version>${log4j.version}</version>
-      <scope>runtime</scope>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -75,7 +99,7 @@
           <outputDirectory>${project.build.directory}/lib</outputDirectory>
         </configuration>
       </plugin>
-      <!-- Copies the class path to target/lib. The distribution has it as its folder "tools". -->
+      <!-- Copies the class path to target/lib. The distribution has it as its folder "s3". -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -88,16 +112,8 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <!-- The libraries that the tools and plug-ins load. Others, such as Connect's web server, are left out. -->
-              <includeArtifactIds>
-                kafka-clients,kafka-tools,kafka-tools-api,kafka-server-common,kafka-server,kafka-storage,kafka-storage-api,
-                kafka-metadata,kafka-raft,kafka-group-coordinator,kafka-group-coordinator-api,kafka-coordinator-common,
-                kafka-share-coordinator,kafka-transaction-coordinator,
-                kafka_2.13,scala-library,scala-logging_2.13,
-                jopt-simple,argparse4j,jackson-core,jackson-databind,jackson-annotations,jackson-dataformat-csv,
-                jackson-datatype-jdk8,re2j,metrics-core,commons-validator,slf4j-api,slf4j-simple,log4j-api,
-                log4j-to-slf4j,jose4j,pcollections,lz4-java,snappy-java,zstd-jni
-              </includeArtifactIds>
+              <!-- The SDK logs through the broker's copy. -->
+              <excludeGroupIds>org.slf4j</excludeGroupIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
