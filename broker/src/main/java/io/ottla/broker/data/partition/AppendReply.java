@@ -40,7 +40,7 @@ public sealed interface AppendReply {
         }
 
         /** Adds the reason if the budget has refused the batch. Kafka gives none with the log's other errors. */
-        Refused withReasonOf(StageResult.Rejected rejected) {
+        Refused withReasonOf(StageResult rejected) {
             return error == ErrorCode.POLICY_VIOLATION
                     ? new Refused(error, logStartOffset, rejected.message(), faults)
                     : this;

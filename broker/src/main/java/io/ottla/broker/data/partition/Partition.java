@@ -1,6 +1,5 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.broker.data.replica.FlushGate;
 import io.ottla.broker.data.replica.FollowerId;
 import io.ottla.broker.data.replica.ReplicaId;
 import io.ottla.broker.data.replica.Replication;
@@ -41,8 +40,7 @@ public final class Partition {
     private final TopicPartition name;
     private final Uuid topicId;
     private PartitionLog log;
-    private final PendingAcks waitingForLeader = new PendingAcks();
-    private final PendingAcks waitingForReplicas = new PendingAcks();
+    private final Acknowledgements acknowledgements;
     private TopicSettings settings;
     private Leadership leadership;
     /**
@@ -54,11 +52,6 @@ public final class Partition {
     private long ledUntilMs = NEVER;
 
     private long epochStartOffset;
-    /** The offset below which {@link FlushGate} allows acknowledgements. */
-    private long passedOffset;
-    /** The log's count of truncations when {@link #passedOffset} was last computed. */
-    private long truncations;
-
     private Consumer<Partition> onNoRoom = partition -> {};
     private TrafficProbe probe = TrafficProbe.NONE;
     private boolean inBurst;
@@ -80,13 +73,8 @@ public final class Partition {
         this.name = log.partition();
         this.topicId = topicId;
         this.log = log;
-        // After a kill, the newest records may be in the page cache only.
-        this.passedOffset = FlushGate.passed(
-                0,
-                log.logEndOffset(),
-                log.recoveryPoint(),
-                settings.log().flushes().messages());
-        this.truncations = log.truncations();
+        this.acknowledgements =
+                new Acknowledgements(log, settings.log().flushes().messages());
         this.settings = settings;
         log.updateHighWatermark(checkpointedHighWatermark);
         lead(leadership, steadyMs);
@@ -235,7 +223,7 @@ public final class Partition {
         moved.holdFrom(log.heldOffset());
         log = moved;
         log.updateHighWatermark(highWatermark);
-        lowerPassedOffset();
+        acknowledgements.lowerPassedOffset(log);
     }
 
     void configure(TopicSettings changed) {
@@ -275,9 +263,7 @@ public final class Partition {
 
     /** Calls {@code to} when all records that are in the log now are committed, or the partition has another leader. */
     public void awaitCommit(Consumer<AppendReply> to) {
-        long endOffset = log.logEndOffset();
-        waitingForReplicas.add(
-                endOffset, new AppendReply.Acknowledged(endOffset, AppendReply.NONE, log.logStartOffset()), to);
+        acknowledgements.awaitCommit(log, to);
     }
 
     /**
@@ -335,7 +321,6 @@ public final class Partition {
             to.accept(refuse(ErrorCode.KAFKA_STORAGE_ERROR, batch.remaining()));
             return;
         }
-        PendingAcks waiting = acks == ACKS_ALL ? waitingForReplicas : waitingForLeader;
         // A marker is written at once, which moves the buffer's position.
         int start = batch.position();
         StageResult staged;
@@ -346,23 +331,11 @@ public final class Partition {
             to.accept(refuse(ErrorCode.KAFKA_STORAGE_ERROR, batch.remaining()));
             return;
         }
-        if (staged instanceof StageResult.Appended appended) {
+        if (staged instanceof StageResult.Placed placed) {
             probe.appended(name.topic(), batch, start);
-            waiting.add(
-                    appended.lastOffset() + 1,
-                    new AppendReply.Acknowledged(
-                            appended.firstOffset(), appended.logAppendTimeMs(), appended.logStartOffset()),
-                    to);
-        } else if (staged instanceof StageResult.Duplicate earlier) {
-            probe.appended(name.topic(), batch, start);
-            waiting.add(
-                    earlier.lastOffset() + 1,
-                    new AppendReply.Acknowledged(
-                            earlier.firstOffset(), earlier.timestampMs(), earlier.logStartOffset()),
-                    to);
+            acknowledgements.await(placed, acks, to);
         } else {
-            StageResult.Rejected rejected = (StageResult.Rejected) staged;
-            to.accept(refuse(rejected.error(), batch.remaining()).withReasonOf(rejected));
+            to.accept(refuse(staged.error(), batch.remaining()).withReasonOf(staged));
         }
     }
 
@@ -393,8 +366,7 @@ public final class Partition {
     private void failUnwritten(Shortage shortage) {
         LOG.warn("Refused records for {}: {}", name, shortage.getMessage());
         noteNoRoom();
-        waitingForLeader.failBeyond(log.logEndOffset(), AppendReply.refused(ErrorCode.KAFKA_STORAGE_ERROR));
-        waitingForReplicas.failBeyond(log.logEndOffset(), AppendReply.refused(ErrorCode.KAFKA_STORAGE_ERROR));
+        acknowledgements.failBeyond(log.logEndOffset());
     }
 
     /** True if the topic's {@code flush.messages} makes acknowledgements wait for an fsync. */
@@ -418,40 +390,19 @@ public final class Partition {
     void settle(long steadyMs) {
         if (leadership.leads()) {
             advance(steadyMs);
-            waitingForLeader.reached(passedOffset);
-            if (isInSyncEnough()) {
-                waitingForReplicas.reached(log.highWatermark());
-            } else {
-                waitingForReplicas.reached(
-                        log.highWatermark(), AppendReply.Refused.by(log, ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
-            }
+            acknowledgements.answer(log, isInSyncEnough());
         }
     }
 
     /** Moves the high watermark as far as possible. Returns whether it has moved. */
     boolean advance(long steadyMs) {
-        if (log.truncations() != truncations) {
-            lowerPassedOffset();
-        }
-        passedOffset = FlushGate.passed(
-                passedOffset,
-                log.logEndOffset(),
-                log.recoveryPoint(),
-                settings.log().flushes().messages());
+        long passedOffset = acknowledgements.computePassedOffset(
+                log, settings.log().flushes().messages());
         long before = log.highWatermark();
         long reached = replication == null
                 ? Math.max(before, passedOffset)
                 : replication.highWatermark(before, passedOffset, settings.minInSyncReplicas(), steadyMs);
         return log.updateHighWatermark(reached) > before;
-    }
-
-    /**
-     * Lowers {@link #passedOffset} to the recovery point after a truncation. Above this point, new records may have the
-     * offsets of removed ones, and may not be on disk yet.
-     */
-    private void lowerPassedOffset() {
-        truncations = log.truncations();
-        passedOffset = Math.min(passedOffset, log.recoveryPoint());
     }
 
     /**
@@ -467,8 +418,7 @@ public final class Partition {
 
     /** Refuses all pending appends with {@code error}. Their records may still be in the log. */
     void fail(ErrorCode error) {
-        waitingForLeader.fail(AppendReply.refused(error));
-        waitingForReplicas.fail(AppendReply.refused(error));
+        acknowledgements.fail(error);
     }
 
     /** Adds the partition to the current burst. Returns false if it was added before. */
