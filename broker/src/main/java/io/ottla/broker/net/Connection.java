@@ -8,7 +8,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.ottla.broker.net.frame.FrameLimit;
-import io.ottla.broker.net.frame.FrameMemory;
 import io.ottla.broker.net.frame.FrameReader;
 import io.ottla.broker.net.frame.FrameSink;
 import io.ottla.broker.net.session.Session;
@@ -21,22 +20,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection. It keeps the requests in flight in their order, sends the answers in that order, and decides
- * when to read on. Owned by its I/O loop. Other threads may call only {@link #answered}, {@link #direct}, and
- * {@link #begin} in {@linkplain #offload offloaded} work.
- *
- * <p>The connection reads only while there is room for more requests. There is no room while too many requests or
- * responses are in memory, or while the threads that own the partitions are overloaded. It also pauses while a request
- * waits for the answers to earlier ones: see {@link Pipeline}.
- *
- * <pre>
- *   reading ──no room, or throttled──► paused ──room again, time over──► reading
- *      │                                 │
- *      └──bad frame, answer that closes──┴──► closing: earlier requests are answered ──► closed
- * </pre>
+ * One client's connection. It keeps the requests in flight in their order, and sends the answers in that order. Its
+ * {@link Intake} decides when to read on. Owned by its I/O loop. Other threads may call only {@link #answered},
+ * {@link #direct}, and {@link #begin} in {@linkplain #offload offloaded} work.
  */
 final class Connection extends ChannelInboundHandlerAdapter implements FrameSink {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+
+    /** A connection moves only down this list, and may skip {@link #CLOSING}. */
+    private enum State {
+        OPEN,
+        /** It takes no more requests, and closes when those in flight are answered. */
+        CLOSING,
+        /** It drops all further answers. Responses that are written already may still leave. */
+        CLOSED
+    }
 
     private final ConnectionInfo info;
     private final Channel channel;
@@ -44,6 +42,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     private final IoLoop loop;
     private final FrameReader reader;
     private final ResponseWriter writer;
+    private final Intake intake;
     private final Watchdog watchdog;
     /** Null on a listener without logins. */
     private final Login login;
@@ -55,17 +54,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     private Session session = Session.ANONYMOUS;
     private boolean mustLogIn;
-    private long requestBytes;
-    /** The throttle times and the steps of a request that are not over. Nothing is read while there is one. */
-    private int holds;
     /** A request that was read, and waits for the answers to those of another pipeline. Usually null. */
     private ByteBuf waitingFrame;
 
-    private boolean paused;
-    private boolean endsWhenAnswered;
-    private boolean ended;
+    private State state = State.OPEN;
     private boolean inReadBurst;
-    private boolean isResuming;
 
     /** @param login null on a listener without logins */
     Connection(ConnectionInfo info, Channel channel, NetworkContext network, IoLoop loop, Login login) {
@@ -73,8 +66,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         this.channel = channel;
         this.network = network;
         this.loop = loop;
-        this.reader = new FrameReader(this, channel.alloc(), loop.scratch(), network.maxFrameBytes());
         this.writer = new ResponseWriter(channel, network, loop::responseBuffer, this::responsesSent);
+        this.intake = new Intake(this, channel, network, loop, inFlight, writer);
+        this.reader = new FrameReader(this, intake, channel.alloc(), loop.scratch(), network.maxFrameBytes());
         this.watchdog = new Watchdog(this, inFlight, writer, network.backpressure());
         this.login = login;
         this.mustLogIn = login != null;
@@ -129,59 +123,28 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         return watchdog;
     }
 
-    boolean isPaused() {
-        return paused;
+    Intake intake() {
+        return intake;
+    }
+
+    boolean isClosed() {
+        return state == State.CLOSED;
     }
 
     // Reading.
 
     @Override
     public boolean wantsFrames() {
-        if (endsWhenAnswered || ended) {
+        if (state != State.OPEN) {
             return false;
         }
-        if (holds == 0 && inFlight.admitsNone()) {
+        if (!intake.isHeld() && inFlight.admitsNone()) {
             // The wait may be long, so the next request takes no memory yet.
             beginBurst();
             inFlight.announceNext();
             inFlight.holdNext();
         }
-        if (holds > 0 || !hasRoom(1)) {
-            pause();
-            return false;
-        }
-        return !network.backpressure().isOverloaded() || waitForRoom();
-    }
-
-    @Override
-    public boolean takeBeginning(int frameBytes) {
-        if (!network.backpressure().takeBeginning(frameBytes)) {
-            return waitForRoom();
-        }
-        requestBytes += FrameMemory.beginningOf(frameBytes);
-        return true;
-    }
-
-    @Override
-    public boolean takeRest(int frameBytes) {
-        if (!network.backpressure().takeRest(frameBytes)) {
-            return waitForRoom();
-        }
-        requestBytes += FrameMemory.restOf(frameBytes);
-        return true;
-    }
-
-    @Override
-    public void giveBack(int bytes) {
-        requestBytes -= bytes;
-        network.backpressure().giveBack(bytes);
-    }
-
-    /** Pauses reading until there is room. Returns false, so that callers can return the result. */
-    private boolean waitForRoom() {
-        pause();
-        loop.waitForRoom(this);
-        return false;
+        return intake.admitsFrame();
     }
 
     @Override
@@ -213,26 +176,21 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         }
     }
 
-    /** Takes no further request until {@link #endHold}. */
-    void hold() {
-        holds++;
-        pause();
-    }
-
+    /** Ends an {@link Intake#hold}. After the last one, the request that has waited is handled. */
     void endHold() {
-        holds--;
-        if (holds == 0 && waitingFrame != null && !endsWhenAnswered && !ended) {
+        intake.dropHold();
+        if (!intake.isHeld() && waitingFrame != null && state == State.OPEN) {
             ByteBuf next = waitingFrame;
             waitingFrame = null;
             frame(next);
             endBurst();
         }
-        resumeReading();
+        intake.resume();
     }
 
     /** Handles a request on another thread. Until {@code work} is done, the connection takes no further request. */
     void offload(Exchange exchange, Runnable work, Executor threads) {
-        hold();
+        intake.hold();
         threads.execute(() -> {
             handle(exchange, work);
             LateTasks.offer(loop.eventLoop(), this::endHold);
@@ -265,8 +223,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         }
     }
 
+    boolean isInBurst() {
+        return inReadBurst;
+    }
+
     /** Handles and answers the requests that arrived together. */
-    private void endBurst() {
+    void endBurst() {
         if (inReadBurst) {
             network.handler().endBurst();
             inReadBurst = false;
@@ -276,7 +238,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     private void flushAndReadOn() {
         writer.flush();
-        resumeReading();
+        intake.resume();
         endIfAnswered();
         if (mayLendSocket()
                 && inFlight.oldest().lendSocket()
@@ -288,44 +250,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     /** True if nothing is left to do after the next answer: no other answer to send, no pause to end, no closing. */
     private boolean mayLendSocket() {
         boolean onlyWaits = inFlight.size() == 1 && writer.unsentResponses() == 0;
-        return direct != null && onlyWaits && !paused && !endsWhenAnswered && !ended;
+        return direct != null && onlyWaits && !intake.isPaused() && state == State.OPEN;
     }
 
-    /** Reads on if there is room. */
-    void resumeReading() {
-        // The answers to kept frames make room for more, and lead here again. The loop keeps the stack flat.
-        if (isResuming || !mayResume()) {
-            return;
-        }
-        isResuming = true;
-        try {
-            boolean tookFrames;
-            do {
-                tookFrames = resumeOnce();
-            } while (tookFrames && mayResume());
-        } finally {
-            isResuming = false;
-        }
-    }
-
-    private boolean mayResume() {
-        // A half-read frame is read to its end, even without room. Only then can its memory be freed.
-        return paused && !ended && holds == 0 && (reader.isMidFrame() || hasRoom(2));
-    }
-
-    /** Handles kept frames until the connection pauses again. Returns false if it could take none. */
-    private boolean resumeOnce() {
-        paused = false;
-        boolean allProcessed = processKeptBytes();
-        boolean tookFrames = inReadBurst;
-        endBurst();
-        if (allProcessed && !paused) {
-            channel.config().setAutoRead(true);
-        }
-        return tookFrames;
-    }
-
-    private boolean processKeptBytes() {
+    /** Handles the bytes that were read before a pause. Returns true if none are left. */
+    boolean processKeptBytes() {
         try {
             return reader.resume();
         } catch (OutOfMemoryError e) {
@@ -333,28 +262,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
             breakOff(e);
             return false;
         }
-    }
-
-    private void pause() {
-        paused = true;
-        inFlight.recallSocket();
-        channel.config().setAutoRead(false);
-    }
-
-    /**
-     * True if this connection may read more. Reading stops at the connection's limits, and resumes below half of them,
-     * so that it does not stop again at once. When the responses of all connections fill the memory, a connection with
-     * unsent responses has no room.
-     *
-     * @param divisor 1 for the limits, 2 for half of them
-     */
-    private boolean hasRoom(int divisor) {
-        InFlightLimits limits = network.limits();
-        if (writer.unsentBytes() > 0 && network.backpressure().isFullOfResponses()) {
-            return false;
-        }
-        return inFlight.size() + writer.unsentResponses() < Math.max(1, limits.connectionRequests() / divisor)
-                && requestBytes + writer.unsentBytes() < Math.max(1, limits.connectionBytes() / divisor);
     }
 
     // Answering.
@@ -390,7 +297,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
             case Answer.Send send -> send(send);
             case Answer.Nothing nothing -> mute(nothing.throttleTimeMs());
             case Answer.Close close -> {
-                if (!ended) {
+                if (!isClosed()) {
                     LOG.info("Closed the connection of {}: {}", info, close.why());
                     end();
                 }
@@ -399,7 +306,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     }
 
     private void send(Answer.Send send) {
-        if (ended) {
+        if (isClosed()) {
             FileData.discard(send.body());
             return;
         }
@@ -419,13 +326,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     private void responsesSent() {
         watchdog.noteTraffic();
-        resumeReading();
+        intake.resume();
         endIfAnswered();
     }
 
     private void mute(int throttleTimeMs) {
         if (throttleTimeMs != 0) {
-            hold();
+            intake.hold();
             LoopTimers.after(loop.eventLoop(), throttleTimeMs, TimeUnit.MILLISECONDS, this::endHold);
         }
     }
@@ -434,23 +341,25 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     /** Reads no more, and closes the connection when all requests in flight have been answered. */
     void endWhenAnswered() {
-        endsWhenAnswered = true;
+        if (state == State.OPEN) {
+            state = State.CLOSING;
+        }
         reader.stop();
-        pause();
+        intake.pause();
         endIfAnswered();
     }
 
     /** Closes the connection at once. Responses that were not sent are lost. */
     void closeNow() {
-        ended = true;
+        state = State.CLOSED;
         reader.stop();
         ChannelFuture unused = channel.close();
     }
 
     /** Closes the connection after the responses written so far have been sent. */
     private void end() {
-        if (!ended) {
-            ended = true;
+        if (!isClosed()) {
+            state = State.CLOSED;
             reader.stop();
             writer.flushAndClose();
         }
@@ -458,11 +367,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        ended = true;
+        state = State.CLOSED;
         endBurst();
         reader.discard();
         if (waitingFrame != null) {
-            giveBack(waitingFrame.readableBytes());
+            intake.giveBack(waitingFrame.readableBytes());
             waitingFrame.release();
             waitingFrame = null;
         }
@@ -491,7 +400,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
     }
 
     private void endIfAnswered() {
-        if (endsWhenAnswered && inFlight.isEmpty() && writer.unsentResponses() == 0) {
+        if (state == State.CLOSING && inFlight.isEmpty() && writer.unsentResponses() == 0) {
             end();
         }
     }

@@ -93,7 +93,7 @@ public final class Exchange {
         if (frame != null) {
             frame.release();
             frame = null;
-            connection.giveBack(frameBytes);
+            connection.intake().giveBack(frameBytes);
         }
     }
 
@@ -154,7 +154,7 @@ public final class Exchange {
     public void holdNext() {
         if (!holdsNext) {
             holdsNext = true;
-            connection.hold();
+            connection.intake().hold();
         }
     }
 

@@ -44,7 +44,7 @@ final class IoLoop {
     private final ByteBuf scratch;
     private final ByteBufAllocator pool;
     private final Set<Connection> connections = new LinkedHashSet<>();
-    private Set<Connection> waitingForRoom = new LinkedHashSet<>();
+    private Set<Intake> waitingForRoom = new LinkedHashSet<>();
     private boolean pollScheduled;
 
     /**
@@ -99,8 +99,8 @@ final class IoLoop {
      * Resumes the connection soon, to check again for memory. Connections are resumed in the order in which they began
      * to wait.
      */
-    void waitForRoom(Connection connection) {
-        waitingForRoom.add(connection);
+    void waitForRoom(Intake intake) {
+        waitingForRoom.add(intake);
         if (!pollScheduled) {
             pollScheduled = true;
             LoopTimers.after(eventLoop, ROOM_POLL_MS, TimeUnit.MILLISECONDS, this::resumeWaiting);
@@ -182,8 +182,8 @@ final class IoLoop {
 
     private void resumeWaiting() {
         pollScheduled = false;
-        Set<Connection> waiting = waitingForRoom;
+        Set<Intake> waiting = waitingForRoom;
         waitingForRoom = new LinkedHashSet<>();
-        waiting.forEach(Connection::resumeReading);
+        waiting.forEach(Intake::resume);
     }
 }

@@ -31,7 +31,8 @@ final class Watchdog {
 
     /** A request may wait for longer, unless the connection is paused: the client's end would then go unnoticed. */
     void closeIfIdleFor(long checksMax) {
-        if (++idleChecks > checksMax && (inFlight.isEmpty() || connection.isPaused())) {
+        if (++idleChecks > checksMax
+                && (inFlight.isEmpty() || connection.intake().isPaused())) {
             LOG.debug("Closed the idle connection of {}", connection.info());
             connection.closeNow();
         }
@@ -60,7 +61,7 @@ final class Watchdog {
             return;
         }
         int frameBytes = connection.reader().checkForStalledFrame();
-        if (frameBytes > 0 && !connection.isPaused() && backpressure.isShort()) {
+        if (frameBytes > 0 && !connection.intake().isPaused() && backpressure.isShort()) {
             connection.reader().stop();
             connection.closeWhenAnswered(
                     "it sends a frame of " + frameBytes + " bytes too slowly, while others wait for memory");

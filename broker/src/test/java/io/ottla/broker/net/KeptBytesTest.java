@@ -6,6 +6,7 @@ import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.UnpooledDirectByteBuf;
+import io.ottla.broker.net.frame.FrameMemory;
 import io.ottla.broker.net.frame.FrameReader;
 import io.ottla.broker.net.frame.FrameSink;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ class KeptBytesTest {
     @Test
     void checkingForRoomCopiesNothing() {
         ByteBuf scratch = allocator.directBuffer(1024, 1024);
-        FrameReader reader = new FrameReader(new Refusing(), allocator, scratch, 1024);
+        FrameReader reader = new FrameReader(new Refusing(), new Refusing(), allocator, scratch, 1024);
         reader.channelRead(null, scratch.retain().writeBytes(FrameClient.frame(new byte[100])));
         int madeBefore = made.size();
 
@@ -56,7 +57,7 @@ class KeptBytesTest {
         assertThat(made).allSatisfy(buffer -> assertThat(buffer.refCnt()).isZero());
     }
 
-    private static final class Refusing implements FrameSink {
+    private static final class Refusing implements FrameSink, FrameMemory {
         @Override
         public boolean wantsFrames() {
             return false;

@@ -25,7 +25,7 @@ import io.netty.util.UncheckedBooleanSupplier;
  *       frame. If the next frame is large, too, hardly any of its bytes are copied.
  * </ul>
  *
- * <p>When the sink wants no more frames, or has no memory for one, the unread bytes are kept until {@link #resume}. The
+ * <p>When the sink wants no more frames, or there is no memory for one, the unread bytes are kept until {@link #resume}. The
  * sink turns off the channel's reading meanwhile.
  *
  * <p>Bytes from another handler, such as decrypted ones, are always copied into the buffers of their frames.
@@ -44,10 +44,11 @@ public final class FrameReader extends ChannelInboundHandlerAdapter implements R
     private boolean readingBody;
     private boolean stopped;
 
-    public FrameReader(FrameSink sink, ByteBufAllocator allocator, ByteBuf scratch, int maxFrameBytes) {
+    public FrameReader(
+            FrameSink sink, FrameMemory memory, ByteBufAllocator allocator, ByteBuf scratch, int maxFrameBytes) {
         this.sink = sink;
         this.scratch = scratch;
-        this.assembler = new FrameAssembler(allocator, maxFrameBytes, sink);
+        this.assembler = new FrameAssembler(allocator, maxFrameBytes, memory);
     }
 
     /** Sets the limit on the size of the frames that begin from now on. */

@@ -3,7 +3,7 @@ package io.ottla.broker.net.frame;
 import io.netty.buffer.ByteBuf;
 
 /** Receives the frames of a connection, on its I/O loop. */
-public interface FrameSink extends FrameMemory {
+public interface FrameSink {
     /** True if another frame may begin. After false, the sink calls {@link FrameReader#resume} to get more frames. */
     boolean wantsFrames();
 
