@@ -3,14 +3,19 @@ package io.ottla.broker.control.link;
 import io.ottla.controller.ActiveController;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.AllocateProducerIds;
+import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.decide.IncrementalAlterConfigs;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.decide.partition.AlterPartition;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs;
 import io.ottla.controller.decide.partition.ReportLogs;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Sends a broker's own commands to the active controller. Any thread may call the methods, and replies may come on any
@@ -28,6 +33,9 @@ public interface BrokerCommands {
     void alterPartition(AlterPartition command, CommandReply<List<AlterPartition.Outcome>> reply);
 
     void assignReplicasToDirs(AssignReplicasToDirs command, CommandReply<List<ErrorCode>> reply);
+
+    /** Unlike the other commands, this one needs the right AlterConfigs. */
+    void alterConfigs(IncrementalAlterConfigs command, CommandReply<Map<ConfigResource, Optional<ApiError>>> reply);
 
     /** Refused with UNSUPPORTED_VERSION, and not sent, if the active controller does not offer the request. */
     void reportLogs(ReportLogs command, CommandReply<ReportLogs.Done> reply);
@@ -61,6 +69,12 @@ public interface BrokerCommands {
 
         @Override
         public void alterPartition(AlterPartition command, CommandReply<List<AlterPartition.Outcome>> reply) {
+            controller.submit(command, reply);
+        }
+
+        @Override
+        public void alterConfigs(
+                IncrementalAlterConfigs command, CommandReply<Map<ConfigResource, Optional<ApiError>>> reply) {
             controller.submit(command, reply);
         }
 

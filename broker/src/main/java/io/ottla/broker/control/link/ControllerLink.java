@@ -8,20 +8,24 @@ import io.ottla.broker.peer.PeerLoop;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.Controller;
 import io.ottla.controller.decide.AllocateProducerIds;
+import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.BrokerHeartbeat;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.CreateTopics;
+import io.ottla.controller.decide.IncrementalAlterConfigs;
 import io.ottla.controller.decide.RegisterBroker;
 import io.ottla.controller.decide.RegisterController;
 import io.ottla.controller.decide.partition.AlterPartition;
 import io.ottla.controller.decide.partition.AssignReplicasToDirs;
 import io.ottla.controller.decide.partition.ReportLogs;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
 import io.ottla.wire.io.ApiMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -99,6 +103,12 @@ public final class ControllerLink implements BrokerCommands, AutoCloseable {
     @Override
     public void alterPartition(AlterPartition command, CommandReply<List<AlterPartition.Outcome>> reply) {
         begin(command, timeoutMs -> PartitionMessages.inSyncReplicas(command, timeoutMs), reply, AWAITED_MS);
+    }
+
+    @Override
+    public void alterConfigs(
+            IncrementalAlterConfigs command, CommandReply<Map<ConfigResource, Optional<ApiError>>> reply) {
+        begin(command, timeoutMs -> ConfigMessages.call(command, timeoutMs), reply, AWAITED_MS);
     }
 
     @Override
