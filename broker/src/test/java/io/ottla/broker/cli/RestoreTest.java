@@ -211,6 +211,21 @@ class RestoreTest {
     }
 
     @Test
+    void theRemainsOfAFirstUploadBlockNoTakeOver() throws Exception {
+        start(settings -> settings);
+        String remains = fresh.bucket.keys().segmentsOf("young", new Uuid(7, 7)) + "0/00000000000000000000-a.log";
+        Path file = folder.resolve("bucket").resolve(remains);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "records");
+
+        var result = fresh.restore("--take-over");
+
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).contains("It is left out", "Took the bucket over");
+        assertThat(file).exists();
+    }
+
+    @Test
     void aTopicIsNeverOverwritten() throws Exception {
         start(settings -> settings);
         fresh.admin

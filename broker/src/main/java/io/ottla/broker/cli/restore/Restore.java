@@ -78,7 +78,10 @@ public final class Restore {
             report.say("Topic " + (i + 1) + " of " + names.size() + ": " + name);
             report.attempt("the topic " + name, () -> {
                 Optional<StoredTopic> topic = choice.choose(name);
-                if (topic.isPresent()) {
+                if (topic.isPresent() && topic.get().partitionCount() == 0 && named.isEmpty()) {
+                    report.say(
+                            "  It is left out: the bucket has neither its settings nor a complete segment. Its objects stay.");
+                } else if (topic.isPresent()) {
                     creation.create(topic.get());
                     created.add(topic.get());
                 } else if (named.isEmpty()) {
