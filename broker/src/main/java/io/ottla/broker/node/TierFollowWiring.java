@@ -20,7 +20,9 @@ final class TierFollowWiring {
                 id -> replication.others().flatMap(others -> others.addressOf(id)),
                 node.settings().broker().requestTimeoutMs());
         var following = new TierFollowing(tiering, service.partitions(), service.views(), leaders);
-        following.start();
+        PeerCalls trials = replication.callsUntilFenced();
+        node.parts().add("The connections for trial fetches", trials::close);
+        following.start(trials);
         replication.skip(following);
     }
 }

@@ -5,6 +5,7 @@ import io.ottla.broker.config.KeyPrefix;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.node.machine.Machine;
+import io.ottla.broker.tier.ClusterClaim;
 import io.ottla.broker.tier.TierEnvironment;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.Tiering;
@@ -71,7 +72,10 @@ final class TierWiring implements BrokerPart {
         if (tiering.isPresent()) {
             cluster.whenConfigured(node, tiering.get()::configure);
             cluster.controller().addListener(tiering.get().imageListener());
-            tiering.get().start(cluster.controller()::epochsOfDeletedTopics);
+            tiering.get()
+                    .start(
+                            cluster.controller()::epochsOfDeletedTopics,
+                            new ClusterClaim(cluster.commands()::alterConfigs));
             guardFolders(cluster);
         }
     }

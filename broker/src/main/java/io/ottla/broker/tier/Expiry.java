@@ -26,22 +26,17 @@ final class Expiry {
 
     private final PartitionTier tier;
     private final Term term;
+    private final MissingRecords missing;
     private long retentionDueMs = Long.MIN_VALUE;
     private boolean isSummaryAllowed;
     private boolean mayHaveWaste;
     private int summarizedSegments;
-    private Optional<String> gap = Optional.empty();
-    private boolean isGapLogged;
     private Optional<String> loggedFault = Optional.empty();
 
-    Expiry(PartitionTier tier) {
+    Expiry(PartitionTier tier, MissingRecords missing) {
         this.tier = tier;
+        this.missing = missing;
         term = tier.term;
-    }
-
-    /** Describes the first records that are in neither tier. */
-    Optional<String> gap() {
-        return gap;
     }
 
     /** Takes over the start that earlier leaders have noted, and applies the retention once in each interval. */
@@ -53,6 +48,9 @@ final class Expiry {
         }
         startAt(listing.logStartOffset(Lineage.of(log)));
         if (tier.turn.steadyMs() < retentionDueMs) {
+            if (missing.hasGap()) {
+                findGap(listing);
+            }
             return;
         }
         retentionDueMs = tier.turn.steadyMs() + term.tiering().settings().intervalMs();
@@ -69,15 +67,14 @@ final class Expiry {
             }
             startAt(Math.min(keptFrom, log.heldOffset()));
         }
-        skipErased(listing, Lineage.of(log));
-        findGap(listing, log);
+        findGap(listing);
         logFault(listing);
     }
 
     /** Names an unusable manifest whose records no reader misses yet. The line about a gap names it otherwise. */
     private void logFault(RemoteListing listing) {
         Optional<String> fault = listing.faults().stream().findFirst();
-        if (gap.isEmpty()
+        if (!missing.hasGap()
                 && fault.isPresent()
                 && !fault.equals(loggedFault)
                 && term.tiering().warn("Tiered storage leaves out a segment of " + term.name() + ": " + fault.get())) {
@@ -109,41 +106,9 @@ final class Expiry {
         }
     }
 
-    private boolean hasGap(RemoteListing listing) {
-        PartitionLog log = tier.partition.log();
-        return listing.catalog().coveredUntil(log.logStartOffset(), Lineage.of(log))
-                < log.tier().localStartOffset();
-    }
-
-    private void findGap(RemoteListing listing, PartitionLog log) {
-        Lineage lineage = Lineage.of(log);
-        long localStartOffset = log.tier().localStartOffset();
-        long fromOffset = listing.catalog().coveredUntil(log.logStartOffset(), lineage);
-        if (fromOffset >= localStartOffset) {
-            gap = Optional.empty();
-            isGapLogged = false;
-            return;
-        }
-        long toOffset = listing.catalog().spansFrom(fromOffset, lineage).stream()
-                .mapToLong(RemoteSpan::fromOffset)
-                .reduce(localStartOffset, Math::min);
-        boolean isNew = gap.isEmpty();
-        gap = Optional.of("Tiered storage cannot find the segments of " + term.name() + ": "
-                + describeGap(fromOffset, toOffset, listing));
-        if (isNew) {
-            // An earlier leader may have noted a higher start during the last listing.
-            tier.listAgain();
-        } else if (!isGapLogged) {
-            isGapLogged = term.tiering().warn(gap.get());
-        }
-    }
-
-    static String describeGap(long fromOffset, long toOffset, RemoteListing listing) {
-        String cause = listing.faults().isEmpty()
-                ? "Check that all brokers share one store, and have the rsm.config.key.prefix of the uploads"
-                : listing.faults().getFirst();
-        return "the offsets from " + fromOffset + " to " + (toOffset - 1) + " are missing. " + cause
-                + ". If they are lost, move the log's start to " + toOffset + " with 'ottla kafka-delete-records'";
+    private void findGap(RemoteListing listing) {
+        skipErased(listing, Lineage.of(tier.partition.log()));
+        missing.findGap(listing);
     }
 
     /** Begins a job, and tells if one was due. The listing has a summary of this leader. */
@@ -188,7 +153,8 @@ final class Expiry {
         List<Erasure> erasures = listing.outdatedErasures(startOffset, Lineage.of(tier.partition.log()));
         long nowMs = tier.turn.nowMs();
         // An object that has lost its manifest may be the only copy of the records in a gap.
-        boolean hasOrphans = !listing.abandoned(nowMs).isEmpty() && !hasGap(listing);
+        boolean hasOrphans = !listing.abandoned(nowMs).isEmpty()
+                && Gap.firstIn(tier.partition.log(), listing).isEmpty();
         if (segments.isEmpty() && summaries.isEmpty() && erasures.isEmpty() && !hasOrphans) {
             return false;
         }

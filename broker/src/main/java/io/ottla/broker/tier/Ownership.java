@@ -10,6 +10,7 @@ import io.ottla.storage.remote.Bucket;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,8 +19,9 @@ import org.slf4j.LoggerFactory;
  * Checks at intervals that the bucket works and belongs to this cluster, and claims one without an owner. Owned by a
  * shard; any thread may read the result.
  *
- * <p>A broker with records in a bucket claims no empty one. That is a wrong prefix, or the mount point of a missing
- * volume, and uploads there would be out of reach once the fault is mended.
+ * <p>A cluster claims one store, and then has a {@link ClusterClaim}. From then on, a store without an owner is a wrong
+ * prefix, or the mount point of a missing volume. Uploads there would be out of reach once the fault is mended. A cluster
+ * of an earlier release lacks that note, so a broker with records in a bucket never claims an empty one.
  */
 final class Ownership {
     /** The longest pause while the bucket is unusable, so that a take-over soon has its effect. */
@@ -29,8 +31,13 @@ final class Ownership {
 
     private final Tiering tiering;
     private final List<Shard> shards;
+    private final AtomicBoolean isDoubted = new AtomicBoolean();
     private long dueMs = Long.MIN_VALUE;
-    private boolean hasFailed;
+    private long failingSinceMs = Moment.NEVER;
+    private long unownedSinceMs = Moment.NEVER;
+    private boolean isNoteDue;
+    private volatile boolean isMissing;
+    private volatile boolean isOutOfReach;
     private volatile boolean isOurs;
     private volatile Optional<String> trouble = Optional.empty();
 
@@ -48,14 +55,41 @@ final class Ownership {
         return trouble;
     }
 
-    void step(ShardTurn turn) {
-        if (turn.steadyMs() >= dueMs) {
-            dueMs = Moment.NEVER;
-            run(
-                    waiting -> tiering.bucket().owner(),
-                    owner -> owner.ifPresentOrElse(id -> found(id, turn), () -> foundNone(turn)),
-                    turn);
+    /** True if the cluster has claimed a store, and this broker's has no owner. */
+    boolean isMissing() {
+        return isMissing;
+    }
+
+    boolean isOutOfReach() {
+        return isOutOfReach;
+    }
+
+    /** Brings the next check forward, unless the store is known to be missing. Safe from any thread. */
+    void checkSoon() {
+        isDoubted.set(!isMissing);
+    }
+
+    void step(ClusterClaim claim, ShardTurn turn) {
+        if (isNoteDue && tiering.mayWrite()) {
+            isNoteDue = false;
+            if (!tiering.isClaimed()) {
+                claim.write();
+            }
         }
+        if (dueMs != Moment.NEVER && (isDoubted.getAndSet(false) || turn.steadyMs() >= dueMs)) {
+            dueMs = Moment.NEVER;
+            run(waiting -> owner(), owner -> owner.ifPresentOrElse(id -> found(id, turn), () -> foundNone(turn)), turn);
+        }
+    }
+
+    /** Empty if the store may be claimed. Reads the note first, since that is written after the owner. */
+    private Optional<String> owner() throws IOException {
+        boolean isClaimed = tiering.isClaimed();
+        Optional<String> owner = tiering.bucket().owner();
+        if (isClaimed && owner.isEmpty()) {
+            throw new MissingStoreException();
+        }
+        return owner;
     }
 
     private <T> void run(StoreJob<T> job, Consumer<T> done, ShardTurn turn) {
@@ -64,13 +98,24 @@ final class Ownership {
 
     private void foundNone(ShardTurn turn) {
         isOurs = false;
+        if (isMissing) {
+            // The operator has deleted the note.
+            endFailure();
+        }
         ClusterView view = tiering.view();
         // An active broker has opened all of its logs.
-        if (view.isRegistered() && view.image().nodes().isActive(view.nodeId())) {
+        if (view.isRegistered() && view.image().nodes().isActive(view.nodeId()) && isTurnToClaim(view, turn)) {
             findRemotePart(0, uploaded -> run(waiting -> ownerAfterClaim(uploaded), id -> found(id, turn), turn));
         } else {
             dueMs = turn.steadyMs();
         }
+    }
+
+    /** The broker with the lowest id has an interval's start, so that brokers with different stores do not each claim theirs. */
+    private boolean isTurnToClaim(ClusterView view, ShardTurn turn) {
+        unownedSinceMs = Math.min(unownedSinceMs, turn.steadyMs());
+        return view.image().nodes().brokers().keySet().stream().noneMatch(id -> id < view.nodeId())
+                || turn.steadyMs() - unownedSinceMs >= tiering.settings().intervalMs();
     }
 
     /** Asks the shards from {@code index} on, and calls {@code then} on the last one asked. */
@@ -90,20 +135,21 @@ final class Ownership {
         Bucket bucket = tiering.bucket();
         if (uploaded.isPresent() && bucket.topics().isEmpty()) {
             throw new IOException("it is empty, but " + uploaded.get() + " has uploaded records. Check the store's name"
-                    + " and rsm.config.key.prefix, and that a folder is mounted. If the records are lost, move the"
-                    + " log's start past them with 'ottla kafka-delete-records'");
+                    + " and rsm.config.key.prefix, and that a folder is mounted");
         }
-        if (bucket.owner().isEmpty()) {
+        if (owner().isEmpty()) {
             bucket.claim(tiering.clusterId());
         }
         return bucket.owner().orElseThrow(() -> new IOException("it does not show an object that it has just taken"));
     }
 
     private void found(String owner, ShardTurn turn) {
-        boolean wasWorking = isOurs && !hasFailed;
+        boolean wasWorking = isOurs && failingSinceMs == Moment.NEVER;
         Optional<String> before = trouble;
         isOurs = owner.equals(tiering.clusterId());
-        hasFailed = false;
+        isNoteDue = isOurs && !tiering.isClaimed();
+        endFailure();
+        unownedSinceMs = Moment.NEVER;
         trouble = isOurs ? Optional.empty() : Optional.of(belongsTo(owner));
         if (isOurs && !wasWorking) {
             LOG.info("Tiered storage uses {}", tiering.settings().store());
@@ -125,11 +171,24 @@ final class Ownership {
         tiering.counts.failures.increment();
         trouble = Optional.of(
                 "Tiered storage cannot use " + tiering.settings().store() + ": " + Attempts.reason(failure));
-        if (!hasFailed) {
+        boolean isNewlyMissing = failure instanceof MissingStoreException && !isMissing;
+        if (failingSinceMs == Moment.NEVER || isNewlyMissing) {
             LOG.error("{}. Segments stay on the disks, and the broker keeps trying", trouble.get());
         }
-        hasFailed = true;
+        if (isNewlyMissing) {
+            isOurs = false;
+            isMissing = true;
+        }
+        failingSinceMs = Math.min(failingSinceMs, turn.steadyMs());
+        isOutOfReach = isMissing
+                || turn.steadyMs() - failingSinceMs >= tiering.settings().intervalMs();
         pause(turn);
+    }
+
+    private void endFailure() {
+        isMissing = false;
+        isOutOfReach = false;
+        failingSinceMs = Moment.NEVER;
     }
 
     private void pause(ShardTurn turn) {

@@ -204,7 +204,11 @@ final class PartitionTier {
         isBusy = true;
         StoreJob<RemoteListing> checked = waiting -> {
             term.check();
-            return job.run(waiting);
+            term.tiering().checkPresent();
+            RemoteListing result = job.run(waiting);
+            // A folder that was unmounted meanwhile takes writes, and lists them.
+            term.tiering().checkPresent();
+            return result;
         };
         term.tiering()
                 .run(lane, table.shard(), checked, result -> ended(done, result), failure -> ended(failed, failure));

@@ -22,6 +22,8 @@ public final class ShardTier {
 
     private volatile List<TierSnapshot.Led> figures = List.of();
 
+    private ReplicaReads replicaReads = (partition, brokerId, offset, then) -> then.accept(ReplicaReads.Answer.UNKNOWN);
+
     ShardTier(Tiering tiering, PartitionTable table) {
         this.tiering = tiering;
         this.table = table;
@@ -48,6 +50,15 @@ public final class ShardTier {
                 then.accept(Optional.empty());
             }
         });
+    }
+
+    /** Lets leaders ask the other replicas for records that they cannot read themselves. */
+    public void askThrough(ReplicaReads reads) {
+        replicaReads = reads;
+    }
+
+    ReplicaReads replicaReads() {
+        return replicaReads;
     }
 
     private PartitionTier termOf(Partition partition, ShardTurn turn) {

@@ -73,7 +73,7 @@ public final class Tiering {
     }
 
     /** @param deletedTopics reads the topics whose deletion is in the metadata log, each with a leader epoch that it had */
-    public void start(Supplier<Map<Uuid, Integer>> deletedTopics) {
+    public void start(Supplier<Map<Uuid, Integer>> deletedTopics, ClusterClaim claim) {
         for (Shard shard : partitions.shards()) {
             shard.sendEvenIfFull(on(shard)::start);
         }
@@ -81,7 +81,7 @@ public final class Tiering {
                 .shards()
                 .getFirst()
                 .sendEvenIfFull(turn -> everyTick(turn, () -> {
-                    ownership.step(turn);
+                    ownership.step(claim, turn);
                     sweeper.step(deletedTopics, turn);
                 }));
     }
@@ -144,6 +144,20 @@ public final class Tiering {
         return ownership.isOurs() && view().isRegistered();
     }
 
+    /** True if this broker lacks the cluster's store, or has failed to reach it for an interval. */
+    boolean isOutOfReach() {
+        return ownership.isOutOfReach();
+    }
+
+    /** True if the cluster has claimed a store, and the one that this broker sees has no owner. */
+    public boolean isStoreMissing() {
+        return ownership.isMissing();
+    }
+
+    boolean isClaimed() {
+        return ClusterClaim.isIn(view().image());
+    }
+
     /** True if this broker looks after the whole bucket: it may write, and is the active broker with the lowest id. */
     public boolean isCaretaker() {
         ClusterView view = view();
@@ -170,11 +184,14 @@ public final class Tiering {
      * most, and none while the whole bucket is known to be unusable.
      */
     public boolean warn(String line) {
+        return ownership.trouble().isEmpty() && warnDespiteStore(line);
+    }
+
+    /** Like {@link #warn}, for a line that says more than the trouble of the whole bucket. */
+    boolean warnDespiteStore(String line) {
         long nowMs = environment.steadyMs().getAsLong();
         long dueMs = nextWarningMs.get();
-        boolean isLogged = ownership.trouble().isEmpty()
-                && nowMs >= dueMs
-                && nextWarningMs.compareAndSet(dueMs, nowMs + WARNING_PAUSE_MS);
+        boolean isLogged = nowMs >= dueMs && nextWarningMs.compareAndSet(dueMs, nowMs + WARNING_PAUSE_MS);
         if (isLogged) {
             LOG.warn("{}", line);
         }
@@ -186,6 +203,14 @@ public final class Tiering {
             turn.timers()
                     .at(turn.nowMs() + Math.min(TICK_MAX_MS, settings.intervalMs()), nowMs -> everyTick(turn, task));
             task.run();
+        }
+    }
+
+    /** Ends a job that has met a bare mount point or a wrong prefix in place of the cluster's store. Blocks. */
+    public void checkPresent() throws IOException {
+        if (isClaimed() && bucket.owner().isEmpty()) {
+            ownership.checkSoon();
+            throw new MissingStoreException();
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.Set;
 final class Uploader implements Duty {
     private final PartitionTier tier;
     private final Term term;
+    private final MissingRecords missing;
     private final Expiry expiry;
     private final UploadQueue queue = new UploadQueue();
 
@@ -42,7 +43,8 @@ final class Uploader implements Duty {
     Uploader(PartitionTier tier) {
         this.tier = tier;
         term = tier.term;
-        expiry = new Expiry(tier);
+        missing = new MissingRecords(tier);
+        expiry = new Expiry(tier, missing);
         log().tier().setTieredOffset(LogTier.UNKNOWN);
     }
 
@@ -56,6 +58,7 @@ final class Uploader implements Duty {
             expiry.moveLogStart(listing);
             moveTieredOffset(listing);
         });
+        missing.step();
         queue.update(tier.partition, tier.turn);
     }
 
@@ -66,7 +69,9 @@ final class Uploader implements Duty {
             announced.retainAll(reliable.ids());
             coveredOffset = 0;
         }
-        if (listing.summaryOf(term.leaderEpoch()).isPresent() && isAllAnnounced()) {
+        if (listing.summaryOf(term.leaderEpoch()).isPresent()
+                && isAllAnnounced()
+                && !term.tiering().isStoreMissing()) {
             coveredOffset =
                     reliable.tieredUntil(Math.max(coveredOffset, log().tier().localStartOffset()), Lineage.of(log()));
             log().tier().setTieredOffset(coveredOffset);
@@ -86,10 +91,9 @@ final class Uploader implements Duty {
             announcedTo = recordId;
             announced.clear();
         }
-        long localStartOffset = log().tier().localStartOffset();
-        if (listing.isEmpty() && log().logStartOffset() < localStartOffset) {
+        if (listing.isEmpty() && log().tier().hasRemotePart()) {
             // Uploads would spread the log over two places.
-            tier.fail("find", Expiry.describeGap(log().logStartOffset(), localStartOffset, listing));
+            tier.fail("find", Gap.firstIn(log(), listing).orElseThrow().describe());
         } else if (listing.summaryOf(term.leaderEpoch()).isEmpty()) {
             expiry.summarize(listing);
         } else if (!isAllAnnounced()) {
@@ -152,7 +156,7 @@ final class Uploader implements Duty {
                 catalog.sizeBytes(),
                 catalog.segments().size(),
                 queue.backlog(tier.turn),
-                expiry.gap().isPresent(),
-                tier.attempts.trouble().or(expiry::gap)));
+                missing.hasGap(),
+                missing.trouble().or(tier.attempts::trouble)));
     }
 }

@@ -4,7 +4,7 @@
  * <pre>
  *   Tiering ─┬─ ShardTier ── PartitionTier ─┬─ Uploader   the leader of a tiered topic
  *            │  one a shard  one a term     └─ Dropper    the leader, after tiering was turned off
- *            ├─ Ownership    may this cluster write?
+ *            ├─ Ownership    is this the store that the cluster has claimed?
  *            └─ Sweeper      deleted topics
  * </pre>
  *

@@ -2,6 +2,7 @@ package io.ottla.broker.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.log.LogTier;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteSegment;
@@ -10,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A leader loses no records when an operator or another cluster changes its store. */
 class ChangedStoreTest {
@@ -25,21 +28,54 @@ class ChangedStoreTest {
         leader.freeDisk();
     }
 
-    @Test
-    void anUnmountedFolderGetsNothingUntilItIsBack() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"true, Mount the folder", ", t-0 has uploaded records"})
+    void anUnmountedFolderGetsNothingUntilItIsBack(String claim, String advice) throws IOException {
         leader.broker.disk.rename(MOUNTED, UNMOUNTED);
+        leader.setClaim(claim);
         leader.broker.createTopic("new", 1, "remote.storage.enable", "true");
         leader.produce(2);
         leader.freeDisk();
 
         assertThat(leader.log().tier().localStartOffset()).isEqualTo(2);
         assertThat(leader.keys()).isEmpty();
-        assertThat(leader.tiering.snapshot().trouble().orElseThrow()).contains("t-0", "mounted");
+        assertThat(leader.tiering.snapshot().trouble().orElseThrow())
+                .contains(advice)
+                .doesNotContain("delete-records");
 
         leader.broker.disk.rename(UNMOUNTED, MOUNTED);
         leader.pass();
 
         assertThat(leader.uploaded()).containsExactly(0L, 1L, 2L, 3L);
+    }
+
+    @Test
+    void anUploadDuringWhichTheMountVanishesFreesNoDisk() throws IOException {
+        leader.store.before = call -> {
+            if (call.matches("put .*\\.log") && !leader.broker.disk.exists(UNMOUNTED)) {
+                leader.broker.disk.rename(MOUNTED, UNMOUNTED);
+            }
+        };
+        leader.set("local.retention.bytes", -2);
+        leader.produce(1);
+
+        assertThat(leader.uploaded()).as("the strays").containsExactly(2L);
+        assertThat(leader.tiering.snapshot().uploadedSegments()).isEqualTo(3);
+        assertThat(leader.tieredOffset()).isEqualTo(LogTier.UNKNOWN);
+    }
+
+    @Test
+    void aLostStoreIsClaimedAgainOnlyOnceTheOperatorHasGivenItUp() throws IOException {
+        leader.bucket.deleteAll("");
+        leader.log().advanceLogStartOffset(2);
+        leader.produce(1);
+        assertThat(leader.keys()).isEmpty();
+
+        leader.setClaim(null);
+        leader.pass();
+        leader.pass();
+        assertThat(leader.uploaded()).containsExactly(2L);
+        assertThat(leader.tiering.isClaimed()).isTrue();
     }
 
     @Test
@@ -54,6 +90,7 @@ class ChangedStoreTest {
     @Test
     void aBucketWithSegmentsAndNoOwnerIsClaimed() throws IOException {
         leader.bucket.deleteAll("p/ottla/");
+        leader.setClaim(null);
         leader.produce(1);
 
         assertThat(leader.uploaded()).containsExactly(0L, 1L, 2L);

@@ -5,6 +5,7 @@ import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.shard.Pool;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.image.ClusterImage;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.log.PartitionLog;
 import io.ottla.storage.object.FolderStore;
@@ -18,6 +19,7 @@ import io.ottla.storage.remote.RemoteListing;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.record.metadata.ConfigRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -61,7 +63,9 @@ final class LeaderWithBucket implements Pool {
             tiering.imageListener().onImage(image, after, delta);
             image = after;
         });
-        tiering.start(() -> deletedInLog.stream().collect(Collectors.toMap(topic -> topic, topic -> 0)));
+        tiering.start(
+                () -> deletedInLog.stream().collect(Collectors.toMap(topic -> topic, topic -> 0)),
+                new ClusterClaim((command, reply) -> jobs.add(waiting -> setClaim("true"))));
         Uuid id = broker.createTopic(
                 "t", 1, "remote.storage.enable", "true", "internal.segment.bytes", "100", "retention.ms", "-1");
         name = new RemotePartition("t", id, 0);
@@ -77,6 +81,16 @@ final class LeaderWithBucket implements Pool {
 
     void set(String key, Object value) {
         broker.setConfig("t", key, value.toString());
+    }
+
+    /** @param value null deletes the cluster's note of its claim */
+    void setClaim(String value) {
+        broker.apply(new ConfigRecord()
+                .resourceType(ConfigResource.Type.BROKER.id())
+                .resourceName("")
+                .name(ClusterClaim.KEY)
+                .value(value));
+        broker.publishWithoutSettling();
     }
 
     void electAgain() {

@@ -142,6 +142,7 @@ class UploadTest {
         leader.produce(3);
         leader.freeDisk();
         leader.bucket.deleteAll("");
+        leader.bucket.claim(leader.tiering.clusterId());
         leader.electAgain();
         leader.produce(1);
 

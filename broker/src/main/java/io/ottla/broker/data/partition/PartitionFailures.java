@@ -32,6 +32,8 @@ public final class PartitionFailures {
     private final Set<Path> unclosedDirs = new HashSet<>();
     private final List<BiConsumer<Partition, ShardTurn>> damageListeners = new ArrayList<>();
 
+    private BiConsumer<Partition, ShardTurn> remoteListener = (partition, turn) -> {};
+
     /** Null until damage is found. */
     private LineLimit damageLines;
 
@@ -58,6 +60,16 @@ public final class PartitionFailures {
     /** Calls {@code listener} whenever the health of a log has got new damage. */
     public void onDamage(BiConsumer<Partition, ShardTurn> listener) {
         damageListeners.add(listener);
+    }
+
+    /** Sets the one listener for {@link #lacksRemoteRecords}. */
+    public void onLackOfRemoteRecords(BiConsumer<Partition, ShardTurn> listener) {
+        remoteListener = listener;
+    }
+
+    /** Notes that this leader cannot read records in tiered storage, and that another replica should lead. */
+    public void lacksRemoteRecords(Partition partition, ShardTurn turn) {
+        remoteListener.accept(partition, turn);
     }
 
     /** Notes that the records up to {@code toOffset}, which is excluded, are damaged. The partition stays online. */

@@ -36,7 +36,7 @@ final class RepairNews {
     void moved(Partition partition, Stage before, Absence absence, long checkedOffset, ShardTurn turn) {
         Stage after = absence.stage();
         if (after == Stage.LEAVING && warnings.admits(turn)) {
-            String reason = absence.isForRoom() ? "its disk takes no more records" : "its log is damaged";
+            String reason = absence.isForRoom() ? "its disk takes no more records" : whyUnreadable(partition);
             LOG.warn(
                     "The replica of {} in {} steps aside for the others: {}",
                     partition,
@@ -52,12 +52,19 @@ final class RepairNews {
         } else if (after == Stage.RETURNING
                 && before == Stage.LEAVING
                 && !absence.isForRoom()
+                && partition.log().health().isDamaged()
                 && warnings.admits(turn)) {
             LOG.warn(
                     "The replica of {} follows with its damage for now. A repair needs the other replicas in sync,"
                             + " and room for a copy of the log",
                     partition);
         }
+    }
+
+    private static String whyUnreadable(Partition partition) {
+        return partition.log().health().isDamaged()
+                ? "its log is damaged"
+                : "it cannot read its records in tiered storage";
     }
 
     void cut(Partition partition, ShardTurn turn) {

@@ -37,6 +37,8 @@ final class ShardRepairs implements PartitionWatcher {
     void start(ShardTurn turn) {
         onNoRoom = partition -> watch(partition, turn).refusedRecords();
         table.failures().onDamage(this::watch);
+        table.failures()
+                .onLackOfRemoteRecords((partition, now) -> watch(partition, now).lacksRemoteRecords());
         table.watch(this, turn);
     }
 

@@ -16,7 +16,9 @@ record Situation(int self, PartitionRegistration partition, int minInSync, Damag
         /** This broker could copy the log now. */
         REPAIRABLE,
         /** A copy has to wait for room, or for other repairs. */
-        DEFERRED
+        DEFERRED,
+        /** The log is sound, but this broker cannot read its records in tiered storage. A copy would not help. */
+        REMOTE
     }
 
     enum Room {

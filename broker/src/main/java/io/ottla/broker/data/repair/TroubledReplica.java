@@ -18,6 +18,9 @@ final class TroubledReplica {
     /** Producers and followers repeat refused records sooner than this. */
     private static final long REFUSAL_COUNTS_MS = 5_000;
 
+    /** Tiered storage repeats its complaint each second. */
+    private static final long LACK_COUNTS_MS = 2_500;
+
     private final Partition partition;
     private final RepairTools tools;
     private final ShardTurn turn;
@@ -29,6 +32,7 @@ final class TroubledReplica {
     private int stages;
 
     private boolean isRepairing;
+    private long lacksRemoteUntilMs = Long.MIN_VALUE;
     private long refusedMs;
     private long refusedAtOffset = -1;
     private Optional<ReplicaStatus> status = Optional.empty();
@@ -59,6 +63,7 @@ final class TroubledReplica {
         PartitionLog log = partition.log();
         return absence.isOver(turn.steadyMs())
                 && !isRefusing()
+                && !isLackingRemote()
                 && !log.health().isDamaged()
                 && !log.cuts().awaitsRepair();
     }
@@ -66,6 +71,14 @@ final class TroubledReplica {
     void refusedRecords() {
         refusedMs = turn.steadyMs();
         refusedAtOffset = partition.log().logEndOffset();
+    }
+
+    void lacksRemoteRecords() {
+        lacksRemoteUntilMs = turn.steadyMs() + LACK_COUNTS_MS;
+    }
+
+    private boolean isLackingRemote() {
+        return turn.steadyMs() < lacksRemoteUntilMs;
     }
 
     private boolean isRefusing() {
@@ -112,7 +125,7 @@ final class TroubledReplica {
     private Damage damage(boolean mayRepair) {
         PartitionLog log = partition.log();
         if (!log.health().isDamaged()) {
-            return Damage.NONE;
+            return isLackingRemote() ? Damage.REMOTE : Damage.NONE;
         }
         // The cut files stay until the copy is complete.
         double share = (log.logEndOffset() - log.cuts().repairOffset())
@@ -189,7 +202,7 @@ final class TroubledReplica {
         if (!now.isInSync() && (isRepairing || partition.log().cuts().awaitsRepair())) {
             return Optional.of(State.REPAIRING);
         }
-        return now.damage() == Damage.NONE ? Optional.empty() : Optional.of(State.DAMAGED);
+        return partition.log().health().isDamaged() ? Optional.of(State.DAMAGED) : Optional.empty();
     }
 
     private ReplicaStatus statusOf(State state) {

@@ -139,8 +139,8 @@ final class PastSearch {
         long skippedCovered = listing.usable().coveredUntil(Math.max(logStartOffset, leaderLocalStartOffset), lineage);
         if (ownCovered < log.logEndOffset()) {
             failed.accept("this replica has the records from offset " + ownCovered
-                    + " on, which the bucket and the leader lack. Save its folder, and then move the log's start to "
-                    + log.logEndOffset() + " with 'ottla kafka-delete-records'");
+                    + " on, which the bucket and the leader lack. It keeps them, and waits until their objects are back."
+                    + " Look for those in the stores and below the mount points of the other brokers");
         } else if (skippedCovered < past.endOffset()) {
             failed.accept("the bucket lacks the records from offset " + skippedCovered + " on");
         } else {

@@ -5,6 +5,7 @@ import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.tier.Tiering;
 import io.ottla.storage.log.LogPast;
@@ -13,7 +14,8 @@ import java.util.function.Consumer;
 /** The work of a broker's replicas on tiered storage, other than uploads and reads. */
 public record TierFollowing(Tiering tiering, Partitions partitions, ClusterViews views, LeaderQuestions leaders)
         implements RemoteRecords {
-    public void start() {
+    /** @param trials connections for fetches that may wait for a download */
+    public void start(PeerCalls trials) {
         for (Shard shard : partitions.shards()) {
             shard.sendEvenIfFull(turn -> {
                 PartitionTable table = partitions.tableOf(shard);
@@ -22,6 +24,7 @@ public record TierFollowing(Tiering tiering, Partitions partitions, ClusterViews
                 table.lifecycle().leadThrough(emptyLeaders);
                 table.watch(emptyLeaders, turn);
                 table.watch(new LostEpochs(bucket, turn), turn);
+                tiering.on(shard).askThrough(new TrialFetches(shard, trials, leaders.addresses()));
                 new LocalRetention(bucket, leaders, turn).start();
             });
         }

@@ -24,8 +24,8 @@ public record Backup(Tiering tiering, Shard shard, Supplier<ClusterView> views) 
     public void start(Supplier<Set<Uuid>> deletedTopics, CoordinatedOffsets offsets) {
         SavedState saved = new SavedState(tiering.bucket());
         long intervalMs = tiering.settings().intervalMs();
-        var topicSaver = new TopicSaver(saved, deletedTopics);
-        var offsetSaver = new OffsetSaver(saved, offsets);
+        var topicSaver = new TopicSaver(saved, deletedTopics, tiering::checkPresent);
+        var offsetSaver = new OffsetSaver(saved, offsets, tiering::checkPresent);
         var topics = new Job(
                 "the topics' settings", Math.min(intervalMs, TOPICS_PAUSE_MS), tiering::isCaretaker, waiting -> {
                     topicSaver.save(TopicSaver.topicsOf(views.get()));

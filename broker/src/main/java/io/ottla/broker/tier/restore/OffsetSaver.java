@@ -15,11 +15,13 @@ import java.util.Optional;
 final class OffsetSaver {
 
     private final SavedState saved;
+    private final StoreCheck check;
     private final CoordinatedOffsets offsets;
     private final Map<RemotePartition, LastSaved<List<SavedOffset>>> lastBySource = new HashMap<>();
 
-    OffsetSaver(SavedState saved, CoordinatedOffsets offsets) {
+    OffsetSaver(SavedState saved, CoordinatedOffsets offsets, StoreCheck check) {
         this.saved = saved;
+        this.check = check;
         this.offsets = offsets;
     }
 
@@ -30,6 +32,7 @@ final class OffsetSaver {
             LastSaved<List<SavedOffset>> last = lastBySource.computeIfAbsent(source, unused -> new LastSaved<>());
             Optional<List<SavedOffset>> present = offsets.read(source.partition(), view, waiting);
             if (present.isPresent() && !last.skips(present.get())) {
+                check.run();
                 saved.saveOffsets(source, present.get());
                 last.note(present.get());
             }

@@ -29,14 +29,16 @@ final class TopicSaver {
     private static final String REMOTE_METADATA = "__remote_log_metadata";
 
     private final SavedState saved;
+    private final StoreCheck check;
     private final Supplier<Set<Uuid>> deletedTopics;
     private final LastSaved<List<SavedTopic>> last = new LastSaved<>();
 
     /** The absent topics for which the metadata log, which is slow to read, has shown no deletion. */
     private Set<Uuid> foreign = Set.of();
 
-    TopicSaver(SavedState saved, Supplier<Set<Uuid>> deletedTopics) {
+    TopicSaver(SavedState saved, Supplier<Set<Uuid>> deletedTopics, StoreCheck check) {
         this.saved = saved;
+        this.check = check;
         this.deletedTopics = deletedTopics;
     }
 
@@ -67,6 +69,7 @@ final class TopicSaver {
         if (last.skips(present)) {
             return;
         }
+        check.run();
         List<SavedTopic> before = saved.topics();
         Set<Uuid> absent = before.stream().map(SavedTopic::id).collect(Collectors.toCollection(HashSet::new));
         present.forEach(topic -> absent.remove(topic.id()));

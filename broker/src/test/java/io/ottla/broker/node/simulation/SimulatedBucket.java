@@ -2,10 +2,12 @@ package io.ottla.broker.node.simulation;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,6 +15,11 @@ import java.util.TreeMap;
 final class SimulatedBucket {
     private final NavigableMap<String, Content> objects = new TreeMap<>();
     private final Map<Integer, Long> downUntilMs = new HashMap<>();
+
+    /** What each node sees in place of this bucket while it lacks the mount. */
+    private final Map<Integer, SimulatedBucket> mountPoints = new HashMap<>();
+
+    private final Set<Integer> unmounted = new HashSet<>();
     private List<Fault> faults = List.of();
     private long removals;
     private long lastArrivalMs;
@@ -84,7 +91,19 @@ final class SimulatedBucket {
         return nowMs < downUntilMs.getOrDefault(node, 0L);
     }
 
+    /** Unmounts the bucket on a node, or mounts it again. */
+    void toggleMount(int node) {
+        if (!unmounted.remove(node)) {
+            unmounted.add(node);
+        }
+    }
+
+    SimulatedBucket seenBy(int node) {
+        return unmounted.contains(node) ? mountPoints.computeIfAbsent(node, first -> new SimulatedBucket()) : this;
+    }
+
     void heal() {
+        unmounted.clear();
         faults = List.of();
         downUntilMs.clear();
     }

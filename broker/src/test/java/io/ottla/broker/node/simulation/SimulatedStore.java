@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,6 +30,10 @@ record SimulatedStore(SimulatedCluster cluster, int node, LongConsumer sleep, Bo
 
     /** Each allowed fault hits one in this many calls. */
     private static final int CALLS_PER_FAULT = 60;
+
+    private SimulatedBucket objects() {
+        return cluster.bucket().seenBy(node);
+    }
 
     private int draw(int bound) {
         return cluster.random().nextInt(bound);
@@ -64,10 +69,11 @@ record SimulatedStore(SimulatedCluster cluster, int node, LongConsumer sleep, Bo
         }
     }
 
-    private void change(Fault fault, String what, Runnable effect) throws IOException {
+    private void change(Fault fault, String what, Consumer<SimulatedBucket> effect) throws IOException {
+        SimulatedBucket target = objects();
         Runnable arrival = () -> {
             cluster.log().trace("node " + node + what);
-            effect.run();
+            effect.accept(target);
         };
         int delayMs = delayMs(fault);
         if (delayMs == 0) {
@@ -94,22 +100,20 @@ record SimulatedStore(SimulatedCluster cluster, int node, LongConsumer sleep, Bo
         change(
                 fault,
                 " puts " + key,
-                () -> cluster.bucket()
-                        .put(
-                                key,
-                                new SimulatedBucket.Content(
-                                        bytes, cluster.network().nowMs())));
+                target -> target.put(
+                        key,
+                        new SimulatedBucket.Content(bytes, cluster.network().nowMs())));
     }
 
     @Override
     public void delete(String key) throws IOException {
-        change(begin(key), " deletes " + key, () -> cluster.bucket().remove(key));
+        change(begin(key), " deletes " + key, target -> target.remove(key));
     }
 
     @Override
     public ReadableByteChannel get(String key, long position, long lengthMax) throws IOException {
         Fault fault = begin(key);
-        byte[] whole = cluster.bucket()
+        byte[] whole = objects()
                 .find(key)
                 .orElseThrow(() -> new MissingObjectException(key))
                 .bytes();
@@ -152,7 +156,7 @@ record SimulatedStore(SimulatedCluster cluster, int node, LongConsumer sleep, Bo
 
     private List<StoredObject> listNow(String prefix) {
         List<StoredObject> found = new ArrayList<>();
-        cluster.bucket()
+        objects()
                 .below(prefix)
                 .forEach((key, content) ->
                         found.add(new StoredObject(key, content.bytes().length, content.modifiedMs())));

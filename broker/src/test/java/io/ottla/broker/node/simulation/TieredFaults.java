@@ -5,7 +5,6 @@ import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.batch.RecordBatch;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -34,6 +33,9 @@ final class TieredFaults {
         faults.add(1, this::deleteRecords);
         faults.add(2, () -> destroy(this::emptyDisk));
         faults.add(2, () -> destroy(this::losePower));
+        if (random.nextBoolean()) {
+            faults.add(3, this::toggleMount);
+        }
         switch (random.nextInt(3)) {
             case 0 -> faults.add(1, this::createAgain);
             case 1 -> faults.add(4, this::turnOffOrOn);
@@ -53,6 +55,12 @@ final class TieredFaults {
         List<Integer> nodes = random.nextBoolean() ? cluster.brokers() : List.of(cluster.anyOf(cluster.brokers()));
         cluster.log().trace("the bucket is down for " + nodes + " until " + untilMs);
         nodes.forEach(node -> cluster.bucket().cutOff(node, untilMs));
+    }
+
+    private void toggleMount() {
+        int node = cluster.anyOf(cluster.brokers());
+        cluster.log().trace("the store's mount comes or goes on " + node);
+        cluster.bucket().toggleMount(node);
     }
 
     private void deleteRecords() {
@@ -159,16 +167,6 @@ final class TieredFaults {
         cluster.log().trace("the prefix is right");
         tiered.misled.forEach(id -> cluster.host(id).kill());
         tiered.misled.clear();
-        gatherStrays(cluster.bucket());
-    }
-
-    /** A leader with all its records on disk cannot tell a wrong prefix from a new one. The operator moves its uploads. */
-    static void gatherStrays(SimulatedBucket bucket) {
-        new TreeMap<>(bucket.below(TieredPlan.WRONG_PREFIX)).forEach((key, content) -> {
-            String right = TieredPlan.PREFIX + key.substring(TieredPlan.WRONG_PREFIX.length());
-            bucket.put(right, bucket.find(right).orElse(content));
-            bucket.remove(key);
-        });
     }
 
     /** Ends all faults, and waits for the calls and commands that are on their way. */
@@ -188,7 +186,6 @@ final class TieredFaults {
                                 .allMatch(node -> node.isServing()
                                         && !node.isStopping()
                                         && cluster.metadata().isKnownTo(node)));
-        gatherStrays(cluster.bucket());
         tiered.awaitTopic();
     }
 }

@@ -49,16 +49,12 @@ final class TieredRestore {
             next.succeed(former);
             SimulatedBucket bucket = next.cluster.bucket();
             objects.forEach(bucket::put);
-            TieredFaults.gatherStrays(bucket);
             // All simulated clusters have the same id.
             bucket.put(TieredPlan.PREFIX + "ottla/owner", new SimulatedBucket.Content(Records.bytes("former"), 0));
             next.cluster.start();
             String problems = restore(next.cluster);
             if (wasEverOff && problems.contains("the bucket lacks the offsets")) {
                 // The objects were half deleted, and the command says so.
-                return;
-            }
-            if (newest.isEmpty() && problems.contains("neither its settings nor a complete segment")) {
                 return;
             }
             assertThat(problems).as("the problems of the restore").isEqualTo("[]");

@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.tier.ClusterClaim;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.SplittableRandom;
@@ -44,6 +45,9 @@ class TieredSimulationTest {
         try (TieredCluster tiered = new TieredCluster(TieredPlan.random(random), random)) {
             tiered.cluster.start();
             tiered.awaitTopic();
+            tiered.await(
+                    "the store is claimed",
+                    () -> ClusterClaim.isIn(tiered.cluster.metadata().image()));
             steps(tiered, random.nextInt(CALM_STEPS_MAX), () -> {});
             TieredFaults faults = new TieredFaults(tiered);
             int stepsToCopy = random.nextInt(STORM_STEPS);

@@ -29,17 +29,15 @@ final class UploadedBatches {
         folder = id.topic() + "-" + id.topicId() + "/" + id.partition() + "/";
     }
 
-    /** The segments that have all three objects, under either prefix, by their keys without the ending. */
+    /** The segments that have all three objects, by their keys without the ending. */
     Map<String, List<RecordBatch>> segments() {
         Map<String, List<RecordBatch>> whole = new LinkedHashMap<>();
-        for (String prefix : List.of(TieredPlan.PREFIX, TieredPlan.WRONG_PREFIX)) {
-            for (String key : bucket.below(prefix + folder).keySet()) {
-                if (key.endsWith(MANIFEST)) {
-                    String stem = key.substring(0, key.length() - MANIFEST.length());
-                    bucket.find(stem + ".indexes")
-                            .flatMap(indexes -> bucket.find(stem + ".log"))
-                            .ifPresent(log -> whole.put(stem, read.computeIfAbsent(stem, unread -> batchesOf(log))));
-                }
+        for (String key : bucket.below(TieredPlan.PREFIX + folder).keySet()) {
+            if (key.endsWith(MANIFEST)) {
+                String stem = key.substring(0, key.length() - MANIFEST.length());
+                bucket.find(stem + ".indexes")
+                        .flatMap(indexes -> bucket.find(stem + ".log"))
+                        .ifPresent(log -> whole.put(stem, read.computeIfAbsent(stem, unread -> batchesOf(log))));
             }
         }
         return whole;

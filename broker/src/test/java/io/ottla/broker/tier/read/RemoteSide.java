@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.data.logs.SimulatedBroker;
 import io.ottla.broker.shard.Pool;
 import io.ottla.broker.shard.Waiting;
+import io.ottla.broker.tier.ClusterClaim;
 import io.ottla.broker.tier.TierEnvironment;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.Tiering;
@@ -60,7 +61,7 @@ public final class RemoteSide implements Pool {
                 broker.service.partitions(),
                 broker.disk,
                 broker.service.views().current().brokerConfigs());
-        tiering.start(Map::of);
+        tiering.start(Map::of, new ClusterClaim((command, reply) -> {}));
         reads.start();
         broker.settle();
     }

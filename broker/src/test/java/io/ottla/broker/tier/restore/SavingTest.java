@@ -34,7 +34,7 @@ class SavingTest {
     @BeforeEach
     void open(@TempDir Path root) {
         saved = new SavedState(new Bucket(new FolderStore(new FileDisk(), root, new Random(1)), new RemoteKeys("")));
-        saver = new TopicSaver(saved, () -> deleted);
+        saver = new TopicSaver(saved, () -> deleted, () -> {});
     }
 
     private static SavedTopic topic(int id) {
