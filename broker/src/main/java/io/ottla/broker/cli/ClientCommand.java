@@ -1,7 +1,7 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
-import io.ottla.broker.cli.connect.KeptConnections;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.peer.PeerAddress;
@@ -52,8 +52,8 @@ abstract class ClientCommand extends Command {
                 .toList();
     }
 
-    static KeptConnections connect(ParseResult parsed) {
-        return new KeptConnections(new Connector(security(parsed)));
+    static CommandClient connect(ParseResult parsed) {
+        return new CommandClient(new Connector(security(parsed)), addresses(parsed));
     }
 
     final void say(String line) {

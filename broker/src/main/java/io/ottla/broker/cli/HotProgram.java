@@ -1,12 +1,11 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
-import io.ottla.broker.cli.connect.KeptConnections;
 import io.ottla.broker.observe.hot.HotFinder;
 import io.ottla.broker.observe.hot.HotReport;
-import io.ottla.wire.api.ApiKey;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
@@ -40,15 +39,11 @@ final class HotProgram extends ClientCommand {
 
     private static HotReport find(ParseResult parsed) throws IOException, InterruptedException {
         Optional<String> topic = CommandLineModel.value(parsed, TOPIC, String.class);
-        MetadataRequest request = new MetadataRequest()
-                .allowAutoTopicCreation(false)
-                .topics(topic.map(name -> List.of(new MetadataRequest.MetadataRequestTopic().name(name)))
-                        .orElse(null));
         Connector connector = new Connector(security(parsed), HotFinder.ANSWER_TIMEOUT_MS);
-        try (KeptConnections connections = new KeptConnections(connector)) {
-            MetadataResponse cluster = connections.askAny(
-                    servers(parsed), broker -> broker.ask(ApiKey.METADATA, request, MetadataResponse::read));
-            HotFinder finder = new HotFinder(connections.toBrokersOf(cluster));
+        try (var client = new CommandClient(connector, addresses(parsed))) {
+            MetadataResponse cluster =
+                    topic.isPresent() ? Topics.named(client, List.of(topic.get())) : Topics.all(client);
+            HotFinder finder = new HotFinder(client.impatient());
             return topic.isPresent() ? finder.inTopic(onlyTopic(cluster)) : finder.inCluster(cluster);
         }
     }

@@ -65,8 +65,7 @@ final class RemoteProgram extends ClientCommand {
             var bucket = new Bucket(
                     store,
                     new RemoteKeys(KeyPrefix.settle(settings, store, this::say).keyPrefix()));
-            new Export(bucket, settings.configs().given(), connections, addresses(parsed), ClientClock.REAL)
-                    .run(this::say);
+            new Export(bucket, settings.configs().given(), connections, ClientClock.REAL).run(this::say);
         }
     }
 }

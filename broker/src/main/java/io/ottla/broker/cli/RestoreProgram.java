@@ -82,7 +82,7 @@ final class RestoreProgram extends ClientCommand {
             TierSettings tier = KeyPrefix.settle(settings, store, this::say);
             say("Restoring from " + tier.store() + (tier.keyPrefix().isEmpty() ? "" : ", prefix " + tier.keyPrefix()));
             var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));
-            return new Restore(bucket, new Target(connections, addresses(parsed), ClientClock.REAL), random, this::say)
+            return new Restore(bucket, new Target(connections, ClientClock.REAL), random, this::say)
                     .run(topics, parsed.matchedOptionValue(TAKE_OVER, false));
         } catch (IOException e) {
             return List.of("the restore has stopped, and can be repeated: " + RefusalReason.of(e));

@@ -1,10 +1,12 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.config.BalanceSettings;
+import io.ottla.broker.control.balance.ClusterAdmin;
 import io.ottla.broker.control.balance.Filler;
-import io.ottla.broker.control.balance.OwnCalls;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.peer.PeerCalls;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.NodeClient;
 import io.ottla.broker.shard.Waiting;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,9 +32,9 @@ record BalanceWiring(Node node, NetworkWiring network, Optional<OtherBrokers> ot
         CompletableFuture<Void> ended = new CompletableFuture<>();
         node.threads().startWaiter("balance", waiting -> {
             try {
-                var calls = new OwnCalls(peers, waiting);
-                var filler = new Filler(
-                        node.id(), brokers.images(), () -> calls.adminAt(brokers.addressOf(node.id())), bytesPerSecond);
+                var client = new NodeClient(peers, brokers::addressOf, ClusterAdmin.ANSWER_TIMEOUT_MS, waiting);
+                BrokerCalls calls = client.preferring(node.id());
+                var filler = new Filler(node.id(), brokers.images(), () -> ClusterAdmin.ofNode(calls), bytesPerSecond);
                 do {
                     filler.tick();
                 } while (pause(waiting, stopped));

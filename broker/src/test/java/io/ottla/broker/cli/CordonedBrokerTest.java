@@ -3,8 +3,8 @@ package io.ottla.broker.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
-import io.ottla.broker.cli.connect.KeptConnections;
 import io.ottla.broker.cli.move.Export;
 import io.ottla.broker.cluster.OttlaCluster;
 import io.ottla.broker.config.ClientSecurity;
@@ -85,12 +85,12 @@ class CordonedBrokerTest {
         URI first = URI.create("//" + cluster.bootstrapServers().split(",", -1)[0]);
         List<String> lines = new ArrayList<>();
 
-        try (var calls = new KeptConnections(new Connector(ClientSecurity.NONE))) {
+        var servers = List.of(new PeerAddress(first.getHost(), first.getPort()));
+        try (var calls = new CommandClient(new Connector(ClientSecurity.NONE), servers)) {
             new Export(
                             bucket,
                             Map.of("rlmm.config.remote.log.metadata.topic.num.partitions", "1"),
                             calls,
-                            List.of(new PeerAddress(first.getHost(), first.getPort())),
                             ClientClock.REAL)
                     .run(lines::add);
         }

@@ -5,6 +5,7 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.net.tls.HandshakeFailure;
 import io.ottla.broker.net.tls.HttpsSockets;
 import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
@@ -48,8 +49,9 @@ public final class Connector {
      * @throws IOException when none does; the message is for the user
      */
     public <R> R askAny(List<Endpoint> addresses, Question<R> question) throws IOException {
-        return firstOf(addresses, address -> {
-            try (BrokerConnection broker = connect(address)) {
+        var peers = addresses.stream().map(each -> new PeerAddress(each.host(), each.port()));
+        return firstOf(peers.toList(), address -> {
+            try (BrokerConnection broker = connect(endpoint(address))) {
                 return question.ask(broker);
             }
         });
@@ -57,20 +59,21 @@ public final class Connector {
 
     /** A use of one address. */
     interface Attempt<R> {
-        R at(Endpoint address) throws IOException, LoginException;
+        R at(PeerAddress address) throws IOException;
     }
 
     /** Like {@link #askAny}, for a caller that makes its own connections. */
-    <R> R firstOf(List<Endpoint> addresses, Attempt<R> attempt) throws IOException {
+    <R> R firstOf(List<PeerAddress> addresses, Attempt<R> attempt) throws IOException {
         List<String> problems = new ArrayList<>();
-        for (Endpoint address : addresses) {
+        for (PeerAddress peer : addresses) {
+            Endpoint address = endpoint(peer);
             try {
-                return attempt.at(address);
+                return attempt.at(peer);
             } catch (UnknownHostException e) {
                 problems.add(address + ": the host is unknown");
             } catch (SSLHandshakeException e) {
                 problems.add(address + ": " + HandshakeFailure.describe(e));
-            } catch (IOException | LoginException | MalformedMessage e) {
+            } catch (IOException | MalformedMessage e) {
                 problems.add(address + ": " + e.getMessage());
             }
         }
@@ -80,10 +83,18 @@ public final class Connector {
                 + "; check the address, and the settings in --command-config");
     }
 
-    BrokerConnection connect(Endpoint address) throws IOException, LoginException {
+    static Endpoint endpoint(PeerAddress address) {
+        return new Endpoint(address.host(), address.port());
+    }
+
+    BrokerConnection connect(Endpoint address) throws IOException {
         Optional<ClientLogin> login = security.login().map(own -> own.at(address.host()));
-        if (login.isPresent()) {
-            login.get().prepare();
+        try {
+            if (login.isPresent()) {
+                login.get().prepare();
+            }
+        } catch (LoginException e) {
+            throw new IOException(e.getMessage(), e);
         }
         return BrokerConnection.to(
                 new InetSocketAddress(address.host(), address.port()),

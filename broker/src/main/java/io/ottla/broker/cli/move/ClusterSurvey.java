@@ -3,28 +3,22 @@ package io.ottla.broker.cli.move;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.configdef.ConfigSource;
-import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
-import io.ottla.wire.message.DescribeClusterRequest;
-import io.ottla.wire.message.DescribeClusterResponse;
-import io.ottla.wire.message.DescribeConfigsRequest;
-import io.ottla.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
-import io.ottla.wire.message.DescribeConfigsResponse;
-import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
-import io.ottla.wire.message.DescribeLogDirsRequest;
-import io.ottla.wire.message.DescribeLogDirsResponse;
+import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
-import io.ottla.wire.message.DescribeQuorumRequest;
 import io.ottla.wire.message.DescribeQuorumResponse;
-import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
@@ -35,12 +29,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Asks each broker of a running cluster. None of its requests changes anything. */
 public final class ClusterSurvey {
-    private static final int TOPICS_A_REQUEST = 500;
-    private static final int FIRST_VERSION_WITH_FENCED = 2;
-
     private final Connector connector;
 
     public ClusterSurvey(ClientSecurity security) {
@@ -62,8 +54,7 @@ public final class ClusterSurvey {
             if (broker.offered(ApiKey.METADATA).isEmpty()) {
                 throw new IOException("this is a controller's port, and the check needs a broker's");
             }
-            MetadataResponse metadata =
-                    broker.ask(ApiKey.METADATA, new MetadataRequest().topics(null), MetadataResponse::read);
+            MetadataResponse metadata = Topics.all(broker);
             return new Overview(metadata, levels(broker), topics(broker, metadata.topics()), fenced(broker));
         });
         SortedMap<Integer, ClusterFacts.Broker> brokers = new TreeMap<>();
@@ -99,37 +90,26 @@ public final class ClusterSurvey {
     }
 
     private static List<Integer> fenced(BrokerConnection broker) throws IOException {
-        if (!broker.offered(ApiKey.DESCRIBE_CLUSTER).contains(FIRST_VERSION_WITH_FENCED)) {
+        if (broker.offered(ApiKey.DESCRIBE_CLUSTER).isEmpty()) {
             return List.of();
         }
-        DescribeClusterRequest request = new DescribeClusterRequest().includeFencedBrokers(true);
-        return broker.ask(ApiKey.DESCRIBE_CLUSTER, request, DescribeClusterResponse::read).brokers().stream()
+        return Nodes.registered(broker, false).value().brokers().stream()
                 .filter(each -> each.isFenced())
                 .map(each -> each.brokerId())
                 .toList();
     }
 
     private static List<DescribeLogDirsResult> folders(BrokerConnection broker) throws IOException {
-        DescribeLogDirsResponse answer = broker.ask(
-                ApiKey.DESCRIBE_LOG_DIRS,
-                new DescribeLogDirsRequest().topics(List.of()),
-                DescribeLogDirsResponse::read);
-        if (answer.errorCode() != ErrorCode.NONE.code()) {
-            throw new IOException("it answers " + ErrorCode.forCode(answer.errorCode())
-                    + " for its data folders, which need the right Describe for the cluster");
-        }
-        return answer.results();
+        return Nodes.folders(broker, BrokerCalls.ANY, List.of())
+                .orThrow(refused -> "it answers " + refused.error()
+                        + " for its data folders, which need the right Describe for the cluster");
     }
 
     /** DescribeQuorum needs the same right as DescribeLogDirs, so each error here is the quorum's. */
     private Optional<DescribeQuorumResponse.PartitionData> quorum(List<Endpoint> brokers) throws IOException {
-        DescribeQuorumRequest request = new DescribeQuorumRequest()
-                .topics(List.of(new DescribeQuorumRequest.TopicData()
-                        .topicName(TopicNames.METADATA_LOG)
-                        .partitions(List.of(new DescribeQuorumRequest.PartitionData().partitionIndex(0)))));
         return connector.askAny(brokers, broker -> {
             try {
-                return broker.ask(ApiKey.DESCRIBE_QUORUM, request, DescribeQuorumResponse::read).topics().stream()
+                return Nodes.quorum(broker).topics().stream()
                         .flatMap(topic -> topic.partitions().stream())
                         .filter(log -> log.errorCode() == ErrorCode.NONE.code() && log.leaderId() >= 0)
                         .findFirst();
@@ -150,11 +130,8 @@ public final class ClusterSurvey {
     }
 
     private static ClusterFacts.Broker describe(BrokerConnection broker, int id) throws IOException {
-        String name = Integer.toString(id);
-        return new ClusterFacts.Broker(
-                id,
-                broker.offered(ApiKey.FETCH),
-                configs(broker, ConfigResource.Type.BROKER, List.of(name)).get(name));
+        var configs = configs(broker, List.of(ConfigResource.broker(id)));
+        return new ClusterFacts.Broker(id, broker.offered(ApiKey.FETCH), configs.get(Integer.toString(id)));
     }
 
     private static List<ClusterFacts.Topic> topics(BrokerConnection broker, List<MetadataResponseTopic> listed)
@@ -163,55 +140,38 @@ public final class ClusterSurvey {
         listed.forEach(topic -> topic.partitions()
                 .forEach(partition ->
                         inSync.merge(topic.name(), partition.isrNodes().size(), Math::min)));
-        List<String> names = List.copyOf(inSync.keySet());
         List<ClusterFacts.Topic> topics = new ArrayList<>();
-        for (int from = 0; from < names.size(); from += TOPICS_A_REQUEST) {
-            List<String> some = names.subList(from, Math.min(names.size(), from + TOPICS_A_REQUEST));
-            configs(broker, ConfigResource.Type.TOPIC, some).forEach((name, configs) -> {
-                String key = "min.insync.replicas";
-                int needed = Integer.parseInt(
-                        configs.set().getOrDefault(key, configs.defaults().get(key)));
-                topics.add(new ClusterFacts.Topic(name, inSync.get(name), needed, configs.set()));
-            });
-        }
+        configs(broker, inSync.keySet().stream().map(ConfigResource::topic).toList())
+                .forEach((name, configs) -> {
+                    String key = "min.insync.replicas";
+                    int needed = Integer.parseInt(
+                            configs.set().getOrDefault(key, configs.defaults().get(key)));
+                    topics.add(new ClusterFacts.Topic(name, inSync.get(name), needed, configs.set()));
+                });
         return topics;
     }
 
     /** The configurations by name. Topics that were deleted meanwhile are left out. */
-    private static SortedMap<String, ClusterFacts.Configs> configs(
-            BrokerConnection broker, ConfigResource.Type type, List<String> names) throws IOException {
-        DescribeConfigsRequest request = new DescribeConfigsRequest()
-                .resources(names.stream()
-                        .map(name -> new DescribeConfigsResource()
-                                .resourceType(type.id())
-                                .resourceName(name)
-                                .configurationKeys(null))
-                        .toList());
+    private static SortedMap<String, ClusterFacts.Configs> configs(BrokerCalls broker, List<ConfigResource> resources)
+            throws IOException {
         SortedMap<String, ClusterFacts.Configs> byName = new TreeMap<>();
-        for (DescribeConfigsResult result : broker.ask(ApiKey.DESCRIBE_CONFIGS, request, DescribeConfigsResponse::read)
-                .results()) {
-            ErrorCode error = ErrorCode.forCode(result.errorCode());
-            if (error == ErrorCode.NONE) {
-                byName.put(result.resourceName(), configs(type, result));
-            } else if (error != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
-                throw new IOException("it answers " + error + " for the settings of "
-                        + type.name().toLowerCase(Locale.ROOT) + " " + result.resourceName()
-                        + ", which need the right DescribeConfigs");
+        for (var reply : Configs.describe(broker, resources, null)) {
+            ConfigResource resource = reply.value().resource();
+            if (reply.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+                byName.put(
+                        resource.name(),
+                        configs(reply.orThrow(refused -> "it answers " + refused.error() + " for the settings of "
+                                + resource.type().name().toLowerCase(Locale.ROOT) + " " + resource.name()
+                                + ", which need the right DescribeConfigs")));
             }
         }
         return byName;
     }
 
-    private static ClusterFacts.Configs configs(ConfigResource.Type type, DescribeConfigsResult result) {
-        ClusterFacts.Configs configs = new ClusterFacts.Configs(new TreeMap<>(), new TreeMap<>());
-        for (var config : result.configs()) {
-            boolean isSet = type == ConfigResource.Type.TOPIC
-                    ? config.configSource() == ConfigSource.TOPIC.id()
-                    : config.configSource() != ConfigSource.DEFAULT.id();
-            if (config.value() != null) {
-                (isSet ? configs.set() : configs.defaults()).put(config.name(), config.value());
-            }
-        }
-        return configs;
+    private static ClusterFacts.Configs configs(Configs.Described found) {
+        Predicate<DescribeConfigsResourceResult> isSet = found.resource().type() == ConfigResource.Type.TOPIC
+                ? found::isOwn
+                : config -> config.configSource() != ConfigSource.DEFAULT.id();
+        return new ClusterFacts.Configs(found.values(isSet), found.values(isSet.negate()));
     }
 }

@@ -1,29 +1,22 @@
 package io.ottla.broker.cli.move;
 
 import io.ottla.broker.config.SettingsException;
-import io.ottla.broker.control.balance.AdminCalls;
-import io.ottla.broker.peer.PeerAddress;
-import io.ottla.broker.peer.PeerCall;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.ExportNote;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemotePartition;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.message.CreateTopicsRequest;
-import io.ottla.wire.message.CreateTopicsResponse;
-import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -32,8 +25,7 @@ import java.util.stream.Collectors;
  *
  * @param keys a broker's settings, which may say how Kafka wants the topic
  */
-public record Export(
-        Bucket bucket, Map<String, String> keys, AdminCalls calls, List<PeerAddress> servers, ClientClock clock) {
+public record Export(Bucket bucket, Map<String, String> keys, BrokerCalls calls, ClientClock clock) {
     private static final String OF_TOPIC = "rlmm.config.remote.log.metadata.topic.";
     private static final int PARTITIONS = 50;
     private static final int REPLICAS = 3;
@@ -44,7 +36,7 @@ public record Export(
 
     /** @throws IOException with a message for the user, if Kafka must not start yet */
     public void run(Consumer<String> say) throws IOException, InterruptedException {
-        MetadataResponse cluster = describe();
+        MetadataResponse cluster = Topics.all(calls);
         if (!bucket.owner().equals(Optional.of(cluster.clusterId().strip()))) {
             throw new IOException("the bucket is not that of this cluster; check the store and rsm.config.key.prefix");
         }
@@ -66,10 +58,6 @@ public record Export(
         say.accept("Kafka can take over. The brokers keep " + KafkaSegmentTopic.NAME + " up to date.");
     }
 
-    private MetadataResponse describe() throws IOException {
-        return ask(new MetadataRequest().topics(null).allowAutoTopicCreation(false), MetadataResponse::read);
-    }
-
     private Uuid findOrCreateTopic(MetadataResponse cluster) throws IOException {
         for (var topic : cluster.topics()) {
             if (topic.name().equals(KafkaSegmentTopic.NAME)) {
@@ -81,34 +69,17 @@ public record Export(
 
     private Uuid createTopic(int defaultReplicas) throws IOException {
         int replicas = number("replication.factor", defaultReplicas);
-        var topic = new CreateTopicsRequest.CreatableTopic()
-                .name(KafkaSegmentTopic.NAME)
-                .numPartitions(number("num.partitions", PARTITIONS))
-                .replicationFactor((short) replicas)
-                .configs(List.of(
-                        config("cleanup.policy", "delete"),
-                        config("retention.ms", -1),
-                        config("retention.bytes", -1),
-                        config("min.insync.replicas", number("min.isr", Math.min(IN_SYNC_REPLICAS, replicas)))));
-        var result = ask(
-                        new CreateTopicsRequest().topics(List.of(topic)).timeoutMs(TIMEOUT_MS),
-                        CreateTopicsResponse::read)
-                .topics()
-                .getFirst();
-        ErrorCode error = ErrorCode.forCode(result.errorCode());
-        if (error == ErrorCode.INVALID_REPLICATION_FACTOR && defaultReplicas > 1) {
+        int partitions = number("num.partitions", PARTITIONS);
+        var configs = new TreeMap<>(Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1"));
+        configs.put("min.insync.replicas", Integer.toString(number("min.isr", Math.min(IN_SYNC_REPLICAS, replicas))));
+        var topic = new Topics.NewTopic(KafkaSegmentTopic.NAME, partitions, replicas, configs);
+        var result = Topics.create(calls, topic.request(TIMEOUT_MS));
+        if (result.error() == ErrorCode.INVALID_REPLICATION_FACTOR && defaultReplicas > 1) {
             // Some brokers are cordoned. A configured number fails again.
             return createTopic(defaultReplicas - 1);
         }
-        if (error != ErrorCode.NONE) {
-            throw new IOException("cannot create " + KafkaSegmentTopic.NAME + ": "
-                    + Objects.requireNonNullElse(result.errorMessage(), error.text()));
-        }
-        return result.topicId();
-    }
-
-    private static CreateTopicsRequest.CreatableTopicConfig config(String key, Object value) {
-        return new CreateTopicsRequest.CreatableTopicConfig().name(key).value(value.toString());
+        return result.orThrow(refused -> "cannot create " + topic.name() + ": " + refused.reason())
+                .topicId();
     }
 
     private int number(String name, int byDefault) {
@@ -137,10 +108,5 @@ public record Export(
         }
         throw new IOException(
                 note.partition() + " is not exported; check that its leader runs Ottla, and read that broker's log");
-    }
-
-    private <R> R ask(ApiMessage request, PeerCall.ResponseReader<R> reader) throws IOException {
-        ApiKey api = ApiKey.find(request.apiKey());
-        return calls.ask(servers, new PeerCall<>(api, api.versions(), version -> request, reader, TIMEOUT_MS));
     }
 }

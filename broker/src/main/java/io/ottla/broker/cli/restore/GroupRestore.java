@@ -1,8 +1,12 @@
 package io.ottla.broker.cli.restore;
 
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.SavedOffset;
 import io.ottla.storage.remote.SavedState;
+import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +28,8 @@ final class GroupRestore {
     private final Map<Epoch, Long> endOffsets = new HashMap<>();
 
     private record Epoch(RemotePartition partition, int leaderEpoch) {}
+
+    private record Place(Uuid topicId, int partition) {}
 
     GroupRestore(Target target, Report report) {
         this.target = target;
@@ -47,14 +53,12 @@ final class GroupRestore {
 
     private void restoreGroup(SavedOffset.Group group, List<SavedOffset> saved)
             throws IOException, InterruptedException {
-        GroupCalls calls =
-                group.isShare() ? new ShareGroupCalls(target, group.id()) : new ConsumerGroupCalls(target, group.id());
-        Set<GroupCalls.Place> taken = target.patiently(calls::withOffsets);
+        Set<Place> taken = target.patiently(() -> withOffsets(group));
         List<SavedOffset> missing = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (SavedOffset offset : saved) {
-            if (!taken.contains(new GroupCalls.Place(
-                    offset.partition().topicId(), offset.partition().partition()))) {
+            if (!taken.contains(
+                    new Place(offset.partition().topicId(), offset.partition().partition()))) {
                 SavedOffset capped = offset.cappedAt(endOf(new Epoch(offset.partition(), offset.leaderEpoch())));
                 missing.add(capped);
                 if (!capped.equals(offset)) {
@@ -67,7 +71,7 @@ final class GroupRestore {
                 .collect(
                         Collectors.groupingBy(offset -> offset.partition().topic(), TreeMap::new, Collectors.toList()));
         for (List<SavedOffset> offsets : byTopic.values()) {
-            if (!target.patiently(() -> calls.commit(offsets))) {
+            if (!target.patiently(() -> commit(group, offsets))) {
                 throw new RestoreException("it has members; stop its consumers");
             }
         }
@@ -75,6 +79,32 @@ final class GroupRestore {
         report.say("Group " + group.id() + ": restored " + Report.count(missing.size(), "offset")
                 + (kept == 0 ? "" : ", and kept " + kept + " that it has in this cluster"));
         notes.forEach(report::say);
+    }
+
+    private Set<Place> withOffsets(SavedOffset.Group group) throws IOException {
+        return target.check("read its offsets", target.offsetsOf(group).read(false)).stream()
+                .filter(offset -> offset.next() >= 0)
+                .map(offset -> new Place(offset.topicId(), offset.partition().partition()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns false if the group refuses because it has members. */
+    private boolean commit(SavedOffset.Group group, List<SavedOffset> saved) throws IOException {
+        List<GroupOffsets.Offset> offsets = new ArrayList<>();
+        for (SavedOffset each : saved) {
+            var name = new TopicPartition(
+                    each.partition().topic(), each.partition().partition());
+            offsets.add(new GroupOffsets.Offset(name, each.partition().topicId(), each.nextOffset(), each.metadata()));
+        }
+        GroupOffsets.Stored stored = target.offsetsOf(group).store(offsets);
+        if (stored.hasMembers()) {
+            return false;
+        }
+        target.check("set its offsets", stored.whole());
+        for (Reply<Void> outcome : stored.partitions()) {
+            target.check("set its offsets", outcome);
+        }
+        return true;
     }
 
     /** The log's present end would let a group skip the records that were written since the restore began. */

@@ -1,14 +1,11 @@
 package io.ottla.broker.cli.restore;
 
-import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.Era;
-import io.ottla.storage.remote.RemotePartition;
-import io.ottla.wire.message.DescribeProducersRequest;
 import io.ottla.wire.message.DescribeProducersResponse;
-import io.ottla.wire.message.ListOffsetsRequest;
-import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsTopic;
-import io.ottla.wire.message.ListOffsetsResponse;
 import io.ottla.wire.message.OffsetForLeaderEpochRequest;
 import io.ottla.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
 import io.ottla.wire.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
@@ -22,36 +19,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The requests to the leader of one partition. */
-record Leader(Target target, List<PeerAddress> address, RemotePartition partition, int epoch) {
+record Leader(Target target, LedPartition source, int epoch) {
 
     private static final int CLIENT = -1;
-    private static final long LATEST = -1;
-    private static final long EARLIEST = -2;
 
     /** Fails until the leader has found its place in the bucket. */
     long logStartOffset() throws IOException {
-        return offsetAt(EARLIEST);
+        return offsetAt(PartitionReads.EARLIEST);
     }
 
     private long offsetAt(long timestamp) throws IOException {
-        var asked = new ListOffsetsPartition()
-                .partitionIndex(partition.partition())
-                .currentLeaderEpoch(epoch)
-                .timestamp(timestamp);
-        var request = new ListOffsetsRequest()
-                .replicaId(CLIENT)
-                .topics(List.of(new ListOffsetsTopic().name(partition.topic()).partitions(List.of(asked))));
-        var answer = target.ask(address, request, ListOffsetsResponse::read)
-                .topics()
-                .getFirst()
-                .partitions()
-                .getFirst();
-        target.check("read the offsets of " + partition, answer.errorCode(), null);
-        return answer.offset();
+        var request = PartitionReads.request(List.of(source.partition()), epoch, timestamp);
+        return target.check(
+                "read the offsets of " + source.partition(),
+                PartitionReads.offset(target.calls(), source.leader(), request));
     }
 
     /** The offset after the records of {@code earlierEpoch}, and of all epochs before it. */
     long endOf(int earlierEpoch) throws IOException {
+        TopicPartition partition = source.partition();
         var asked = new OffsetForLeaderPartition()
                 .partition(partition.partition())
                 .currentLeaderEpoch(epoch)
@@ -60,28 +46,20 @@ record Leader(Target target, List<PeerAddress> address, RemotePartition partitio
                 .replicaId(CLIENT)
                 .topics(List.of(
                         new OffsetForLeaderTopic().topic(partition.topic()).partitions(List.of(asked))));
-        var answer = target.ask(address, request, OffsetForLeaderEpochResponse::read)
-                .topics()
-                .getFirst()
-                .partitions()
-                .getFirst();
-        target.check("read the epochs of " + partition, answer.errorCode(), null);
-        return answer.endOffset() < 0 ? offsetAt(LATEST) : answer.endOffset();
+        var topics = target.calls()
+                .ask(source.leader(), request, OffsetForLeaderEpochResponse.class)
+                .topics();
+        var answer = topics.getFirst().partitions().getFirst();
+        target.check("read the epochs of " + partition, Reply.of(answer.errorCode(), null));
+        return answer.endOffset() < 0 ? offsetAt(PartitionReads.LATEST) : answer.endOffset();
     }
 
     /** Aborts the transactions that a former cluster has begun, and returns their first offsets. */
     List<Long> abortFormerTransactions() throws IOException {
         long restoredEnd = Era.startOf(epoch) == 0 ? 0 : endOf(Era.startOf(epoch) - 1);
-        var asked = new DescribeProducersRequest.TopicRequest()
-                .name(partition.topic())
-                .partitionIndexes(List.of(partition.partition()));
-        var request = new DescribeProducersRequest().topics(List.of(asked));
-        var answer = target.ask(address, request, DescribeProducersResponse::read)
-                .topics()
-                .getFirst()
-                .partitions()
-                .getFirst();
-        target.check("read the producers of " + partition, answer.errorCode(), answer.errorMessage());
+        var answer = target.check(
+                "read the producers of " + source.partition(),
+                PartitionReads.producers(target.calls(), source, List.of()));
         List<Long> firstOffsets = new ArrayList<>();
         for (var producer : answer.activeProducers()) {
             if (producer.currentTxnStartOffset() >= 0 && producer.currentTxnStartOffset() < restoredEnd) {
@@ -93,6 +71,7 @@ record Leader(Target target, List<PeerAddress> address, RemotePartition partitio
     }
 
     private void abort(DescribeProducersResponse.ProducerState producer) throws IOException {
+        TopicPartition partition = source.partition();
         var marker = new WritableTxnMarker()
                 .producerId(producer.producerId())
                 .producerEpoch((short) producer.producerEpoch())
@@ -101,15 +80,10 @@ record Leader(Target target, List<PeerAddress> address, RemotePartition partitio
                 .topics(List.of(new WritableTxnMarkerTopic()
                         .name(partition.topic())
                         .partitionIndexes(List.of(partition.partition()))));
-        var answer = target.ask(
-                address, new WriteTxnMarkersRequest().markers(List.of(marker)), WriteTxnMarkersResponse::read);
-        short code = answer.markers()
-                .getFirst()
-                .topics()
-                .getFirst()
-                .partitions()
-                .getFirst()
-                .errorCode();
-        target.check("abort a transaction in " + partition, code, null);
+        var request = new WriteTxnMarkersRequest().markers(List.of(marker));
+        var answer = target.calls().ask(source.leader(), request, WriteTxnMarkersResponse.class);
+        var written =
+                answer.markers().getFirst().topics().getFirst().partitions().getFirst();
+        target.check("abort a transaction in " + partition, Reply.of(written.errorCode(), null));
     }
 }

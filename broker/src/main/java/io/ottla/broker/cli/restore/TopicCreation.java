@@ -1,12 +1,11 @@
 package io.ottla.broker.cli.restore;
 
 import io.ottla.broker.api.topic.RestoreField;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.remote.SavedTopic;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.CreateTopicsRequest;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableTopic;
-import io.ottla.wire.message.CreateTopicsRequest.CreatableTopicConfig;
-import io.ottla.wire.message.CreateTopicsResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
 import java.util.Map;
@@ -47,13 +46,8 @@ record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random
 
     /** Returns the number of replicas. Only the controller knows which brokers are cordoned, also of those that are down. */
     private int createWithUpTo(int replicas, StoredTopic topic) throws IOException, InterruptedException {
-        var creatable = new CreatableTopic()
-                .name(topic.name())
-                .replicationFactor((short) replicas)
-                .configs(configsOf(topic).entrySet().stream()
-                        .map(config ->
-                                new CreatableTopicConfig().name(config.getKey()).value(config.getValue()))
-                        .toList());
+        var creatable =
+                new Topics.NewTopic(topic.name(), topic.partitionCount(), replicas, configsOf(topic)).toMessage();
         var request = new RestoreField(topic.origin(random), topic.partitionCount())
                 .requestFor(creatable)
                 .timeoutMs(Target.TIMEOUT_MS);
@@ -74,22 +68,20 @@ record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random
 
     /** Returns false if the topic may fit with fewer replicas. */
     private boolean send(CreateTopicsRequest request, StoredTopic topic) throws IOException {
-        var result = target.ask(target.anyBroker(), request, CreateTopicsResponse::read)
-                .topics()
-                .getFirst();
-        if (result.errorCode() == ErrorCode.INVALID_PARTITIONS.code()) {
+        var result = Topics.create(target.calls(), request);
+        if (result.error() == ErrorCode.INVALID_PARTITIONS) {
             throw new RestoreException(
                     "the active controller cannot restore topics; run this version of Ottla on all nodes");
         }
-        if (result.errorCode() == ErrorCode.INVALID_REPLICATION_FACTOR.code()
+        if (result.error() == ErrorCode.INVALID_REPLICATION_FACTOR
                 && request.topics().getFirst().replicationFactor() > 1) {
             return false;
         }
         // The answer to an earlier attempt may have been lost.
-        if (result.errorCode() != ErrorCode.TOPIC_ALREADY_EXISTS.code()) {
-            target.check("create it", result.errorCode(), result.errorMessage());
+        if (result.error() != ErrorCode.TOPIC_ALREADY_EXISTS) {
+            target.check("create it", result);
         } else if (!exists(topic)) {
-            throw new IOException(result.errorMessage());
+            throw new IOException(result.reason());
         }
         return true;
     }

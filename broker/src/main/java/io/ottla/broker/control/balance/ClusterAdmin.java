@@ -1,47 +1,31 @@
 package io.ottla.broker.control.balance;
 
 import io.ottla.broker.peer.PeerAddress;
-import io.ottla.broker.peer.PeerCall;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Configs.Edit;
+import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.Reassignments;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.Layout;
 import io.ottla.controller.balance.Move;
-import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
-import io.ottla.wire.message.AlterPartitionReassignmentsRequest;
-import io.ottla.wire.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
-import io.ottla.wire.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
 import io.ottla.wire.message.AlterPartitionReassignmentsResponse;
-import io.ottla.wire.message.DescribeClusterRequest;
-import io.ottla.wire.message.DescribeClusterResponse;
-import io.ottla.wire.message.DescribeConfigsRequest;
-import io.ottla.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
-import io.ottla.wire.message.DescribeConfigsResponse;
-import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
-import io.ottla.wire.message.DescribeLogDirsRequest;
-import io.ottla.wire.message.DescribeLogDirsResponse;
-import io.ottla.wire.message.ElectLeadersRequest;
 import io.ottla.wire.message.ElectLeadersResponse;
-import io.ottla.wire.message.IncrementalAlterConfigsRequest;
-import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.ottla.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
-import io.ottla.wire.message.IncrementalAlterConfigsResponse;
-import io.ottla.wire.message.ListPartitionReassignmentsRequest;
-import io.ottla.wire.message.ListPartitionReassignmentsResponse;
-import io.ottla.wire.message.MetadataRequest;
-import io.ottla.wire.message.MetadataRequest.MetadataRequestTopic;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseBroker;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,10 +44,14 @@ public final class ClusterAdmin {
     /** The part of each disk that copies leave free by default. */
     public static final long KEEP_FREE_PERCENT = 10;
 
+    /** Tells the user of a command how to mend a lack of rights. */
+    public static final String ADVICE_FOR_COMMANDS = "name an administrator in --command-config";
+
     private static final int TIMEOUT_MS = 20_000;
-    private static final int ANSWER_TIMEOUT_MS = TIMEOUT_MS + 10_000;
-    private static final int RESOURCES_A_REQUEST = 500;
-    private static final int FIRST_VERSION_WITH_FENCED = 2;
+
+    /** The longest wait for an answer. It outlasts that of the brokers for the controller. */
+    public static final int ANSWER_TIMEOUT_MS = TIMEOUT_MS + 10_000;
+
     private static final int FIRST_VERSION_WITH_FIXED_FACTOR = 1;
     /** A topic or a move may end at any time, and the metadata shows the outcome of an election. */
     private static final Set<ErrorCode> HARMLESS = Set.of(
@@ -73,44 +61,36 @@ public final class ClusterAdmin {
             ErrorCode.ELECTION_NOT_NEEDED,
             ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE);
 
-    private final AdminCalls calls;
-    private final Set<PeerAddress> addresses;
-
+    private final BrokerCalls calls;
+    private final String adviceOnRights;
     private final List<PeerAddress> bootstrapServers;
     private final long keepFreePercent;
     private final Map<Integer, MetadataResponseBroker> running = new TreeMap<>();
-    private String clusterId;
 
     /** @param roomBytes as in {@link Layout.Broker} */
     public record Disks(long roomBytes, Map<TopicPartition, Long> sizes) {}
 
-    /** An operation of IncrementalAlterConfigs. */
-    enum Edit {
-        SET(0),
-        DELETE(1),
-        APPEND(2);
-
-        private final byte code;
-
-        Edit(int code) {
-            this.code = (byte) code;
-        }
-
-        AlterableConfig of(String key, String value) {
-            return new AlterableConfig().name(key).configOperation(code).value(value);
-        }
+    /** For a command. */
+    public ClusterAdmin(BrokerCalls calls, List<PeerAddress> bootstrapServers, long keepFreePercent) {
+        this(calls, ADVICE_FOR_COMMANDS, bootstrapServers, keepFreePercent);
     }
 
-    public ClusterAdmin(AdminCalls calls, List<PeerAddress> bootstrapServers, long keepFreePercent) {
+    private ClusterAdmin(
+            BrokerCalls calls, String adviceOnRights, List<PeerAddress> bootstrapServers, long keepFreePercent) {
         this.calls = calls;
-        this.addresses = new LinkedHashSet<>(bootstrapServers);
+        this.adviceOnRights = adviceOnRights;
         this.bootstrapServers = List.copyOf(bootstrapServers);
         this.keepFreePercent = keepFreePercent;
     }
 
+    /** For a broker that asks in its own name. */
+    public static ClusterAdmin ofNode(BrokerCalls calls) {
+        return new ClusterAdmin(calls, "add the brokers' user to super.users", List.of(), KEEP_FREE_PERCENT);
+    }
+
     /** Brings {@link #running} up to date, as each request for partitions does. */
     public void findBrokers() throws IOException {
-        learn(new MetadataRequest().topics(List.of()));
+        learn(Topics.none(calls));
     }
 
     public Map<Integer, MetadataResponseBroker> running() {
@@ -118,43 +98,26 @@ public final class ClusterAdmin {
     }
 
     public Map<TopicPartition, MetadataResponsePartition> partitions() throws IOException {
-        return learn(new MetadataRequest().topics(null));
+        return learn(Topics.all(calls));
     }
 
     /** Returns the partitions of the moves' topics. */
     public Map<TopicPartition, MetadataResponsePartition> partitions(List<Move> moves) throws IOException {
-        return learn(new MetadataRequest()
-                .topics(byTopic(moves).keySet().stream()
-                        .map(name -> new MetadataRequestTopic().name(name))
-                        .toList()));
+        return learn(Topics.named(calls, byTopic(moves).keySet()));
     }
 
-    private Map<TopicPartition, MetadataResponsePartition> learn(MetadataRequest request) throws IOException {
-        MetadataResponse answer =
-                ask(addresses, ApiKey.METADATA, request.allowAutoTopicCreation(false), MetadataResponse::read);
-        clusterId = answer.clusterId();
+    private Map<TopicPartition, MetadataResponsePartition> learn(MetadataResponse answer) throws IOException {
         running.clear();
-        for (var broker : answer.brokers()) {
-            running.put(broker.nodeId(), broker);
-            addresses.addAll(addressOf(broker.nodeId()));
-        }
-        Map<TopicPartition, MetadataResponsePartition> partitions = new TreeMap<>();
+        answer.brokers().forEach(broker -> running.put(broker.nodeId(), broker));
         for (var topic : answer.topics()) {
-            check("describe " + topic.name(), topic.errorCode(), null);
-            topic.partitions()
-                    .forEach(each -> partitions.put(new TopicPartition(topic.name(), each.partitionIndex()), each));
+            check("describe " + topic.name(), Reply.of(topic.errorCode(), null));
         }
-        return partitions;
+        return new TreeMap<>(Topics.partitions(answer));
     }
 
     /** Returns the rack of each registered broker. Before Kafka 4.0, those that are down are missing. */
     Map<Integer, Optional<String>> racks() throws IOException {
-        var answer = askByVersion(
-                addresses,
-                ApiKey.DESCRIBE_CLUSTER,
-                version -> new DescribeClusterRequest().includeFencedBrokers(version >= FIRST_VERSION_WITH_FENCED),
-                DescribeClusterResponse::read);
-        check("describe the brokers", answer.errorCode(), answer.errorMessage());
+        var answer = check("describe the brokers", Nodes.registered(calls, false));
         Map<Integer, Optional<String>> racks = new TreeMap<>();
         answer.brokers().forEach(broker -> racks.put(broker.brokerId(), Optional.ofNullable(broker.rack())));
         return racks;
@@ -162,48 +125,24 @@ public final class ClusterAdmin {
 
     /** The broker chooses the folder of a new replica, so its room is that of its fullest folder. */
     public Disks disks(int brokerId) throws IOException {
-        var answer = ask(
-                addressOf(brokerId),
-                ApiKey.DESCRIBE_LOG_DIRS,
-                new DescribeLogDirsRequest().topics(null),
-                DescribeLogDirsResponse::read);
-        check("describe the folders of broker " + brokerId, answer.errorCode(), null);
-        Map<TopicPartition, Long> sizes = new HashMap<>();
-        for (var folder : answer.results()) {
-            for (var topic : folder.topics()) {
-                topic.partitions()
-                        .forEach(each -> sizes.merge(
-                                new TopicPartition(topic.name(), each.partitionIndex()),
-                                each.partitionSize(),
-                                Math::max));
-            }
-        }
-        long roomBytes = answer.results().stream()
+        var folders = check("describe the folders of broker " + brokerId, Nodes.folders(this::send, brokerId, null));
+        long roomBytes = folders.stream()
                 .filter(folder -> folder.errorCode() == ErrorCode.NONE.code() && !folder.isCordoned())
                 .mapToLong(folder -> Math.max(0, folder.usableBytes() - folder.totalBytes() / 100 * keepFreePercent))
                 .min()
                 .orElse(Layout.Broker.CLOSED);
-        return new Disks(roomBytes, sizes);
+        return new Disks(roomBytes, Nodes.sizes(folders));
     }
 
     /** Returns the reassignments in progress, without their sizes. */
     public List<Move> moving() throws IOException {
-        var request =
-                new ListPartitionReassignmentsRequest().timeoutMs(TIMEOUT_MS).topics(null);
-        var answer =
-                ask(addresses, ApiKey.LIST_PARTITION_REASSIGNMENTS, request, ListPartitionReassignmentsResponse::read);
-        check("list the moves", answer.errorCode(), answer.errorMessage());
         List<Move> moves = new ArrayList<>();
-        for (var topic : answer.topics()) {
-            for (var each : topic.partitions()) {
-                TopicPartition name = new TopicPartition(topic.name(), each.partitionIndex());
-                moves.add(new Move(
+        check("list the moves", Reassignments.ongoing(calls, TIMEOUT_MS))
+                .forEach((name, each) -> moves.add(new Move(
                         name,
                         without(each.replicas(), each.addingReplicas()),
                         without(each.replicas(), each.removingReplicas()),
-                        0));
-            }
-        }
+                        0)));
         return moves;
     }
 
@@ -226,46 +165,33 @@ public final class ClusterAdmin {
     }
 
     private void reassign(List<Move> moves, Function<Move, List<Integer>> replicas) throws IOException {
-        List<ReassignableTopic> topics = new ArrayList<>();
-        byTopic(moves)
-                .forEach((name, own) -> topics.add(new ReassignableTopic()
-                        .name(name)
-                        .partitions(own.stream()
-                                .map(move -> new ReassignablePartition()
-                                        .partitionIndex(move.partition().partition())
-                                        .replicas(replicas.apply(move)))
-                                .toList())));
+        Map<TopicPartition, List<Integer>> wanted = new LinkedHashMap<>();
+        moves.forEach(move -> wanted.put(move.partition(), replicas.apply(move)));
         // Outdated metadata lists the old and the new replicas of a move. A plan from it would keep too many.
         boolean changesFactor =
                 moves.stream().anyMatch(move -> move.from().size() != move.to().size());
-        IntFunction<ApiMessage> request = version -> new AlterPartitionReassignmentsRequest()
+        IntFunction<ApiMessage> request = version -> Reassignments.request(wanted.keySet(), wanted::get)
                 .timeoutMs(TIMEOUT_MS)
-                .allowReplicationFactorChange(changesFactor || version < FIRST_VERSION_WITH_FIXED_FACTOR)
-                .topics(topics);
-        var answer = askByVersion(
-                addresses, ApiKey.ALTER_PARTITION_REASSIGNMENTS, request, AlterPartitionReassignmentsResponse::read);
-        check("move partitions", answer.errorCode(), answer.errorMessage());
+                .allowReplicationFactorChange(changesFactor || version < FIRST_VERSION_WITH_FIXED_FACTOR);
+        var call = new BrokerCalls.Call(ApiKey.ALTER_PARTITION_REASSIGNMENTS, request, true);
+        var answer = (AlterPartitionReassignmentsResponse) calls.send(BrokerCalls.ANY, call);
+        check("move partitions", Reply.of(answer.errorCode(), answer.errorMessage()));
         for (var topic : answer.responses()) {
             for (var each : topic.partitions()) {
-                check("move " + topic.name() + "-" + each.partitionIndex(), each.errorCode(), each.errorMessage());
+                check(
+                        "move " + topic.name() + "-" + each.partitionIndex(),
+                        Reply.of(each.errorCode(), each.errorMessage()));
             }
         }
     }
 
     public void electPreferred(List<Move> moves) throws IOException {
-        List<ElectLeadersRequest.TopicPartitions> topics = new ArrayList<>();
-        byTopic(moves)
-                .forEach((name, own) -> topics.add(new ElectLeadersRequest.TopicPartitions()
-                        .topic(name)
-                        .partitions(own.stream()
-                                .map(move -> move.partition().partition())
-                                .toList())));
-        var request = new ElectLeadersRequest().timeoutMs(TIMEOUT_MS).topicPartitions(topics);
-        var answer = ask(addresses, ApiKey.ELECT_LEADERS, request, ElectLeadersResponse::read);
-        check("elect leaders", answer.errorCode(), null);
+        var request = Reassignments.election(moves.stream().map(Move::partition).toList());
+        var answer = calls.ask(BrokerCalls.ANY, request.timeoutMs(TIMEOUT_MS), ElectLeadersResponse.class);
+        check("elect leaders", Reply.of(answer.errorCode(), null));
         for (var topic : answer.replicaElectionResults()) {
             for (var each : topic.partitionResult()) {
-                check("elect a leader of " + topic.topic(), each.errorCode(), each.errorMessage());
+                check("elect a leader of " + topic.topic(), Reply.of(each.errorCode(), each.errorMessage()));
             }
         }
     }
@@ -278,17 +204,11 @@ public final class ClusterAdmin {
     Map<ConfigResource, Map<String, String>> ownValues(List<ConfigResource> resources, List<String> keys)
             throws IOException {
         Map<ConfigResource, Map<String, String>> values = new TreeMap<>();
-        for (int from = 0; from < resources.size(); from += RESOURCES_A_REQUEST) {
-            int to = Math.min(resources.size(), from + RESOURCES_A_REQUEST);
-            for (var result : describe(resources.subList(from, to), keys)) {
-                ConfigResource resource = resourceOf(result);
-                result.configs().stream()
-                        .filter(each ->
-                                each.configSource() == ownSource(resource).id())
-                        .filter(each -> !"".equals(each.value()))
-                        .forEach(each -> values.computeIfAbsent(resource, unused -> new TreeMap<>())
-                                .put(each.name(), each.value() == null ? "?" : each.value()));
-            }
+        for (Configs.Described found : describe(resources, keys)) {
+            found.entries().stream()
+                    .filter(each -> found.isOwn(each) && !"".equals(each.value()))
+                    .forEach(each -> values.computeIfAbsent(found.resource(), unused -> new TreeMap<>())
+                            .put(each.name(), each.value() == null ? "?" : each.value()));
         }
         return values;
     }
@@ -296,34 +216,15 @@ public final class ClusterAdmin {
     /** Tells if a broker has this key, with any value. */
     boolean knows(ConfigResource broker, String key) throws IOException {
         return describe(List.of(broker), List.of(key)).stream()
-                .anyMatch(result -> !result.configs().isEmpty());
+                .anyMatch(found -> !found.entries().isEmpty());
     }
 
-    private List<DescribeConfigsResult> describe(List<ConfigResource> resources, List<String> keys) throws IOException {
-        var request = new DescribeConfigsRequest()
-                .resources(resources.stream()
-                        .map(each -> new DescribeConfigsResource()
-                                .resourceType(each.type().id())
-                                .resourceName(each.name())
-                                .configurationKeys(keys))
-                        .toList());
-        var answer = ask(
-                addressesFor(resources.getFirst()), ApiKey.DESCRIBE_CONFIGS, request, DescribeConfigsResponse::read);
-        for (var result : answer.results()) {
-            check("read the settings of " + label(resourceOf(result)), result.errorCode(), result.errorMessage());
+    private List<Configs.Described> describe(List<ConfigResource> resources, List<String> keys) throws IOException {
+        List<Configs.Described> all = new ArrayList<>();
+        for (var reply : Configs.describe(this::send, resources, keys)) {
+            all.add(check("read the settings of " + label(reply.value().resource()), reply));
         }
-        return answer.results();
-    }
-
-    private static ConfigResource resourceOf(DescribeConfigsResult result) {
-        return new ConfigResource(ConfigResource.Type.of(result.resourceType()), result.resourceName());
-    }
-
-    private static ConfigSource ownSource(ConfigResource resource) {
-        if (resource.equals(ConfigResource.CLUSTER_DEFAULT)) {
-            return ConfigSource.DYNAMIC_DEFAULT_BROKER;
-        }
-        return resource.type() == ConfigResource.Type.TOPIC ? ConfigSource.TOPIC : ConfigSource.DYNAMIC_BROKER;
+        return all;
     }
 
     /** Tells a cluster that fills new brokers by itself to leave this one out. Changes nothing in other clusters. */
@@ -337,19 +238,7 @@ public final class ClusterAdmin {
 
     /** Makes all changes at once. */
     void configure(ConfigResource resource, List<AlterableConfig> changes) throws IOException {
-        var request = new IncrementalAlterConfigsRequest()
-                .resources(List.of(new AlterConfigsResource()
-                        .resourceType(resource.type().id())
-                        .resourceName(resource.name())
-                        .configs(changes)));
-        var answer = ask(
-                addressesFor(resource),
-                ApiKey.INCREMENTAL_ALTER_CONFIGS,
-                request,
-                IncrementalAlterConfigsResponse::read);
-        for (var result : answer.responses()) {
-            check("change the settings of " + label(resource), result.errorCode(), result.errorMessage());
-        }
+        check("change the settings of " + label(resource), Configs.change(this::send, resource, changes, false));
     }
 
     static String label(ConfigResource resource) {
@@ -363,44 +252,24 @@ public final class ClusterAdmin {
                 .collect(Collectors.groupingBy(move -> move.partition().topic(), TreeMap::new, Collectors.toList()));
     }
 
-    private Collection<PeerAddress> addressesFor(ConfigResource resource) throws IOException {
-        return resource.type() == ConfigResource.Type.BROKER && !resource.name().isEmpty()
-                ? addressOf(Integer.parseInt(resource.name()))
-                : addresses;
-    }
-
-    private List<PeerAddress> addressOf(int brokerId) throws IOException {
-        MetadataResponseBroker broker = running.get(brokerId);
-        if (broker == null) {
+    /** A second copy of these edits changes nothing, so they outlive a connection that broke during a long move. */
+    private ApiMessage send(int brokerId, BrokerCalls.Call call) throws IOException {
+        if (brokerId != BrokerCalls.ANY && !running.containsKey(brokerId)) {
             throw new IOException("broker " + brokerId + " is not running; start it, or let 'ottla drain " + brokerId
                     + " --apply' cancel the moves to it");
         }
-        return List.of(new PeerAddress(clusterId, brokerId, broker.host(), broker.port()));
+        return calls.send(brokerId, new BrokerCalls.Call(call.api(), call.request(), true));
     }
 
-    private <R> R ask(Collection<PeerAddress> anyOf, ApiKey api, ApiMessage request, PeerCall.ResponseReader<R> body)
-            throws IOException {
-        return askByVersion(anyOf, api, version -> request, body);
-    }
-
-    private <R> R askByVersion(
-            Collection<PeerAddress> anyOf, ApiKey api, IntFunction<ApiMessage> request, PeerCall.ResponseReader<R> body)
-            throws IOException {
-        return calls.ask(List.copyOf(anyOf), new PeerCall<>(api, api.versions(), request, body, ANSWER_TIMEOUT_MS));
-    }
-
-    private void check(String action, short code, String detail) throws IOException {
-        ErrorCode error = ErrorCode.forCode(code);
-        if (HARMLESS.contains(error)) {
-            return;
+    private <T> T check(String action, Reply<T> reply) throws IOException {
+        if (HARMLESS.contains(reply.error())) {
+            return reply.value();
         }
-        String message = "cannot " + action + ": " + (detail == null || detail.isEmpty() ? error.text() : detail);
-        if (error.isRetriable()) {
+        String message = "cannot " + action + ": " + reply.reason();
+        if (reply.error().isRetriable()) {
             throw new IOException(message);
         }
-        boolean lacksRight =
-                error == ErrorCode.CLUSTER_AUTHORIZATION_FAILED || error == ErrorCode.TOPIC_AUTHORIZATION_FAILED;
-        throw new BalanceException(lacksRight ? "no right to " + action + "; " + calls.adviceOnRights() : message);
+        throw new BalanceException(reply.isForbidden() ? "no right to " + action + "; " + adviceOnRights : message);
     }
 
     /** The option that leads one of Kafka's tools to this cluster. Without it, a pasted command would ask localhost. */

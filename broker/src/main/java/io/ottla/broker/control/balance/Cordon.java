@@ -1,6 +1,6 @@
 package io.ottla.broker.control.balance;
 
-import io.ottla.broker.control.balance.ClusterAdmin.Edit;
+import io.ottla.broker.peer.client.Configs.Edit;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.controller.balance.DrainKeys;
 import io.ottla.controller.image.ConfigResource;

@@ -1,5 +1,6 @@
 package io.ottla.broker.control.balance;
 
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ImageDelta;
 import io.ottla.controller.image.ImageDelta.ChangedPartition;
@@ -74,11 +75,11 @@ final class Newcomers {
         String wanted = ids.stream().map(String::valueOf).collect(Collectors.joining(","));
         List<AlterableConfig> edits = new ArrayList<>();
         if (!list().equals(Optional.of(wanted))) {
-            edits.add(ClusterAdmin.Edit.SET.of(SETTLED_KEY, wanted));
+            edits.add(Configs.Edit.SET.of(SETTLED_KEY, wanted));
         }
         image.configs().ofCluster().keySet().stream()
                 .filter(key -> key.startsWith(DRAINED_PREFIX))
-                .forEach(key -> edits.add(ClusterAdmin.Edit.DELETE.of(key, null)));
+                .forEach(key -> edits.add(Configs.Edit.DELETE.of(key, null)));
         return edits;
     }
 

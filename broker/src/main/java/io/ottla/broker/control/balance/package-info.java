@@ -4,7 +4,7 @@
  *
  * <pre>
  *   image ──► Newcomers, Calm ──► Filler ──┐
- *                                          ├──► Snapshot, Throttle, Cordon ──► ClusterAdmin ──► AdminCalls
+ *                                          ├──► Snapshot, Throttle, Cordon ──► ClusterAdmin ──► BrokerCalls
  *             ottla balance, ottla drain ──┘
  * </pre>
  */

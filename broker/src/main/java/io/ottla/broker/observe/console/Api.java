@@ -13,6 +13,7 @@ import io.ottla.broker.observe.hot.HotFinder;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.concurrent.Executor;
@@ -128,7 +129,7 @@ final class Api {
             case "hot" ->
                 asClient(
                                 HotFinder.ANSWER_TIMEOUT_MS,
-                                client -> HotPage.of(new HotFinder(client).inCluster(client.learnAll())))
+                                client -> HotPage.of(new HotFinder(client).inCluster(Topics.all(client))))
                         .toBytes();
             case "groups" -> seen(watch.view(), address, view -> Pages.groups(view, query));
             case "groups/NAME" -> {

@@ -1,16 +1,15 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
-import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.spread.AddedReplicas;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
-import io.ottla.wire.message.DescribeLogDirsRequest;
 import io.ottla.wire.message.DescribeLogDirsResponse;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
@@ -71,7 +70,7 @@ final class Census implements AutoCloseable {
     /** @throws IOException when this console's own broker does not answer */
     Snapshot take(long nowMs) throws IOException {
         unreachable.values().removeIf(silence -> silence.untilMs() <= nowMs);
-        MetadataResponse metadata = client.learnAll();
+        MetadataResponse metadata = Topics.all(client);
         Map<TopicPartition, Long> ends = ends(metadata, nowMs);
         endOffsets.add(nowMs, ends);
         boolean isRefused = !sight.hasCluster() && !sight.equals(Snapshot.Sight.UNKNOWN);
@@ -117,11 +116,7 @@ final class Census implements AutoCloseable {
 
     /** All registered brokers, by id. The metadata has only those that run. */
     private List<DescribeClusterResponse.DescribeClusterBroker> brokers() throws IOException {
-        DescribeClusterRequest request = new DescribeClusterRequest().includeFencedBrokers(true);
-        return client
-                .ask(client.home().brokerId(), ApiKey.DESCRIBE_CLUSTER, request, DescribeClusterResponse::read)
-                .brokers()
-                .stream()
+        return Nodes.registered(client, false).value().brokers().stream()
                 .sorted(Comparator.comparingInt(DescribeClusterResponse.DescribeClusterBroker::brokerId))
                 .toList();
     }
@@ -169,14 +164,12 @@ final class Census implements AutoCloseable {
 
     private Map<TopicPartition, Long> ends(MetadataResponse metadata, long nowMs) {
         Map<Integer, List<TopicPartition>> leaders = new TreeMap<>();
-        for (MetadataResponse.MetadataResponseTopic topic : metadata.topics()) {
-            for (MetadataResponse.MetadataResponsePartition partition : topic.partitions()) {
-                if (partition.leaderId() >= 0 && !unreachable.containsKey(partition.leaderId())) {
-                    leaders.computeIfAbsent(partition.leaderId(), unused -> new ArrayList<>())
-                            .add(new TopicPartition(topic.name(), partition.partitionIndex()));
-                }
+        Topics.partitions(metadata).forEach((name, partition) -> {
+            if (partition.leaderId() >= 0 && !unreachable.containsKey(partition.leaderId())) {
+                leaders.computeIfAbsent(partition.leaderId(), unused -> new ArrayList<>())
+                        .add(name);
             }
-        }
+        });
         return ends(leaders, nowMs);
     }
 
@@ -200,28 +193,22 @@ final class Census implements AutoCloseable {
     }
 
     private void readSizes(MetadataResponse metadata, long nowMs) {
-        Map<TopicPartition, Integer> leaders = new HashMap<>();
-        for (MetadataResponse.MetadataResponseTopic topic : metadata.topics()) {
-            topic.partitions()
-                    .forEach(partition -> leaders.put(
-                            new TopicPartition(topic.name(), partition.partitionIndex()), partition.leaderId()));
-        }
+        var partitions = Topics.partitions(metadata);
         Map<TopicPartition, Long> newSizes = new HashMap<>();
         List<Snapshot.Folder> newFolders = new ArrayList<>();
         Set<String> stored = new HashSet<>();
         for (int broker : reachable(metadata)) {
             try {
-                DescribeLogDirsResponse answer = client.ask(
-                        broker,
-                        ApiKey.DESCRIBE_LOG_DIRS,
-                        new DescribeLogDirsRequest().topics(null),
-                        DescribeLogDirsResponse::read);
-                learnSight(answer.errorCode());
-                for (DescribeLogDirsResponse.DescribeLogDirsResult dir : answer.results()) {
-                    newFolders.add(folder(broker, dir));
-                    dir.topics().forEach(topic -> stored.add(topic.name()));
-                    addSizes(newSizes, leaders, broker, dir);
-                }
+                var reply = Nodes.folders(client, broker, null);
+                learnSight(reply);
+                reply.value().forEach(dir -> newFolders.add(folder(broker, dir)));
+                Nodes.logs(reply.value()).forEach(log -> {
+                    stored.add(log.partition().topic());
+                    var known = partitions.get(log.partition());
+                    if (!log.isFuture() && known != null && known.leaderId() == broker) {
+                        newSizes.put(log.partition(), log.bytes());
+                    }
+                });
             } catch (IOException e) {
                 unreachable.put(broker, new Silence(e.getMessage(), nowMs + SILENCE_MS));
             }
@@ -236,11 +223,10 @@ final class Census implements AutoCloseable {
     }
 
     /** All brokers have the same access control lists. So one answer tells what all of them would say. */
-    private void learnSight(short errorCode) {
-        if (Refusal.isForbidden(errorCode)) {
-            sight = new Snapshot.Sight(
-                    false, false, ErrorCode.forCode(errorCode).text());
-        } else if (errorCode == ErrorCode.NONE.code()) {
+    private void learnSight(Reply<?> reply) {
+        if (reply.isForbidden()) {
+            sight = new Snapshot.Sight(false, false, reply.reason());
+        } else if (reply.isOk()) {
             sight = client.home().login().isPresent() ? Snapshot.Sight.WHOLE_CLUSTER : Snapshot.Sight.ALL;
         }
     }
@@ -250,21 +236,6 @@ final class Census implements AutoCloseable {
                 ? null
                 : ErrorCode.forCode(dir.errorCode()).text();
         return new Snapshot.Folder(broker, dir.logDir(), dir.totalBytes(), dir.usableBytes(), error, dir.isCordoned());
-    }
-
-    private static void addSizes(
-            Map<TopicPartition, Long> sizes,
-            Map<TopicPartition, Integer> leaders,
-            int broker,
-            DescribeLogDirsResponse.DescribeLogDirsResult dir) {
-        for (DescribeLogDirsResponse.DescribeLogDirsTopic topic : dir.topics()) {
-            for (DescribeLogDirsResponse.DescribeLogDirsPartition log : topic.partitions()) {
-                TopicPartition partition = new TopicPartition(topic.name(), log.partitionIndex());
-                if (!log.isFutureKey() && leaders.getOrDefault(partition, -1) == broker) {
-                    sizes.put(partition, log.partitionSize());
-                }
-            }
-        }
     }
 
     private Snapshot.Topic topic(

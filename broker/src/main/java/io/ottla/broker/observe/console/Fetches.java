@@ -5,6 +5,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
@@ -16,11 +17,11 @@ final class Fetches {
 
     /** Describes a topic, without creating it. */
     static MetadataResponse.MetadataResponseTopic topic(ClusterClient client, String name) throws IOException, Refusal {
-        MetadataResponse.MetadataResponseTopic found = client.learn(name);
-        if (found.errorCode() != ErrorCode.NONE.code()) {
-            throw Refusal.of(404, "topic " + name, found.errorCode());
+        var found = Topics.one(client, name);
+        if (!found.isOk()) {
+            throw Refusal.of(404, "topic " + name, found.error().code());
         }
-        return found;
+        return found.value();
     }
 
     /**

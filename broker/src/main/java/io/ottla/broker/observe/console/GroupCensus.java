@@ -1,19 +1,20 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.coordinator.group.offset.Losses;
-import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.lag.AskedLeaders;
 import io.ottla.broker.observe.lag.LagAges;
 import io.ottla.broker.observe.lag.Position;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.GroupMembers;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.Parts;
+import io.ottla.broker.peer.client.Reply;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
-import io.ottla.wire.message.ListGroupsRequest;
-import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.OffsetFetchRequest;
 import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
@@ -84,7 +85,8 @@ final class GroupCensus implements AutoCloseable {
         for (int broker : brokers) {
             try {
                 Map<String, Snapshot.Group> sharing = new TreeMap<>();
-                for (List<ListGroupsResponse.ListedGroup> some : list(broker)) {
+                for (List<Groups.Listed> some :
+                        Parts.ofAtMost(GROUPS_OF_REQUEST, available(Groups.list(client, broker)))) {
                     for (Snapshot.Group group : describe(broker, some, names, topics)) {
                         (group.isShare() && !refused.contains(group.name()) ? sharing : groups)
                                 .put(group.name(), group);
@@ -98,39 +100,19 @@ final class GroupCensus implements AutoCloseable {
         return new Found(withChanges(nowMs, groups), missing);
     }
 
-    /** Lists the groups that a broker coordinates, in portions for one request each. */
-    private List<List<ListGroupsResponse.ListedGroup>> list(int broker) throws IOException {
-        ListGroupsResponse answer =
-                client.ask(broker, ApiKey.LIST_GROUPS, new ListGroupsRequest(), ListGroupsResponse::read);
-        checkAvailable(answer.errorCode());
-        return portions(answer.groups());
-    }
-
-    private static <T> List<List<T>> portions(List<T> all) {
-        List<List<T>> portions = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += GROUPS_OF_REQUEST) {
-            portions.add(all.subList(from, Math.min(all.size(), from + GROUPS_OF_REQUEST)));
-        }
-        return portions;
-    }
-
-    private static void checkAvailable(short errorCode) throws IOException {
-        ErrorCode error = ErrorCode.forCode(errorCode);
-        if (UNAVAILABLE.contains(error)) {
-            throw new IOException(error.text());
-        }
+    private static <T> T available(Reply<T> reply) throws IOException {
+        return UNAVAILABLE.contains(reply.error())
+                ? reply.orThrow(refused -> refused.error().text())
+                : reply.value();
     }
 
     private List<Snapshot.Group> describe(
-            int broker,
-            List<ListGroupsResponse.ListedGroup> listed,
-            Map<Uuid, String> names,
-            Map<String, Snapshot.Topic> topics)
+            int broker, List<Groups.Listed> listed, Map<Uuid, String> names, Map<String, Snapshot.Topic> topics)
             throws IOException {
-        Map<String, List<Snapshot.Member>> members = members(broker, listed, topics);
+        Map<String, List<GroupMembers.Member>> members = members(broker, listed, topics);
         List<String> committing = listed.stream()
-                .filter(group -> !group.groupType().equalsIgnoreCase(Snapshot.Group.SHARE))
-                .map(ListGroupsResponse.ListedGroup::groupId)
+                .filter(group -> !group.isShare())
+                .map(Groups.Listed::id)
                 .filter(group -> !refused.contains(group))
                 .toList();
         Map<String, List<Position>> positions = new HashMap<>();
@@ -139,14 +121,14 @@ final class GroupCensus implements AutoCloseable {
                     .forEach((group, offsets) -> positions.put(group, positions(group, offsets, topics)));
         }
         List<Snapshot.Group> groups = new ArrayList<>();
-        for (ListGroupsResponse.ListedGroup group : listed) {
+        for (Groups.Listed group : listed) {
             groups.add(new Snapshot.Group(
-                    group.groupId(),
-                    group.groupType(),
-                    group.groupState(),
+                    group.id(),
+                    group.type(),
+                    group.state(),
                     broker,
-                    members.getOrDefault(group.groupId(), List.of()),
-                    positions.getOrDefault(group.groupId(), List.of()),
+                    members.getOrDefault(group.id(), List.of()),
+                    positions.getOrDefault(group.id(), List.of()),
                     0,
                     "",
                     List.of()));
@@ -155,30 +137,46 @@ final class GroupCensus implements AutoCloseable {
     }
 
     /** The members of each group; null for a group whose members the user may not know. */
-    private Map<String, List<Snapshot.Member>> members(
-            int broker, List<ListGroupsResponse.ListedGroup> listed, Map<String, Snapshot.Topic> topics)
-            throws IOException {
+    private Map<String, List<GroupMembers.Member>> members(
+            int broker, List<Groups.Listed> listed, Map<String, Snapshot.Topic> topics) throws IOException {
         Map<String, List<String>> byType = new TreeMap<>();
-        Map<String, List<Snapshot.Member>> members = new HashMap<>();
-        for (ListGroupsResponse.ListedGroup group : listed) {
-            if (refused.contains(group.groupId())) {
-                members.put(group.groupId(), null);
+        Map<String, List<GroupMembers.Member>> members = new HashMap<>();
+        for (Groups.Listed group : listed) {
+            if (refused.contains(group.id())) {
+                members.put(group.id(), null);
             } else {
-                byType.computeIfAbsent(group.groupType(), unused -> new ArrayList<>())
-                        .add(group.groupId());
+                byType.computeIfAbsent(group.type(), unused -> new ArrayList<>())
+                        .add(group.id());
             }
         }
+        var lists = new GroupMembers(client, broker, ConsumerMetadata::assignment);
         for (Map.Entry<String, List<String>> ofType : byType.entrySet()) {
-            for (var described : new MemberLists(client, topics).of(broker, ofType.getKey(), ofType.getValue())) {
-                checkAvailable(described.errorCode());
-                if (described.errorCode() == ErrorCode.GROUP_AUTHORIZATION_FAILED.code()) {
-                    refused.add(described.group());
+            for (var reply : lists.describe(ofType.getKey(), ofType.getValue())) {
+                GroupMembers.Group group = available(reply);
+                if (reply.error() == ErrorCode.GROUP_AUTHORIZATION_FAILED) {
+                    refused.add(group.id());
                 }
                 // Except in classic groups, the user also needs the right to describe all topics that the members read.
-                members.put(described.group(), Refusal.isForbidden(described.errorCode()) ? null : described.members());
+                var shown = group.members().stream().map(member -> visible(member, topics));
+                members.put(group.id(), reply.isForbidden() ? null : shown.toList());
             }
         }
         return members;
+    }
+
+    /** Keeps each partition of a member that the viewer may see, once. */
+    static GroupMembers.Member visible(GroupMembers.Member member, Map<String, Snapshot.Topic> topics) {
+        var partitions = member.partitions().stream()
+                .filter(name -> isAmong(topics, name))
+                .distinct();
+        return new GroupMembers.Member(member.id(), member.clientId(), member.host(), partitions.toList());
+    }
+
+    private static boolean isAmong(Map<String, Snapshot.Topic> topics, TopicPartition name) {
+        Snapshot.Topic topic = topics.get(name.topic());
+        return topic != null
+                && name.partition() >= 0
+                && name.partition() < topic.partitions().size();
     }
 
     /** Adds the positions to the share groups of a broker. */
@@ -189,9 +187,10 @@ final class GroupCensus implements AutoCloseable {
         }
         ShareInquiry inquiry = shares.computeIfAbsent(broker, id -> new ShareInquiry(client.home(), id));
         List<Snapshot.Group> groups = new ArrayList<>();
-        for (var offsets : inquiry.offsets(portions(List.copyOf(sharing.keySet())))) {
-            checkAvailable(offsets.errorCode());
-            Snapshot.Group group = sharing.get(offsets.groupId());
+        var portions = Parts.ofAtMost(GROUPS_OF_REQUEST, List.copyOf(sharing.keySet()));
+        for (var offsets : inquiry.offsets(portions).entrySet()) {
+            List<GroupOffsets.Row> rows = available(offsets.getValue());
+            Snapshot.Group group = sharing.get(offsets.getKey());
             if (group != null) {
                 groups.add(new Snapshot.Group(
                         group.name(),
@@ -199,7 +198,7 @@ final class GroupCensus implements AutoCloseable {
                         group.state(),
                         broker,
                         group.members(),
-                        backlogs(offsets, topics),
+                        backlogs(group.name(), rows, topics),
                         0,
                         "",
                         List.of()));
@@ -209,28 +208,22 @@ final class GroupCensus implements AutoCloseable {
     }
 
     /** Returns a share group's start offset in each partition. Its lag counts only the records that are not done. */
-    private List<Position> backlogs(
-            DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseGroup group,
-            Map<String, Snapshot.Topic> topics) {
+    private List<Position> backlogs(String group, List<GroupOffsets.Row> rows, Map<String, Snapshot.Topic> topics) {
         List<Position> positions = new ArrayList<>();
-        for (var described : group.topics()) {
-            Snapshot.Topic topic = topics.get(described.topicName());
-            for (var partition : described.partitions()) {
-                int index = partition.partitionIndex();
-                if (topic != null && index < topic.partitions().size()) {
-                    int leader = topic.partitions().get(index).leader();
-                    var source = new LedPartition(topic.id(), new TopicPartition(topic.name(), index), leader);
-                    long start = partition.errorCode() == ErrorCode.NONE.code() ? partition.startOffset() : -1;
-                    long end = topic.partitions().get(index).endOffset();
-                    positions.add(ages.backlog(group.groupId(), source, start, partition.lag(), end));
-                }
+        for (GroupOffsets.Row row : rows) {
+            TopicPartition name = row.offset().partition();
+            if (isAmong(topics, name)) {
+                Snapshot.Topic topic = topics.get(name.topic());
+                Snapshot.Partition read = topic.partitions().get(name.partition());
+                var source = new LedPartition(topic.id(), name, read.leader());
+                positions.add(ages.backlog(group, source, row.offset().next(), row.lag(), read.endOffset()));
             }
         }
         return List.copyOf(positions);
     }
 
     /**
-     * The offsets that each group has committed. Passes the losses in the same answer to {@link #obstacles}.
+     * The offsets that each group has committed in {@code topics}. Passes the losses in the same answer to {@link #obstacles}.
      *
      * @param broker coordinates all of {@code groups}
      * @param names maps the ids of topics to their names
@@ -238,49 +231,34 @@ final class GroupCensus implements AutoCloseable {
     private Map<String, Map<TopicPartition, Long>> committed(
             int broker, List<String> groups, Map<Uuid, String> names, Map<String, Snapshot.Topic> topics)
             throws IOException {
-        OffsetFetchRequest request = new OffsetFetchRequest()
-                .groups(groups.stream()
-                        .map(group -> new OffsetFetchRequest.OffsetFetchRequestGroup()
-                                .groupId(group)
-                                .memberEpoch(-1)
-                                .unknownTaggedFields(Losses.WANTED)
-                                .topics(null))
-                        .toList());
-        OffsetFetchResponse answer = client.ask(broker, ApiKey.OFFSET_FETCH, request, OffsetFetchResponse::read);
+        OffsetFetchRequest request = GroupOffsets.commits(groups);
+        request.groups().forEach(group -> group.unknownTaggedFields(Losses.WANTED));
         Map<String, Map<TopicPartition, Long>> committed = new TreeMap<>();
-        for (OffsetFetchResponse.OffsetFetchResponseGroup group : answer.groups()) {
-            checkAvailable(group.errorCode());
+        var answer = GroupOffsets.in(client.ask(broker, request, OffsetFetchResponse.class));
+        for (String group : answer.keySet()) {
             Map<TopicPartition, Long> offsets = new TreeMap<>();
-            for (OffsetFetchResponse.OffsetFetchResponseTopics topic : group.topics()) {
-                // Newer versions name topics by id alone.
-                String name = topic.name().isEmpty() ? names.get(topic.topicId()) : topic.name();
-                for (OffsetFetchResponse.OffsetFetchResponsePartitions partition : topic.partitions()) {
-                    if (name != null && topics.containsKey(name) && partition.errorCode() == ErrorCode.NONE.code()) {
-                        offsets.put(new TopicPartition(name, partition.partitionIndex()), partition.committedOffset());
-                        Losses.in(partition.unknownTaggedFields())
-                                .ifPresent(losses -> obstacles.check(
-                                        group.groupId(),
-                                        topics.get(name),
-                                        partition.partitionIndex(),
-                                        partition.committedOffset(),
-                                        losses));
-                    }
+            for (GroupOffsets.Row row : available(answer.get(group))) {
+                TopicPartition name = row.offset().named(names::get).orElse(null);
+                if (name != null && isAmong(topics, name) && row.outcome().isOk()) {
+                    long next = row.offset().next();
+                    offsets.put(name, next);
+                    Losses.in(row.fields())
+                            .ifPresent(losses ->
+                                    obstacles.check(group, topics.get(name.topic()), name.partition(), next, losses));
                 }
             }
-            committed.put(group.groupId(), offsets);
+            committed.put(group, offsets);
         }
         return committed;
     }
 
-    /** Returns a group's offset and lag in each partition. Topics that are not among {@code topics} are left out. */
+    /** Returns a group's offset and lag in each partition. */
     private List<Position> positions(
             String group, Map<TopicPartition, Long> committed, Map<String, Snapshot.Topic> topics) {
         List<Position> positions = new ArrayList<>();
         committed.forEach((partition, offset) -> {
-            Snapshot.Topic topic = topics.get(partition.topic());
-            if (topic != null
-                    && offset >= 0
-                    && partition.partition() < topic.partitions().size()) {
+            if (offset >= 0) {
+                Snapshot.Topic topic = topics.get(partition.topic());
                 Snapshot.Partition read = topic.partitions().get(partition.partition());
                 positions.add(ages.position(
                         group, new LedPartition(topic.id(), partition, read.leader()), offset, read.endOffset()));

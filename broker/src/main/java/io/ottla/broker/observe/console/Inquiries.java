@@ -1,16 +1,16 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.spread.Moves;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.GroupMembers;
+import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.Reassignments;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.message.DescribeGroupsRequest;
-import io.ottla.wire.message.DescribeGroupsResponse;
-import io.ottla.wire.message.DescribeQuorumRequest;
 import io.ottla.wire.message.DescribeQuorumResponse;
-import io.ottla.wire.message.ListPartitionReassignmentsRequest;
-import io.ottla.wire.message.ListPartitionReassignmentsResponse;
 import java.io.IOException;
 import java.util.List;
 
@@ -19,7 +19,7 @@ import java.util.List;
  * state.
  */
 final class Inquiries {
-    private static final String METADATA_TOPIC = "__cluster_metadata";
+    private static final int MOVES_TIMEOUT_MS = 60_000;
 
     private Inquiries() {}
 
@@ -29,14 +29,10 @@ final class Inquiries {
      * @throws Refusal with Kafka's reason if not
      */
     static void checkGroup(ClusterClient client, String group) throws IOException, Refusal {
-        DescribeGroupsResponse answer = client.ask(
-                client.home().brokerId(),
-                ApiKey.DESCRIBE_GROUPS,
-                new DescribeGroupsRequest().groups(List.of(group)),
-                DescribeGroupsResponse::read);
-        short errorCode = answer.groups().getFirst().errorCode();
-        if (Refusal.isForbidden(errorCode)) {
-            throw Refusal.of(403, "group " + group, errorCode);
+        var members = new GroupMembers(client, BrokerCalls.ANY, ConsumerMetadata::assignment);
+        var reply = members.describe("classic", List.of(group)).getFirst();
+        if (reply.isForbidden()) {
+            throw Refusal.of(403, "group " + group, reply.error().code());
         }
     }
 
@@ -47,14 +43,9 @@ final class Inquiries {
      */
     static JsonObject addTo(JsonObject page, ClusterClient client) {
         try {
-            ListPartitionReassignmentsResponse moving = client.ask(
-                    client.home().brokerId(),
-                    ApiKey.LIST_PARTITION_REASSIGNMENTS,
-                    new ListPartitionReassignmentsRequest().topics(null),
-                    ListPartitionReassignmentsResponse::read);
-            DescribeQuorumResponse quorum = client.ask(
-                    client.home().brokerId(), ApiKey.DESCRIBE_QUORUM, quorumRequest(), DescribeQuorumResponse::read);
-            client.learnBrokers();
+            var moving = Reassignments.ongoing(client, MOVES_TIMEOUT_MS);
+            DescribeQuorumResponse quorum = Nodes.quorum(client);
+            Topics.none(client);
             return addControllers(Moves.addTo(page, moving, client), quorum).putNull("controllerProblem");
         } catch (IOException e) {
             return page.putNull("moves")
@@ -62,13 +53,6 @@ final class Inquiries {
                     .putNull("controllers")
                     .put("controllerProblem", "No active controller answers: " + e.getMessage());
         }
-    }
-
-    private static DescribeQuorumRequest quorumRequest() {
-        return new DescribeQuorumRequest()
-                .topics(List.of(new DescribeQuorumRequest.TopicData()
-                        .topicName(METADATA_TOPIC)
-                        .partitions(List.of(new DescribeQuorumRequest.PartitionData().partitionIndex(0)))));
     }
 
     /**

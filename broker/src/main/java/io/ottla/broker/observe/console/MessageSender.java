@@ -9,7 +9,6 @@ import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.BatchRecord;
@@ -119,7 +118,7 @@ final class MessageSender {
                                 .index(partition)
                                 .records(new BufferRecords(batch))))));
         ProduceResponse.PartitionProduceResponse answer = client.askOnce(
-                        leader(topic, partition), ApiKey.PRODUCE, request, ProduceResponse::read)
+                        leader(topic, partition), request, ProduceResponse.class)
                 .responses()
                 .getFirst()
                 .partitionResponses()

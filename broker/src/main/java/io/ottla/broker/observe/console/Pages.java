@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
 import java.util.ArrayList;
@@ -311,7 +312,7 @@ final class Pages {
                         });
     }
 
-    private static JsonObject member(Snapshot.Member member) {
+    private static JsonObject member(GroupMembers.Member member) {
         Map<String, Set<Integer>> assigned = new TreeMap<>();
         for (TopicPartition partition : member.partitions()) {
             assigned.computeIfAbsent(partition.topic(), unused -> new TreeSet<>())

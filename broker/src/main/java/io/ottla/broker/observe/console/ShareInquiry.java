@@ -1,14 +1,14 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.peer.client.ClusterClient;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
-import io.ottla.wire.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
-import io.ottla.wire.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseGroup;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,7 +30,7 @@ final class ShareInquiry implements AutoCloseable {
     private final int broker;
 
     /** Null if the last answer has been taken. */
-    private Future<List<DescribeShareGroupOffsetsResponseGroup>> pending;
+    private Future<Map<String, Reply<List<GroupOffsets.Row>>>> pending;
 
     ShareInquiry(ClusterClient.Home home, int broker) {
         this.client = new ClusterClient(home);
@@ -43,7 +43,7 @@ final class ShareInquiry implements AutoCloseable {
      * @param portions the groups of each request
      * @throws IOException when there is no answer yet, or the request has failed
      */
-    List<DescribeShareGroupOffsetsResponseGroup> offsets(List<List<String>> portions) throws IOException {
+    Map<String, Reply<List<GroupOffsets.Row>>> offsets(List<List<String>> portions) throws IOException {
         long waitMs = pending == null ? PATIENCE_MS : 0;
         var answer = pending == null ? thread.submit(() -> ask(portions)) : pending;
         pending = null;
@@ -60,21 +60,12 @@ final class ShareInquiry implements AutoCloseable {
         }
     }
 
-    private List<DescribeShareGroupOffsetsResponseGroup> ask(List<List<String>> portions) throws IOException {
-        client.learnBrokers();
-        List<DescribeShareGroupOffsetsResponseGroup> all = new ArrayList<>();
+    private Map<String, Reply<List<GroupOffsets.Row>>> ask(List<List<String>> portions) throws IOException {
+        Topics.none(client);
+        Map<String, Reply<List<GroupOffsets.Row>>> all = new TreeMap<>();
         for (List<String> groups : portions) {
-            var wanted = groups.stream()
-                    .map(group -> new DescribeShareGroupOffsetsRequestGroup()
-                            .groupId(group)
-                            .topics(null));
-            var request = new DescribeShareGroupOffsetsRequest().groups(wanted.toList());
-            all.addAll(client.ask(
-                            broker,
-                            ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS,
-                            request,
-                            DescribeShareGroupOffsetsResponse::read)
-                    .groups());
+            var request = GroupOffsets.starts(groups);
+            all.putAll(GroupOffsets.in(client.ask(broker, request, DescribeShareGroupOffsetsResponse.class)));
         }
         return all;
     }

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console;
 import io.ottla.broker.observe.console.spread.Imbalance;
 import io.ottla.broker.observe.lag.Position;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
@@ -200,7 +201,7 @@ record Snapshot(
             String type,
             String state,
             int coordinator,
-            List<Member> members,
+            List<GroupMembers.Member> members,
             List<Position> positions,
             double lagPerS,
             String lastChange,
@@ -220,7 +221,4 @@ record Snapshot(
             return Position.lag(positions);
         }
     }
-
-    /** @param partitions those that are assigned to it, and that the viewer may see */
-    record Member(String id, String clientId, String host, List<TopicPartition> partitions) {}
 }

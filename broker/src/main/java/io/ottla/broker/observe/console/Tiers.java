@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console;
 import io.ottla.broker.observe.console.Condition.Level;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.broker.tier.TierSnapshot.Led;
 import io.ottla.storage.TopicPartition;
@@ -108,7 +109,7 @@ public record Tiers(Supplier<TierSnapshot> own, Predicate<String> isTiered) impl
         static Offsets ask(ClusterClient client, Map<Integer, List<TopicPartition>> leaders) {
             Offsets found = new Offsets(new HashMap<>(), new HashMap<>(), new HashMap<>());
             try {
-                client.learnBrokers();
+                Topics.none(client);
                 found.starts.putAll(PartitionReads.offsets(client, leaders, PartitionReads.EARLIEST));
                 found.localStarts.putAll(PartitionReads.offsets(client, leaders, EARLIEST_LOCAL));
                 found.lastRemote.putAll(PartitionReads.offsets(client, leaders, LATEST_TIERED));

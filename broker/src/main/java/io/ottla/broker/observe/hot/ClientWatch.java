@@ -1,17 +1,11 @@
 package io.ottla.broker.observe.hot;
 
 import io.ottla.broker.data.traffic.ClientTraffic;
-import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.text.LogText;
-import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.message.DescribeProducersRequest;
-import io.ottla.wire.message.DescribeProducersRequest.TopicRequest;
-import io.ottla.wire.message.DescribeProducersResponse;
 import io.ottla.wire.message.DescribeProducersResponse.PartitionResponse;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +34,10 @@ record ClientWatch(Inquiry inquiry, LedPartition source, ClientTraffic atStart) 
     }
 
     private static Optional<ClientTraffic> ask(Inquiry inquiry, LedPartition source) {
-        Optional<PartitionResponse> answer = inquiry.ask(source.leader(), brokers -> describe(brokers, source))
-                .filter(partition -> partition.errorCode() == ErrorCode.NONE.code());
+        Optional<PartitionResponse> answer = inquiry.ask(
+                        source.leader(), brokers -> PartitionReads.producers(brokers, source, ClientTraffic.WANTED))
+                .filter(Reply::isOk)
+                .map(Reply::value);
         Optional<ClientTraffic> traffic =
                 answer.flatMap(partition -> ClientTraffic.in(partition.unknownTaggedFields()));
         if (answer.isPresent() && traffic.isEmpty()) {
@@ -49,15 +45,5 @@ record ClientWatch(Inquiry inquiry, LedPartition source, ClientTraffic atStart) 
                     "Some clients are unknown: their broker is Kafka or an older Ottla, or too many users ask at once.");
         }
         return traffic;
-    }
-
-    private static PartitionResponse describe(BrokerCalls brokers, LedPartition source) throws IOException {
-        TopicPartition name = source.partition();
-        DescribeProducersRequest request = new DescribeProducersRequest()
-                .topics(List.of(new TopicRequest().name(name.topic()).partitionIndexes(List.of(name.partition()))))
-                .unknownTaggedFields(ClientTraffic.WANTED);
-        DescribeProducersResponse answer =
-                brokers.ask(source.leader(), ApiKey.DESCRIBE_PRODUCERS, request, DescribeProducersResponse::read);
-        return answer.topics().getFirst().partitions().getFirst();
     }
 }

@@ -18,16 +18,12 @@ final class Inquiry {
     private final Set<Integer> givenUp = new HashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
-    interface Question<R> {
-        R ask(BrokerCalls brokers) throws IOException;
-    }
-
     Inquiry(BrokerCalls brokers) {
         this.brokers = brokers;
     }
 
     /** Returns empty if the broker fails, or has failed before. */
-    <R> Optional<R> ask(int brokerId, Question<R> question) {
+    <R> Optional<R> ask(int brokerId, BrokerCalls.Question<R> question) {
         if (givenUp.contains(brokerId)) {
             return Optional.empty();
         }

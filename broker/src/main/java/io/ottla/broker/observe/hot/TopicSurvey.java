@@ -2,11 +2,9 @@ package io.ottla.broker.observe.hot;
 
 import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.data.traffic.Volume;
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.controller.image.ConfigResource;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.message.DescribeConfigsRequest;
-import io.ottla.wire.message.DescribeConfigsResponse;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -166,19 +164,14 @@ final class TopicSurvey {
 
     /** Also false if the user may not see the topic's settings. */
     private boolean isCompacted(int brokerId) {
-        DescribeConfigsRequest request = new DescribeConfigsRequest()
-                .resources(List.of(new DescribeConfigsRequest.DescribeConfigsResource()
-                        .resourceType(ConfigResource.Type.TOPIC.id())
-                        .resourceName(writes.name())
-                        .configurationKeys(List.of("cleanup.policy"))));
+        var topic = List.of(ConfigResource.topic(writes.name()));
         return inquiry
                 .ask(
                         brokerId,
-                        brokers ->
-                                brokers.ask(brokerId, ApiKey.DESCRIBE_CONFIGS, request, DescribeConfigsResponse::read))
+                        brokers -> Configs.describe(brokers.preferring(brokerId), topic, List.of("cleanup.policy")))
+                .orElse(List.of())
                 .stream()
-                .flatMap(answer -> answer.results().stream())
-                .flatMap(result -> result.configs().stream())
-                .anyMatch(policy -> policy.value() != null && policy.value().contains("compact"));
+                .flatMap(reply -> reply.value().values().values().stream())
+                .anyMatch(policy -> policy.contains("compact"));
     }
 }

@@ -5,17 +5,16 @@ import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.Parts;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
-import io.ottla.wire.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
-import io.ottla.wire.message.OffsetFetchRequest;
-import io.ottla.wire.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.ottla.wire.message.OffsetFetchResponse;
-import io.ottla.wire.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,51 +43,35 @@ record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators
         List<Coordinators.Question<GroupCommand>> fetches = new ArrayList<>();
         List<Coordinators.Question<GroupCommand>> shares = new ArrayList<>();
         for (ListGroupsResponse list : ask(lists, ListGroupsResponse.class)) {
-            for (ListGroupsResponse.ListedGroup group : list.groups()) {
-                if (group.groupType().equalsIgnoreCase("share")) {
-                    shares.add(allSharePartitions(group.groupId()));
+            for (Groups.Listed group : Groups.in(list).value()) {
+                int partition = coordinators.partitionOf(group.id());
+                if (group.isShare()) {
+                    shares.add(question(partition, GroupOffsets.starts(List.of(group.id()))));
                 } else {
-                    fetches.add(allOffsets(group.groupId()));
+                    fetches.add(question(partition, GroupOffsets.commits(List.of(group.id()))));
                 }
             }
         }
         Map<String, Map<TopicPartition, Progress>> progress = new TreeMap<>();
         if (!shares.isEmpty()) {
+            // The coordinator answers with a request that names the group's partitions.
             var named = ask(shares, DescribeShareGroupOffsetsRequest.class).stream()
                     .flatMap(request -> request.groups().stream())
                     .toList();
             progress.putAll(new ShareProgress(shareStates.get(), topics, logStarts).of(named));
         }
         for (OffsetFetchResponse answer : ask(fetches, OffsetFetchResponse.class)) {
-            answer.groups().forEach(group -> progress.put(group.groupId(), offsetsOf(group)));
+            GroupOffsets.in(answer).forEach((group, rows) -> progress.put(group, offsetsOf(rows.value())));
         }
         return progress;
     }
 
-    /** The coordinator answers with a request that names the group's partitions. */
-    private Coordinators.Question<GroupCommand> allSharePartitions(String groupId) {
-        var group = new DescribeShareGroupOffsetsRequestGroup().groupId(groupId).topics(null);
-        return question(
-                coordinators.partitionOf(groupId), new DescribeShareGroupOffsetsRequest().groups(List.of(group)));
-    }
-
-    private Coordinators.Question<GroupCommand> allOffsets(String groupId) {
-        OffsetFetchRequestGroup group =
-                new OffsetFetchRequestGroup().groupId(groupId).memberEpoch(-1).topics(null);
-        return question(coordinators.partitionOf(groupId), new OffsetFetchRequest().groups(List.of(group)));
-    }
-
-    private static Map<TopicPartition, Progress> offsetsOf(OffsetFetchResponseGroup group) {
+    private static Map<TopicPartition, Progress> offsetsOf(List<GroupOffsets.Row> rows) {
         Map<TopicPartition, Progress> offsets = new TreeMap<>();
-        for (var topic : group.topics()) {
-            for (var partition : topic.partitions()) {
-                if (partition.committedOffset() >= 0) {
-                    offsets.put(
-                            new TopicPartition(topic.name(), partition.partitionIndex()),
-                            new Progress(partition.committedOffset(), 0));
-                }
-            }
-        }
+        rows.stream()
+                .map(GroupOffsets.Row::offset)
+                .filter(offset -> offset.next() >= 0)
+                .forEach(offset -> offsets.put(offset.partition(), new Progress(offset.next(), 0)));
         return offsets;
     }
 
@@ -99,10 +82,9 @@ record OwnGroups(Coordinators<GroupCommand, GroupEvent, ApiMessage> coordinators
 
     private <R> List<R> ask(List<Coordinators.Question<GroupCommand>> questions, Class<R> type) throws IOException {
         List<R> responses = new ArrayList<>();
-        for (int from = 0; from < questions.size(); from += QUESTIONS_MAX) {
-            int to = Math.min(questions.size(), from + QUESTIONS_MAX);
+        for (var some : Parts.ofAtMost(QUESTIONS_MAX, questions)) {
             CompletableFuture<List<Outcome<ApiMessage>>> answer = new CompletableFuture<>();
-            coordinators.sendAll(questions.subList(from, to), answer::complete, answer::completeExceptionally);
+            coordinators.sendAll(some, answer::complete, answer::completeExceptionally);
             for (Outcome<ApiMessage> outcome : ShardAnswers.await(answer)) {
                 if (outcome instanceof Outcome.Reply<ApiMessage> reply) {
                     responses.add(type.cast(reply.response()));

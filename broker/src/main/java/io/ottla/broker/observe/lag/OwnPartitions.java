@@ -11,6 +11,7 @@ import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Parts;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.AtLeast;
@@ -54,8 +55,7 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
                 (partition, name, turn) -> offsetOf.apply(partition),
                 error -> OptionalLong.empty());
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (int from = 0; from < names.size(); from += PARTITIONS_OF_QUERY) {
-            List<TopicPartition> some = names.subList(from, Math.min(names.size(), from + PARTITIONS_OF_QUERY));
+        for (List<TopicPartition> some : Parts.ofAtMost(PARTITIONS_OF_QUERY, names)) {
             CompletableFuture<List<OptionalLong>> answer = new CompletableFuture<>();
             query.start(some, answer::complete, answer::completeExceptionally);
             Iterator<OptionalLong> found = ShardAnswers.await(answer).iterator();

@@ -5,6 +5,7 @@ import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.data.share.state.StateAnswer;
 import io.ottla.broker.data.share.state.StateSummary;
+import io.ottla.broker.peer.client.Parts;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
@@ -37,10 +38,9 @@ record ShareProgress(
         Map<TopicPartition, Long> starts =
                 logStarts.apply(keys.stream().map(this::nameOf).collect(Collectors.toSet()));
         Map<String, Map<TopicPartition, Progress>> all = new HashMap<>();
-        for (int from = 0; from < keys.size(); from += QUESTIONS_MAX) {
+        for (var some : Parts.ofAtMost(QUESTIONS_MAX, keys)) {
             Map<SharePartitionKey, CompletableFuture<Optional<Progress>>> answers = new HashMap<>();
-            keys.subList(from, Math.min(keys.size(), from + QUESTIONS_MAX))
-                    .forEach(key -> answers.put(key, ask(key, starts.getOrDefault(nameOf(key), 0L))));
+            some.forEach(key -> answers.put(key, ask(key, starts.getOrDefault(nameOf(key), 0L))));
             answers.forEach((key, answer) -> {
                 var ofGroup = all.computeIfAbsent(key.groupId(), unused -> new TreeMap<>());
                 answer.join().ifPresent(progress -> ofGroup.put(nameOf(key), progress));

@@ -1,16 +1,57 @@
 package io.ottla.broker.peer.client;
 
-import io.ottla.broker.peer.PeerCall;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.ApiMessages;
 import java.io.IOException;
+import java.util.function.IntFunction;
 
 /** Sends requests to brokers, and waits for the answers. Never called on an I/O loop or a shard. */
+@FunctionalInterface
 public interface BrokerCalls {
+    /** Stands for the id of a broker, where each would do. It is not -1, the leader of a partition that has none. */
+    int ANY = Integer.MIN_VALUE;
+
     /**
-     * Sends a request that changes nothing, in the newest version that both sides know.
+     * @param request builds the request for a version
+     * @param mayRepeat false if the request must not be sent twice
+     */
+    record Call(ApiKey api, IntFunction<ApiMessage> request, boolean mayRepeat) {
+        /** The request for a broker in this process. */
+        public ApiMessage newest() {
+            return request.apply(api.versions().highest());
+        }
+
+        public ApiMessage readAnswer(WireReader in, int version) {
+            return ApiMessages.readResponse(api.id(), in, version);
+        }
+    }
+
+    /** One or more requests, which a tool may repeat or guard as a whole. */
+    interface Question<R> {
+        R ask(BrokerCalls brokers) throws IOException;
+    }
+
+    /**
+     * Sends a request in the newest version that both sides know.
      *
      * @throws IOException when the broker cannot be reached or does not answer
      */
-    <R> R ask(int brokerId, ApiKey api, ApiMessage request, PeerCall.ResponseReader<R> body) throws IOException;
+    ApiMessage send(int brokerId, Call call) throws IOException;
+
+    /** Sends a request that does no harm if it arrives twice. That happens when an old connection has broken. */
+    default <R> R ask(int brokerId, ApiMessage request, Class<R> answer) throws IOException {
+        return answer.cast(send(brokerId, new Call(ApiKey.find(request.apiKey()), version -> request, true)));
+    }
+
+    /** Sends a request that changes something. After an exception, the change may have happened or not. */
+    default <R> R askOnce(int brokerId, ApiMessage request, Class<R> answer) throws IOException {
+        return answer.cast(send(brokerId, new Call(ApiKey.find(request.apiKey()), version -> request, false)));
+    }
+
+    /** The same calls, with this broker in the place of {@link #ANY}. */
+    default BrokerCalls preferring(int preferredId) {
+        return (brokerId, call) -> send(brokerId == ANY ? preferredId : brokerId, call);
+    }
 }

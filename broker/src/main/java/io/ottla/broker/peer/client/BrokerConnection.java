@@ -12,6 +12,7 @@ import io.ottla.wire.api.VersionRange;
 import io.ottla.wire.header.HeaderVersions;
 import io.ottla.wire.header.RequestHeader;
 import io.ottla.wire.header.ResponseHeader;
+import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.EncodedMessage;
 import io.ottla.wire.io.Encoder;
 import io.ottla.wire.io.Message;
@@ -35,7 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /** A connection to a broker's listener, for one request at a time. For use by one thread. */
-public final class BrokerConnection implements AutoCloseable {
+public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 3_000;
     private static final int ANSWER_BYTES_MAX = 64 << 20;
 
@@ -140,11 +141,22 @@ public final class BrokerConnection implements AutoCloseable {
 
     /** Sends a request in the newest version that both sides know, and waits for the answer. */
     public <R> R ask(ApiKey api, Message request, PeerCall.ResponseReader<R> body) throws IOException {
+        return ask(api, commonVersion(api), request, body);
+    }
+
+    /** Sends each request to this broker, whatever the id. */
+    @Override
+    public ApiMessage send(int brokerId, Call call) throws IOException {
+        int version = commonVersion(call.api());
+        return ask(call.api(), version, call.request().apply(version), call::readAnswer);
+    }
+
+    private int commonVersion(ApiKey api) throws IOException {
         VersionRange common = api.versions().intersect(offered(api));
         if (common.isEmpty()) {
             throw new IOException("a broker does not offer " + api.apiName());
         }
-        return ask(api, common.highest(), request, body);
+        return common.highest();
     }
 
     private <R> R ask(ApiKey api, int version, Message request, PeerCall.ResponseReader<R> body) throws IOException {

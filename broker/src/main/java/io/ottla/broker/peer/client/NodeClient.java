@@ -4,32 +4,51 @@ import io.ottla.broker.peer.Outcome;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.PeerCalls;
-import io.ottla.wire.api.ApiKey;
+import io.ottla.broker.shard.Waiting;
 import io.ottla.wire.io.ApiMessage;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 
 /**
- * Asks other brokers in the name of this node, with its certificate and its login. Any thread that may block can use it.
+ * Asks brokers in the name of this node, with its certificate and its login. Any thread that may block can use it.
+ * It needs the id of a broker, or {@link #preferring}.
  *
  * @param addresses finds a broker's listener for other brokers
  * @param timeoutMs the longest wait for an answer, connecting included
  */
-public record NodeClient(PeerCalls peers, IntFunction<Optional<PeerAddress>> addresses, int timeoutMs)
+public record NodeClient(PeerCalls peers, IntFunction<Optional<PeerAddress>> addresses, int timeoutMs, Waiting waiting)
         implements BrokerCalls {
+    /** For a thread that runs in no simulation. */
+    public NodeClient(PeerCalls peers, IntFunction<Optional<PeerAddress>> addresses, int timeoutMs) {
+        this(peers, addresses, timeoutMs, (told, patienceMs) -> told.join());
+    }
+
     @Override
-    public <R> R ask(int brokerId, ApiKey api, ApiMessage request, PeerCall.ResponseReader<R> body) throws IOException {
-        PeerAddress address = addresses
-                .apply(brokerId)
-                .orElseThrow(() -> new IOException("broker " + brokerId + " is not registered"));
-        CompletableFuture<Outcome<R>> told = new CompletableFuture<>();
-        peers.call(address, new PeerCall<>(api, api.versions(), version -> request, body, timeoutMs), told::complete);
-        Outcome<R> outcome = told.join();
-        if (outcome instanceof Outcome.Answered<R> answered) {
+    public ApiMessage send(int id, Call call) throws IOException {
+
+        PeerAddress address =
+                addresses.apply(id).orElseThrow(() -> new IOException("broker " + id + " is not registered"));
+        String problem = "broker " + id + " does not answer " + call.api().apiName();
+        CompletableFuture<Outcome<ApiMessage>> told = new CompletableFuture<>();
+        peers.call(
+                address,
+                new PeerCall<>(call.api(), call.api().versions(), call.request(), call::readAnswer, timeoutMs),
+                told::complete);
+        try {
+            waiting.await(told, timeoutMs);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(problem, e);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException(problem, e);
+        }
+        if (told.join() instanceof Outcome.Answered<ApiMessage> answered) {
             return answered.response();
         }
-        throw new IOException("broker " + brokerId + " does not answer " + api.apiName() + ": " + outcome);
+        throw new IOException(problem + ": " + told.join());
     }
 }

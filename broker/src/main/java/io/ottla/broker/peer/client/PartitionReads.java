@@ -1,25 +1,27 @@
 package io.ottla.broker.peer.client;
 
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.io.RawTaggedField;
+import io.ottla.wire.message.DescribeProducersRequest;
+import io.ottla.wire.message.DescribeProducersResponse;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.ListOffsetsRequest;
+import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsPartition;
+import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.ottla.wire.message.ListOffsetsResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Asks the leaders of partitions for offsets and batches, like a consumer without a group. */
 public final class PartitionReads {
@@ -27,6 +29,10 @@ public final class PartitionReads {
     public static final long EARLIEST = -2;
     /** The timestamp that stands for the offset after the last record. */
     public static final long LATEST = -1;
+    /** The timestamp that stands for the first offset on the leader's disk. */
+    public static final long EARLIEST_LOCAL = -4;
+    /** The leader epoch of a caller that accepts any. */
+    public static final int ANY_EPOCH = -1;
 
     /** A larger request would keep other clients on the same I/O loop waiting. */
     private static final int PARTITIONS_OF_REQUEST_MAX = 2_000;
@@ -63,26 +69,45 @@ public final class PartitionReads {
     public static Offsets offsetsAt(BrokerCalls brokers, int leader, List<TopicPartition> partitions, long timestamp)
             throws IOException {
         Offsets offsets = new Offsets(new HashMap<>(), new TreeSet<>());
-        for (int from = 0; from < partitions.size(); from += PARTITIONS_OF_REQUEST_MAX) {
-            int to = Math.min(partitions.size(), from + PARTITIONS_OF_REQUEST_MAX);
-            ListOffsetsRequest request = request(partitions.subList(from, to), timestamp);
-            addTo(offsets, brokers.ask(leader, ApiKey.LIST_OFFSETS, request, ListOffsetsResponse::read));
+        for (List<TopicPartition> some : Parts.ofAtMost(PARTITIONS_OF_REQUEST_MAX, partitions)) {
+            addTo(offsets, brokers.ask(leader, request(some, ANY_EPOCH, timestamp), ListOffsetsResponse.class));
         }
         return offsets;
     }
 
-    private static ListOffsetsRequest request(Collection<TopicPartition> partitions, long timestamp) {
-        Map<String, List<ListOffsetsRequest.ListOffsetsPartition>> topics = new TreeMap<>();
-        for (TopicPartition partition : partitions) {
-            topics.computeIfAbsent(partition.topic(), unused -> new ArrayList<>())
-                    .add(new ListOffsetsRequest.ListOffsetsPartition()
-                            .partitionIndex(partition.partition())
-                            .timestamp(timestamp));
-        }
-        List<ListOffsetsRequest.ListOffsetsTopic> asked = new ArrayList<>();
-        topics.forEach((name, wanted) ->
-                asked.add(new ListOffsetsRequest.ListOffsetsTopic().name(name).partitions(wanted)));
-        return new ListOffsetsRequest().replicaId(-1).topics(asked).timeoutMs(LIST_OFFSETS_TIMEOUT_MS);
+    /** @param request for one partition */
+    public static Reply<Long> offset(BrokerCalls brokers, int leader, ListOffsetsRequest request) throws IOException {
+        var topic =
+                brokers.ask(leader, request, ListOffsetsResponse.class).topics().getFirst();
+        var found = topic.partitions().getFirst();
+        return Reply.of(found.offset(), found.errorCode(), null);
+    }
+
+    public static ListOffsetsRequest request(List<TopicPartition> partitions, int leaderEpoch, long timestamp) {
+        Function<TopicPartition, ListOffsetsPartition> wanted = name -> new ListOffsetsPartition()
+                .partitionIndex(name.partition())
+                .currentLeaderEpoch(leaderEpoch)
+                .timestamp(timestamp);
+        var topics = Parts.byTopic(
+                partitions,
+                name -> name,
+                (topic, own) -> new ListOffsetsTopic()
+                        .name(topic)
+                        .partitions(own.stream().map(wanted).toList()));
+        return new ListOffsetsRequest().replicaId(-1).topics(topics).timeoutMs(LIST_OFFSETS_TIMEOUT_MS);
+    }
+
+    /** @param fields the tagged fields of the request */
+    public static Reply<DescribeProducersResponse.PartitionResponse> producers(
+            BrokerCalls brokers, LedPartition source, List<RawTaggedField> fields) throws IOException {
+        TopicPartition name = source.partition();
+        var asked = new DescribeProducersRequest.TopicRequest()
+                .name(name.topic())
+                .partitionIndexes(List.of(name.partition()));
+        var request = new DescribeProducersRequest().topics(List.of(asked)).unknownTaggedFields(fields);
+        var answer = brokers.ask(source.leader(), request, DescribeProducersResponse.class);
+        var found = answer.topics().getFirst().partitions().getFirst();
+        return Reply.of(found, found.errorCode(), found.errorMessage());
     }
 
     private static void addTo(Offsets offsets, ListOffsetsResponse answer) {
@@ -105,19 +130,9 @@ public final class PartitionReads {
      */
     public static Fetched fetch(BrokerCalls brokers, LedPartition source, long offset, int bytesMax)
             throws IOException {
-        FetchRequest request = new FetchRequest()
-                .maxWaitMs(REMOTE_WAIT_MS)
-                .maxBytes(bytesMax)
-                .sessionEpoch(-1)
-                .topics(List.of(new FetchRequest.FetchTopic()
-                        .topic(source.partition().topic())
-                        .topicId(source.topicId())
-                        .partitions(List.of(new FetchRequest.FetchPartition()
-                                .partition(source.partition().partition())
-                                .fetchOffset(offset)
-                                .partitionMaxBytes(bytesMax)))));
+        FetchRequest request = fetchRequest(source, offset, bytesMax).maxWaitMs(REMOTE_WAIT_MS);
         long beganNanos = System.nanoTime();
-        FetchResponse answer = brokers.ask(source.leader(), ApiKey.FETCH, request, FetchResponse::read);
+        FetchResponse answer = brokers.ask(source.leader(), request, FetchResponse.class);
         if (answer.responses().isEmpty()) {
             return new Fetched(answer.errorCode(), Optional.empty());
         }
@@ -132,6 +147,18 @@ public final class PartitionReads {
                     + " have not arrived in time; if they are remote, check the bucket");
         }
         return new Fetched(data.errorCode(), Optional.of(batches));
+    }
+
+    public static FetchRequest fetchRequest(LedPartition source, long offset, int bytesMax) {
+        var partition = new FetchRequest.FetchPartition()
+                .partition(source.partition().partition())
+                .fetchOffset(offset)
+                .partitionMaxBytes(bytesMax);
+        var topic = new FetchRequest.FetchTopic()
+                .topic(source.partition().topic())
+                .topicId(source.topicId())
+                .partitions(List.of(partition));
+        return new FetchRequest().maxBytes(bytesMax).sessionEpoch(-1).topics(List.of(topic));
     }
 
     /** @param batches if there are several, the last may be cut off. Empty if the answer leaves the partition out, as it does for a throttled client */

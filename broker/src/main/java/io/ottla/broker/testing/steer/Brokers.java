@@ -1,6 +1,7 @@
 package io.ottla.broker.testing.steer;
 
 import io.ottla.broker.coordinator.runtime.KeyPlacement;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.testing.call.NotYetException;
 import io.ottla.broker.testing.run.Member;
@@ -10,10 +11,8 @@ import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
-import io.ottla.wire.message.ApiMessages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,6 +70,23 @@ record Brokers(List<? extends Member> members) {
         return type.cast(response);
     }
 
+    /** Asks through the admin client. Any error is an obstacle. */
+    <R> R ask(BrokerCalls.Question<R> question) throws NotYetException {
+        try {
+            return question.ask(this::send);
+        } catch (IOException e) {
+            throw new NotYetException(e.getMessage());
+        }
+    }
+
+    private ApiMessage send(int id, BrokerCalls.Call call) throws IOException {
+        try {
+            return ask(id == BrokerCalls.ANY ? bestInformed().id() : id, call.newest(), ApiMessage.class);
+        } catch (NotYetException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
     /** Sends a request whose response tells only of errors. */
     void tell(int id, ApiMessage request, ErrorCode... harmless) throws NotYetException {
         ApiMessage unused = ask(id, request, ApiMessage.class, harmless);
@@ -91,14 +107,7 @@ record Brokers(List<? extends Member> members) {
 
     private ApiMessage askOverNetwork(int id, ApiMessage request) throws NotYetException {
         try {
-            return bestInformed()
-                    .insides()
-                    .others()
-                    .ask(
-                            id,
-                            ApiKey.find(request.apiKey()),
-                            request,
-                            (in, version) -> ApiMessages.readResponse(request.apiKey(), in, version));
+            return bestInformed().insides().others().askOnce(id, request, ApiMessage.class);
         } catch (IOException e) {
             throw new NotYetException(e.getMessage());
         }

@@ -11,10 +11,7 @@ import io.ottla.wire.batch.LegacyBatch;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.RecordReader;
 import io.ottla.wire.io.BufferRecords;
-import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
-import io.ottla.wire.message.ListOffsetsRequest;
-import io.ottla.wire.message.ListOffsetsResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +21,7 @@ import java.util.function.Predicate;
 /** Reads a partition once, as a consumer with {@code read_committed} does. */
 final class CommittedRecords {
     private static final byte READ_COMMITTED = 1;
-    private static final long EARLIEST_LOCAL = -4;
     private static final int FETCH_BYTES = 1 << 20;
-    private static final int LIST_TIMEOUT_MS = 5_000;
     private static final int UNPACKED_BYTES_MAX = 256 << 20;
 
     private final Brokers brokers;
@@ -58,41 +53,22 @@ final class CommittedRecords {
             take(fetch());
         }
         if (nextOffset == askedOffset) {
-            NotYetException.unless(nextOffset >= offsetAt(EARLIEST_LOCAL), "tiered storage has not delivered them");
+            NotYetException.unless(
+                    nextOffset >= offsetAt(PartitionReads.EARLIEST_LOCAL), "tiered storage has not delivered them");
         }
         return found;
     }
 
     private long offsetAt(long timestamp) throws NotYetException {
-        var partition = new ListOffsetsRequest.ListOffsetsPartition()
-                .partitionIndex(source.partition().partition())
-                .timestamp(timestamp);
-        var topic = new ListOffsetsRequest.ListOffsetsTopic()
-                .name(source.partition().topic())
-                .partitions(List.of(partition));
-        var request = new ListOffsetsRequest()
-                .replicaId(-1)
-                .isolationLevel(READ_COMMITTED)
-                .timeoutMs(LIST_TIMEOUT_MS)
-                .topics(List.of(topic));
-        ListOffsetsResponse response = brokers.ask(source.leader(), request, ListOffsetsResponse.class);
-        return response.topics().getFirst().partitions().getFirst().offset();
+        var request = PartitionReads.request(List.of(source.partition()), PartitionReads.ANY_EPOCH, timestamp)
+                .isolationLevel(READ_COMMITTED);
+        return brokers.ask(calls -> PartitionReads.offset(calls, source.leader(), request))
+                .value();
     }
 
     private FetchResponse.PartitionData fetch() throws NotYetException {
-        var partition = new FetchRequest.FetchPartition()
-                .partition(source.partition().partition())
-                .fetchOffset(nextOffset)
-                .partitionMaxBytes(FETCH_BYTES);
-        var topic = new FetchRequest.FetchTopic()
-                .topic(source.partition().topic())
-                .topicId(source.topicId())
-                .partitions(List.of(partition));
-        var request = new FetchRequest()
-                .isolationLevel(READ_COMMITTED)
-                .maxBytes(FETCH_BYTES)
-                .sessionEpoch(-1)
-                .topics(List.of(topic));
+        var request =
+                PartitionReads.fetchRequest(source, nextOffset, FETCH_BYTES).isolationLevel(READ_COMMITTED);
         FetchResponse response = brokers.ask(source.leader(), request, FetchResponse.class);
         NotYetException.unless(!response.responses().isEmpty(), "a quota for all clients throttles the reading");
         return response.responses().getFirst().partitions().getFirst();

@@ -2,26 +2,15 @@ package io.ottla.broker.testing.steer;
 
 import io.ottla.broker.coordinator.group.classic.state.ConsumerMetadata;
 import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.peer.client.GroupMembers;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.testing.call.NotYetException;
 import io.ottla.broker.testing.fault.TopicName;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.ApiMessage;
-import io.ottla.wire.message.ConsumerGroupDescribeRequest;
-import io.ottla.wire.message.ConsumerGroupDescribeResponse;
-import io.ottla.wire.message.DescribeGroupsRequest;
-import io.ottla.wire.message.DescribeGroupsResponse;
-import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
-import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
 import io.ottla.wire.message.LeaveGroupRequest;
-import io.ottla.wire.message.ListGroupsRequest;
-import io.ottla.wire.message.ListGroupsResponse;
-import io.ottla.wire.message.OffsetFetchRequest;
-import io.ottla.wire.message.OffsetFetchResponse;
-import io.ottla.wire.message.ShareGroupDescribeRequest;
-import io.ottla.wire.message.ShareGroupDescribeResponse;
 import io.ottla.wire.message.ShareGroupHeartbeatRequest;
-import io.ottla.wire.message.StreamsGroupDescribeRequest;
-import io.ottla.wire.message.StreamsGroupDescribeResponse;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * A group of any protocol, as its coordinator describes it.
@@ -49,70 +37,19 @@ record GroupView(
             return Optional.empty();
         }
         int at = coordinator.getAsInt();
-        for (var listed : brokers.ask(at, new ListGroupsRequest(), ListGroupsResponse.class)
-                .groups()) {
-            if (listed.groupId().equals(id)) {
-                return Optional.of(
-                        switch (GroupType.valueOf(listed.groupType().toUpperCase(Locale.ROOT))) {
-                            case CLASSIC -> classic(brokers, at, id);
-                            case CONSUMER -> consumer(brokers, at, id);
-                            case SHARE -> share(brokers, at, id);
-                            case STREAMS -> streams(brokers, at, id);
-                        });
+        for (Groups.Listed listed : brokers.ask(calls -> Groups.list(calls, at)).value()) {
+            if (listed.id().equals(id)) {
+                GroupMembers.Group group = brokers.ask(
+                                calls -> new GroupMembers(calls, at, ConsumerMetadata::assignment)
+                                        .describe(listed.type(), List.of(id)))
+                        .getFirst()
+                        .value();
+                var type = GroupType.valueOf(listed.type().toUpperCase(Locale.ROOT));
+                var memberIds = group.members().stream().map(GroupMembers.Member::id);
+                return Optional.of(new GroupView(id, at, type, group.state(), memberIds.toList(), group.topics()));
             }
         }
         return Optional.empty();
-    }
-
-    private static GroupView classic(Brokers brokers, int at, String id) throws NotYetException {
-        var request = new DescribeGroupsRequest().groups(List.of(id));
-        var group =
-                brokers.ask(at, request, DescribeGroupsResponse.class).groups().getFirst();
-        var members = group.members().stream().map(member -> member.memberId());
-        var topics = group.members().stream()
-                .flatMap(member -> ConsumerMetadata.assignment(member.memberAssignment()).stream())
-                .flatMap(assignment -> assignment.assignedPartitions().stream())
-                .map(assigned -> assigned.topic());
-        return new GroupView(id, at, GroupType.CLASSIC, group.groupState(), members.toList(), topics.toList());
-    }
-
-    private static GroupView consumer(Brokers brokers, int at, String id) throws NotYetException {
-        var request = new ConsumerGroupDescribeRequest().groupIds(List.of(id));
-        var group = brokers.ask(at, request, ConsumerGroupDescribeResponse.class)
-                .groups()
-                .getFirst();
-        var members = group.members().stream().map(member -> member.memberId());
-        var topics = group.members().stream()
-                .flatMap(member -> member.targetAssignment().topicPartitions().stream())
-                .map(assigned -> assigned.topicName());
-        return new GroupView(id, at, GroupType.CONSUMER, group.groupState(), members.toList(), topics.toList());
-    }
-
-    private static GroupView share(Brokers brokers, int at, String id) throws NotYetException {
-        var request = new ShareGroupDescribeRequest().groupIds(List.of(id));
-        var group = brokers.ask(at, request, ShareGroupDescribeResponse.class)
-                .groups()
-                .getFirst();
-        var members = group.members().stream().map(member -> member.memberId());
-        var topics = group.members().stream().flatMap(member -> member.subscribedTopicNames().stream());
-        return new GroupView(id, at, GroupType.SHARE, group.groupState(), members.toList(), topics.toList());
-    }
-
-    private static GroupView streams(Brokers brokers, int at, String id) throws NotYetException {
-        var request = new StreamsGroupDescribeRequest().groupIds(List.of(id));
-        var group = brokers.ask(at, request, StreamsGroupDescribeResponse.class)
-                .groups()
-                .getFirst();
-        var members = group.members().stream().map(member -> member.memberId());
-        var topics =
-                Optional.ofNullable(group.topology())
-                        .map(topology -> topology.subtopologies())
-                        .orElse(List.of())
-                        .stream()
-                        .flatMap(part -> Stream.concat(
-                                part.sourceTopics().stream(),
-                                part.repartitionSourceTopics().stream().map(topic -> topic.name())));
-        return new GroupView(id, at, GroupType.STREAMS, group.groupState(), members.toList(), topics.toList());
     }
 
     void checkSettled() throws NotYetException {
@@ -121,34 +58,13 @@ record GroupView(
 
     /** The first offset of each partition that the group has not dealt with, where it has one. */
     Map<TopicPartition, Long> offsets(Brokers brokers) throws NotYetException {
+        var reply = brokers.ask(calls -> new GroupOffsets(calls, coordinator, id, type == GroupType.SHARE).read(false));
         Map<TopicPartition, Long> offsets = new TreeMap<>();
-        if (type == GroupType.SHARE) {
-            var all = new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup()
-                    .groupId(id)
-                    .topics(null);
-            var response = brokers.ask(
-                    coordinator,
-                    new DescribeShareGroupOffsetsRequest().groups(List.of(all)),
-                    DescribeShareGroupOffsetsResponse.class);
-            for (var topic : response.groups().getFirst().topics()) {
-                topic.partitions()
-                        .forEach(one -> offsets.put(
-                                new TopicPartition(topic.topicName(), one.partitionIndex()), one.startOffset()));
-            }
-            return offsets;
-        }
-        var all = new OffsetFetchRequest.OffsetFetchRequestGroup()
-                .groupId(id)
-                .memberEpoch(-1)
-                .topics(null);
-        var response =
-                brokers.ask(coordinator, new OffsetFetchRequest().groups(List.of(all)), OffsetFetchResponse.class);
-        for (var topic : response.groups().getFirst().topics()) {
-            String name = new TopicName(topic.name(), topic.topicId())
-                    .in(brokers.image().topics());
-            NotYetException.unless(name != null, "it has offsets of a deleted topic");
-            topic.partitions()
-                    .forEach(one -> offsets.put(new TopicPartition(name, one.partitionIndex()), one.committedOffset()));
+        for (GroupOffsets.Offset offset : reply.value()) {
+            TopicPartition name = offset.named(topicId ->
+                            new TopicName(null, topicId).in(brokers.image().topics()))
+                    .orElseThrow(() -> new NotYetException("it has offsets of a deleted topic"));
+            offsets.put(name, offset.next());
         }
         return offsets;
     }

@@ -3,6 +3,7 @@ package io.ottla.broker.testing.steer;
 import io.ottla.broker.api.group.GroupRequests;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupType;
+import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.testing.GroupControl;
 import io.ottla.broker.testing.StoredRecord;
 import io.ottla.broker.testing.call.NotYetException;
@@ -13,8 +14,6 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DeleteGroupsRequest;
 import io.ottla.wire.message.DeleteGroupsResponse;
-import io.ottla.wire.message.ListGroupsRequest;
-import io.ottla.wire.message.ListGroupsResponse;
 import io.ottla.wire.message.OffsetDeleteResponse;
 import java.time.Duration;
 import java.util.List;
@@ -120,10 +119,9 @@ record SteeredGroup(Brokers brokers, String id) implements GroupControl {
             if (node.isEmpty()) {
                 continue;
             }
-            List<String> ids =
-                    brokers.ask(coordinator, new ListGroupsRequest(), ListGroupsResponse.class).groups().stream()
-                            .map(group -> group.groupId())
-                            .toList();
+            List<String> ids = brokers.ask(calls -> Groups.list(calls, coordinator)).value().stream()
+                    .map(Groups.Listed::id)
+                    .toList();
             DeleteGroupsResponse deleted = brokers.ask(
                     coordinator,
                     new DeleteGroupsRequest().groupsNames(ids),

@@ -1,30 +1,26 @@
 package io.ottla.broker.testing.steer;
 
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.broker.testing.StoredRecord;
 import io.ottla.broker.testing.TopicControl;
 import io.ottla.broker.testing.call.NotYetException;
 import io.ottla.broker.testing.call.Patience;
 import io.ottla.broker.testing.call.WrongArgumentException;
 import io.ottla.broker.testing.run.TestedNode;
+import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.CleanupPolicy;
 import io.ottla.storage.log.LogConfig;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.io.ApiMessage;
-import io.ottla.wire.message.AlterPartitionReassignmentsRequest;
-import io.ottla.wire.message.DescribeConfigsRequest;
-import io.ottla.wire.message.DescribeConfigsResponse;
-import io.ottla.wire.message.ElectLeadersRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** The calls about one topic. */
 record SteeredTopic(Brokers brokers, String name) implements TopicControl {
     private static final int CONTROLLER_TIMEOUT_MS = 5_000;
-    private static final byte TOPIC_RESOURCE = 2;
 
     @Override
     public List<StoredRecord> records() {
@@ -63,16 +59,9 @@ record SteeredTopic(Brokers brokers, String name) implements TopicControl {
     }
 
     private CleanupPolicy policy() throws NotYetException {
-        var topic = new DescribeConfigsRequest.DescribeConfigsResource()
-                .resourceType(TOPIC_RESOURCE)
-                .resourceName(name)
-                .configurationKeys(List.of("cleanup.policy"));
-        DescribeConfigsResponse response = brokers.ask(
-                brokers.bestInformed().id(),
-                new DescribeConfigsRequest().resources(List.of(topic)),
-                DescribeConfigsResponse.class);
-        String policy = response.results().getFirst().configs().getFirst().value();
-        return LogConfig.of(Map.of("cleanup.policy", policy)).cleanup();
+        var topic = List.of(ConfigResource.topic(name));
+        var replies = brokers.ask(calls -> Configs.describe(calls, topic, List.of("cleanup.policy")));
+        return LogConfig.of(replies.getFirst().value().values()).cleanup();
     }
 
     @Override
@@ -93,34 +82,20 @@ record SteeredTopic(Brokers brokers, String name) implements TopicControl {
                 present.without(present.contains(broker) ? broker : leader).toList());
         wanted.addFirst(broker);
 
+        List<TopicPartition> moved = List.of(partition(partition));
         Patience patience = new Patience("broker " + broker + " to lead " + partition(partition));
         patience.until(() -> brokers.checkReachable(broker));
-        patience.until(() -> brokers.tellController(reassignment(partition, wanted)));
+        patience.until(() -> brokers.tellController(
+                Reassignments.request(moved, any -> wanted).timeoutMs(CONTROLLER_TIMEOUT_MS)));
         patience.until(() -> {
-            brokers.tellController(election(partition), ErrorCode.ELECTION_NOT_NEEDED);
+            brokers.tellController(
+                    Reassignments.election(moved).timeoutMs(CONTROLLER_TIMEOUT_MS), ErrorCode.ELECTION_NOT_NEEDED);
             for (TestedNode node : brokers.nodes()) {
                 PartitionRegistration seen = node.image().topics().partition(name, partition);
                 NotYetException.unless(
                         seen != null && seen.leader() == broker, "broker " + node.id() + " knows another leader");
             }
         });
-    }
-
-    private ApiMessage reassignment(int partition, List<Integer> replicas) {
-        var moved = new AlterPartitionReassignmentsRequest.ReassignablePartition()
-                .partitionIndex(partition)
-                .replicas(replicas);
-        var topic = new AlterPartitionReassignmentsRequest.ReassignableTopic()
-                .name(name)
-                .partitions(List.of(moved));
-        return new AlterPartitionReassignmentsRequest()
-                .timeoutMs(CONTROLLER_TIMEOUT_MS)
-                .topics(List.of(topic));
-    }
-
-    private ApiMessage election(int partition) {
-        var topic = new ElectLeadersRequest.TopicPartitions().topic(name).partitions(List.of(partition));
-        return new ElectLeadersRequest().timeoutMs(CONTROLLER_TIMEOUT_MS).topicPartitions(List.of(topic));
     }
 
     private List<TopicPartition> partitions() {

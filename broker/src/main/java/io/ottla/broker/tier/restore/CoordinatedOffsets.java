@@ -9,18 +9,16 @@ import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.data.share.state.StateAnswer;
 import io.ottla.broker.data.share.state.StateSummary;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.SavedOffset;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
-import io.ottla.wire.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.ottla.wire.message.ListGroupsRequest;
 import io.ottla.wire.message.ListGroupsResponse;
-import io.ottla.wire.message.ListGroupsResponse.ListedGroup;
-import io.ottla.wire.message.OffsetFetchRequest;
-import io.ottla.wire.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -74,10 +72,9 @@ public record CoordinatedOffsets(
         }
 
         List<SavedOffset> all() throws InterruptedException, ExecutionException, TimeoutException {
-            for (ListedGroup listed :
-                    ask(new ListGroupsRequest(), ListGroupsResponse.class).groups()) {
-                var group = new SavedOffset.Group(
-                        listed.groupId(), listed.groupType().equalsIgnoreCase("share"));
+            for (Groups.Listed listed : Groups.in(ask(new ListGroupsRequest(), ListGroupsResponse.class))
+                    .value()) {
+                var group = new SavedOffset.Group(listed.id(), listed.isShare());
                 if (group.isShare()) {
                     readStarts(group);
                 } else {
@@ -89,28 +86,18 @@ public record CoordinatedOffsets(
 
         private void readCommits(SavedOffset.Group group)
                 throws InterruptedException, ExecutionException, TimeoutException {
-            var all = new OffsetFetchRequestGroup()
-                    .groupId(group.id())
-                    .memberEpoch(-1)
-                    .topics(null);
-            var answer = ask(new OffsetFetchRequest().groups(List.of(all)), OffsetFetchResponse.class);
-            for (var topic : answer.groups().getFirst().topics()) {
-                for (var each : topic.partitions()) {
-                    tiered(topic.name(), each.partitionIndex())
-                            .ifPresent(partition -> add(group, partition, each.committedOffset(), each.metadata()));
-                }
+            var answer = ask(GroupOffsets.commits(List.of(group.id())), OffsetFetchResponse.class);
+            for (GroupOffsets.Row row : GroupOffsets.in(answer).get(group.id()).value()) {
+                GroupOffsets.Offset offset = row.offset();
+                tiered(offset.partition().topic(), offset.partition().partition())
+                        .ifPresent(partition -> add(group, partition, offset.next(), offset.metadata()));
             }
         }
 
         /** The group's coordinator answers with a request that names the partitions. */
         private void readStarts(SavedOffset.Group group)
                 throws InterruptedException, ExecutionException, TimeoutException {
-            var all = new DescribeShareGroupOffsetsRequestGroup()
-                    .groupId(group.id())
-                    .topics(null);
-            var named = ask(
-                    new DescribeShareGroupOffsetsRequest().groups(List.of(all)),
-                    DescribeShareGroupOffsetsRequest.class);
+            var named = ask(GroupOffsets.starts(List.of(group.id())), DescribeShareGroupOffsetsRequest.class);
             List<RemotePartition> partitions = named.groups().getFirst().topics().stream()
                     .flatMap(topic ->
                             topic.partitions().stream().flatMap(index -> tiered(topic.topicName(), index).stream()))

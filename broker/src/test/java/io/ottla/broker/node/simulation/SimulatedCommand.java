@@ -2,24 +2,28 @@ package io.ottla.broker.node.simulation;
 
 import io.ottla.broker.cli.balance.Balancer;
 import io.ottla.broker.cli.balance.Goal;
-import io.ottla.broker.control.balance.AdminCalls;
 import io.ottla.broker.control.balance.ClusterAdmin;
 import io.ottla.broker.peer.PeerAddress;
-import io.ottla.broker.peer.PeerCall;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.controller.balance.BalanceException;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A command of {@code ottla}, which runs while the cluster's time passes. */
-final class SimulatedCommand implements AdminCalls, ClientClock {
+final class SimulatedCommand implements BrokerCalls, ClientClock {
     static final List<PeerAddress> BOOTSTRAP = List.of(new PeerAddress(ClusterPlan.HOST + 1, ClusterPlan.BROKER_PORT));
 
     private final SimulatedCluster cluster;
@@ -28,6 +32,8 @@ final class SimulatedCommand implements AdminCalls, ClientClock {
     private Optional<String> failure = Optional.empty();
     private Optional<ApiKey> forbidden = Optional.empty();
     private final Map<ApiKey, Long> stallsMs = new EnumMap<>(ApiKey.class);
+    private final Set<PeerAddress> known = new LinkedHashSet<>(BOOTSTRAP);
+    private final Map<Integer, PeerAddress> running = new TreeMap<>();
     private boolean hasStalled;
 
     interface Program {
@@ -82,8 +88,7 @@ final class SimulatedCommand implements AdminCalls, ClientClock {
     }
 
     @Override
-    @SuppressWarnings("unchecked")
-    public <R> R ask(List<PeerAddress> anyOf, PeerCall<R> call) throws IOException {
+    public ApiMessage send(int brokerId, Call call) throws IOException {
         if (forbidden.equals(Optional.of(call.api()))) {
             throw new BalanceException("no right");
         }
@@ -91,21 +96,25 @@ final class SimulatedCommand implements AdminCalls, ClientClock {
             hasStalled = true;
             sleep(stallsMs.remove(call.api()));
         }
-        SimulatedProcess node = anyOf.stream()
+        SimulatedProcess node = (brokerId == ANY ? known.stream() : Stream.ofNullable(running.get(brokerId)))
                 .flatMap(address -> cluster.running(cluster.portAt(address).address).stream())
                 .filter(SimulatedProcess::isServing)
                 .findFirst()
                 .orElseThrow(() -> new IOException("connection refused"));
         List<ApiMessage> answers = new ArrayList<>();
-        int version = call.versions().highest();
-        node.handle(call.api(), version, call.body().apply(version), answers::add);
+        node.handle(call.api(), call.api().versions().highest(), call.newest(), answers::add);
         for (int ms = 4; answers.isEmpty(); ms *= 2) {
-            if (node.hasEnded() || ms > call.timeoutMs()) {
+            if (node.hasEnded() || ms > ClusterAdmin.ANSWER_TIMEOUT_MS) {
                 throw new IOException("no answer");
             }
             sleep(ms);
         }
-        return (R) answers.getFirst();
+        if (answers.getFirst() instanceof MetadataResponse metadata) {
+            running.clear();
+            metadata.brokers().forEach(each -> running.put(each.nodeId(), new PeerAddress(each.host(), each.port())));
+            known.addAll(running.values());
+        }
+        return answers.getFirst();
     }
 
     @Override
@@ -130,10 +139,5 @@ final class SimulatedCommand implements AdminCalls, ClientClock {
                 code.resume();
             }
         });
-    }
-
-    @Override
-    public String adviceOnRights() {
-        return "ask an administrator";
     }
 }

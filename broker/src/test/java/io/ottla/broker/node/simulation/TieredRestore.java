@@ -68,7 +68,7 @@ final class TieredRestore {
                     var bucket = new Bucket(
                             new SimulatedStore(cluster, 0, command::sleep, () -> false),
                             new RemoteKeys(TieredPlan.PREFIX));
-                    var target = new Target(command, SimulatedCommand.BOOTSTRAP, command);
+                    var target = new Target(command, command);
                     out.accept(new Restore(bucket, target, cluster.random(), cluster.log()::trace)
                             .run(choice(bucket), true)
                             .toString());

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.ottla.broker.observe.console.request.Refusal;
-import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Uuid;
@@ -20,9 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DamageErrorsTest {
     private record Refusing(ErrorCode error) implements BrokerCalls {
         @Override
-        @SuppressWarnings("unchecked")
-        public <R> R ask(int brokerId, ApiKey api, ApiMessage request, PeerCall.ResponseReader<R> body) {
-            return (R) new FetchResponse().errorCode(error.code());
+        public ApiMessage send(int brokerId, Call call) {
+            return new FetchResponse().errorCode(error.code());
         }
     }
 

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +34,7 @@ class LagTrendsTest {
                 var lag = OptionalLong.of(produced.applyAsLong(nowMs) - committed);
                 positions.add(new Position(new TopicPartition("t", index), committed, lag, OptionalLong.empty()));
             }
-            var all = Collections.nCopies(members, new Snapshot.Member("m", "c", "/h", List.of()));
+            var all = Collections.nCopies(members, new GroupMembers.Member("m", "c", "/h", List.of()));
             return new Snapshot.Group("g", "classic", "", 1, all, positions, 0, "", List.of());
         }
 

@@ -2,6 +2,7 @@ package io.ottla.broker.observe.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.peer.client.GroupMembers;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -11,8 +12,8 @@ class MembershipsTest {
     private final Memberships memberships = new Memberships();
 
     private static Snapshot.Group group(String... clients) {
-        List<Snapshot.Member> members = Stream.of(clients)
-                .map(client -> new Snapshot.Member("id of " + client, client, "/127.0.0.1", List.of()))
+        List<GroupMembers.Member> members = Stream.of(clients)
+                .map(client -> new GroupMembers.Member("id of " + client, client, "/127.0.0.1", List.of()))
                 .toList();
         return new Snapshot.Group("g", "classic", "Stable", 1, members, List.of(), 0, "", List.of());
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.peer.client.ClusterClient;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.ConsumerGroupHeartbeatRequest;
 import io.ottla.wire.message.ConsumerGroupHeartbeatResponse;
@@ -171,7 +170,7 @@ class OffsetResetTest {
         try (ClusterClient client = new ClusterClient(CensusTest.home(broker))) {
             ConsumerGroupHeartbeatResponse answer;
             do {
-                answer = client.askOnce(1, ApiKey.CONSUMER_GROUP_HEARTBEAT, join, ConsumerGroupHeartbeatResponse::read);
+                answer = client.askOnce(1, join, ConsumerGroupHeartbeatResponse.class);
             } while (answer.assignment() == null
                     || answer.assignment().topicPartitions().isEmpty());
         }
@@ -217,11 +216,8 @@ class OffsetResetTest {
 
     private void heartbeat(StreamsGroupHeartbeatRequest request) throws Exception {
         try (ClusterClient client = new ClusterClient(CensusTest.home(broker))) {
-            var answer = client.askOnce(
-                    1,
-                    ApiKey.STREAMS_GROUP_HEARTBEAT,
-                    request.groupId(name).memberId("member"),
-                    StreamsGroupHeartbeatResponse::read);
+            var answer =
+                    client.askOnce(1, request.groupId(name).memberId("member"), StreamsGroupHeartbeatResponse.class);
             assertThat(answer.errorCode()).as(answer.errorMessage()).isZero();
         }
     }

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import java.util.Collections;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StrainTest {
     private static Snapshot.Group group(String name, int members, long lag, long lagMs) {
         var position = new Position(new TopicPartition("t", 0), 0, OptionalLong.of(lag), OptionalLong.of(lagMs));
-        var member = new Snapshot.Member("m", "c", "/h", List.of());
+        var member = new GroupMembers.Member("m", "c", "/h", List.of());
         return new Snapshot.Group(
                 name, "classic", "", 1, Collections.nCopies(members, member), List.of(position), 0, "", List.of());
     }

@@ -7,7 +7,6 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.node.Traffic;
 import io.ottla.broker.observe.scrape.Scrapes;
 import io.ottla.broker.peer.client.ClusterClient;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
 import io.ottla.wire.message.StreamsGroupHeartbeatResponse;
 import java.util.List;
@@ -44,7 +43,7 @@ class StreamsGroupsTest {
                 ClusterClient client = new ClusterClient(CensusTest.home(broker))) {
             Traffic.produce(broker);
             Traffic.commit(broker, "app", 0);
-            client.askOnce(1, ApiKey.STREAMS_GROUP_HEARTBEAT, join, StreamsGroupHeartbeatResponse::read);
+            client.askOnce(1, join, StreamsGroupHeartbeatResponse.class);
 
             assertThat(ConsoleUser.of(broker).get("/api/groups/app").body())
                     .contains("\"type\":\"streams\"", "thread-1", "\"lag\":1");

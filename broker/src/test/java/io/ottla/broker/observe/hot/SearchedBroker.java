@@ -13,10 +13,8 @@ import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;
-import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClientClock;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.io.ApiMessage;
@@ -102,14 +100,14 @@ final class SearchedBroker implements BrokerCalls, ClientClock {
     }
 
     @Override
-    public <R> R ask(int brokerId, ApiKey api, ApiMessage request, PeerCall.ResponseReader<R> body) throws IOException {
+    public ApiMessage send(int brokerId, Call call) throws IOException {
         beforeAnswer.accept(brokerId);
         if (brokerId != SimulatedBroker.NODE_ID && brokerId != SECOND_ID) {
             throw new IOException("Connection refused");
         }
-        int version = api.versions().highest();
+        int version = call.api().versions().highest();
         Partitions partitions = broker.service.partitions();
-        ApiMessage answer = switch (request) {
+        ApiMessage answer = switch (call.newest()) {
             case ListOffsetsRequest offsets -> broker.call(new ListOffsetsHandler(partitions), version, offsets);
             case FetchRequest fetch -> {
                 broker.advanceShardsOnly(fetchMs);
@@ -126,7 +124,7 @@ final class SearchedBroker implements BrokerCalls, ClientClock {
                         knowsOwnFields ? describe : describe.unknownTaggedFields(List.of()));
             default -> new DescribeConfigsResponse();
         };
-        return body.read(new WireReader(Encoder.encode(answer, version)), version);
+        return call.readAnswer(new WireReader(Encoder.encode(answer, version)), version);
     }
 
     @Override

@@ -5,11 +5,7 @@ import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.message.DeleteGroupsRequest;
-import io.ottla.wire.message.DeleteGroupsResponse;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -39,11 +35,7 @@ record GroupDeletion(ClusterClient client, String groupId) implements Action {
                     Refusal.CONFLICT,
                     "nothing was deleted, because the group's offsets have moved: make a new preview");
         }
-        var request = new DeleteGroupsRequest().groupsNames(List.of(groupId));
-        var result = client.askOnce(group.coordinator(), ApiKey.DELETE_GROUPS, request, DeleteGroupsResponse::read)
-                .results()
-                .getFirst();
-        Refusal.check("group " + groupId, result.errorCode(), null);
+        group.delete();
         return toJson(offsets);
     }
 

@@ -1,69 +1,72 @@
 package io.ottla.broker.observe.console.action;
 
 import io.ottla.broker.observe.console.request.Refusal;
-import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.message.FindCoordinatorRequest;
-import io.ottla.wire.message.FindCoordinatorResponse;
-import io.ottla.wire.message.ListGroupsRequest;
-import io.ottla.wire.message.ListGroupsResponse;
+import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 
 /** A group without members, at its coordinator. If a member joins meanwhile, the coordinator refuses new offsets. */
-sealed interface IdleGroup permits IdleConsumers, IdleShareGroup {
-    int coordinator();
-
-    /** The group's offsets in the topics that the user may see. */
-    Map<TopicPartition, Long> offsets() throws IOException, Refusal;
-
-    /** Stores new offsets, in one request. */
-    void store(Collection<OffsetStep> steps) throws IOException, Refusal;
-
-    static IdleGroup find(ClusterClient client, String id) throws IOException, Refusal {
-        client.learnBrokers();
-        var request = new FindCoordinatorRequest().coordinatorKeys(List.of(id));
-        var coordinator = client.ask(
-                        client.home().brokerId(), ApiKey.FIND_COORDINATOR, request, FindCoordinatorResponse::read)
-                .coordinators()
-                .getFirst();
-        Refusal.check("group " + id, coordinator.errorCode(), coordinator.errorMessage());
-        // Only the list tells the type of a group.
-        var listed =
-                client.ask(coordinator.nodeId(), ApiKey.LIST_GROUPS, new ListGroupsRequest(), ListGroupsResponse::read);
-        Refusal.check("group " + id, listed.errorCode(), null);
-        var group = listed.groups().stream()
-                .filter(one -> one.groupId().equals(id))
+record IdleGroup(GroupOffsets group) {
+    static IdleGroup find(BrokerCalls client, String id) throws IOException, Refusal {
+        int coordinator = Refusal.check("group " + id, Groups.coordinatorOf(client, id));
+        Groups.Listed listed = Refusal.check("group " + id, Groups.list(client, coordinator)).stream()
+                .filter(one -> one.id().equals(id))
                 .findAny()
                 .orElseThrow(() -> Refusal.notFound("there is no group " + id));
-        if (!group.groupState().equalsIgnoreCase("empty")) {
+        if (!listed.state().equalsIgnoreCase("empty")) {
             throw new Refusal(Refusal.CONFLICT, "group " + id + " has members: stop its consumers first");
         }
-        return group.groupType().equalsIgnoreCase("share")
-                ? new IdleShareGroup(client, coordinator.nodeId(), id)
-                : new IdleConsumers(client, coordinator.nodeId(), id);
+        return new IdleGroup(new GroupOffsets(client, coordinator, id, listed.isShare()));
     }
 
-    static Collection<List<OffsetStep>> byTopic(Collection<OffsetStep> steps) {
-        return steps.stream()
-                .collect(Collectors.groupingBy(OffsetStep::topicId))
-                .values();
-    }
-
-    /** Refuses unless each partition's offset was stored. The refusal says how many were. */
-    static void checkStored(List<Short> errorCodes) throws Refusal {
-        int stored = Collections.frequency(errorCodes, ErrorCode.NONE.code());
-        for (short errorCode : errorCodes) {
-            Refusal.check(
-                    "the coordinator has confirmed " + stored + " of " + errorCodes.size() + " offsets",
-                    errorCode,
-                    null);
+    /** The group's offsets in the topics that the user may see. */
+    Map<TopicPartition, Long> offsets() throws IOException, Refusal {
+        Map<Uuid, String> names = new HashMap<>();
+        Topics.all(group.brokers()).topics().forEach(topic -> names.put(topic.topicId(), topic.name()));
+        // The offsets of an open transaction are not final, so a preview cannot show them.
+        var reply = group.read(true);
+        if (reply.error() == ErrorCode.UNSTABLE_OFFSET_COMMIT) {
+            throw new Refusal(
+                    Refusal.CONFLICT, title() + " has offsets in an open transaction: wait until it ends or times out");
         }
+        Map<TopicPartition, Long> offsets = new TreeMap<>();
+        for (GroupOffsets.Offset offset : Refusal.check(title(), reply)) {
+            if (offset.next() >= 0) {
+                offset.named(names::get).ifPresent(name -> offsets.put(name, offset.next()));
+            }
+        }
+        return offsets;
+    }
+
+    /** Stores new offsets, and refuses unless each was stored. The refusal says how many were. */
+    void store(Collection<OffsetStep> steps) throws IOException, Refusal {
+        var offsets =
+                steps.stream().map(step -> new GroupOffsets.Offset(step.partition(), step.topicId(), step.to(), ""));
+        GroupOffsets.Stored stored = group.store(offsets.toList());
+        Refusal.check(title(), stored.whole());
+        long confirmed = stored.partitions().stream().filter(Reply::isOk).count();
+        String subject = "the coordinator has confirmed " + confirmed + " of "
+                + stored.partitions().size() + " offsets";
+        for (Reply<Void> outcome : stored.partitions()) {
+            Refusal.check(subject, Reply.of(outcome.error().code(), null));
+        }
+    }
+
+    void delete() throws IOException, Refusal {
+        Refusal.check(title(), Groups.delete(group.brokers(), group.coordinator(), group.groupId()));
+    }
+
+    private String title() {
+        return "group " + group.groupId();
     }
 }

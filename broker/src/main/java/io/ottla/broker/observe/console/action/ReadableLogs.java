@@ -4,11 +4,10 @@ import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.message.MetadataRequest;
-import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -23,16 +22,9 @@ record ReadableLogs(ClusterClient client, Map<TopicPartition, LedPartition> part
 
     /** Checks the rights beforehand. A coordinator would store the offsets of some topics, and refuse the others. */
     static ReadableLogs of(ClusterClient client, List<String> topics) throws IOException, Refusal {
-        MetadataRequest request = new MetadataRequest()
-                .allowAutoTopicCreation(false)
-                .includeTopicAuthorizedOperations(true)
-                .topics(topics.stream()
-                        .map(name -> new MetadataRequest.MetadataRequestTopic().name(name))
-                        .toList());
         Map<TopicPartition, LedPartition> partitions = new TreeMap<>();
-        for (var topic : client.ask(client.home().brokerId(), ApiKey.METADATA, request, MetadataResponse::read)
-                .topics()) {
-            Refusal.check("topic " + topic.name(), topic.errorCode(), null);
+        for (var topic : Topics.withRights(client, topics).topics()) {
+            Refusal.check("topic " + topic.name(), Reply.of(topic.errorCode(), null));
             if ((topic.topicAuthorizedOperations() & READ) == 0) {
                 throw new Refusal(Refusal.FORBIDDEN, "a reset needs the right to read topic " + topic.name());
             }

@@ -5,30 +5,25 @@ import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.setting.Configured;
 import io.ottla.broker.observe.console.setting.Setting;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.Configs;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.message.IncrementalAlterConfigsRequest;
-import io.ottla.wire.message.IncrementalAlterConfigsResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 
 /** Sets or removes one setting, and leaves all others as they are. */
 record SettingChange(ClusterClient client, Configured owner) implements Action {
-    private static final byte SET = 0;
-    private static final byte DELETE = 1;
-
     @Override
     public JsonObject preview(Fields wish) throws IOException, Refusal {
-        return send(new IncrementalAlterConfigsRequest().validateOnly(true), wish);
+        return send(wish, true);
     }
 
     @Override
     public JsonObject apply(Fields plan) throws IOException, Refusal {
-        return send(new IncrementalAlterConfigsRequest(), plan);
+        return send(plan, false);
     }
 
-    private JsonObject send(IncrementalAlterConfigsRequest request, Fields fields) throws IOException, Refusal {
+    private JsonObject send(Fields fields, boolean validateOnly) throws IOException, Refusal {
         fields.allow("name", "value", "before", "inherited", Actions.APPLIED);
         if (!fields.names().contains("value")) {
             throw Refusal.wrong("value must be a text, or null to remove the setting");
@@ -41,22 +36,8 @@ record SettingChange(ClusterClient client, Configured owner) implements Action {
         if (value == null && setting.source() != owner.source()) {
             throw new Refusal(Refusal.CONFLICT, setting.name() + " is not set for " + owner.title());
         }
-        var change = new IncrementalAlterConfigsRequest.AlterableConfig()
-                .name(setting.name())
-                .configOperation(value == null ? DELETE : SET)
-                .value(value);
-        request.resources(List.of(new IncrementalAlterConfigsRequest.AlterConfigsResource()
-                .resourceType(owner.type())
-                .resourceName(owner.name())
-                .configs(List.of(change))));
-        var result = client.askOnce(
-                        owner.answeringBroker(client),
-                        ApiKey.INCREMENTAL_ALTER_CONFIGS,
-                        request,
-                        IncrementalAlterConfigsResponse::read)
-                .responses()
-                .getFirst();
-        Refusal.check(owner.title(), result.errorCode(), result.errorMessage());
+        var edit = (value == null ? Configs.Edit.DELETE : Configs.Edit.SET).of(setting.name(), value);
+        Refusal.check(owner.title(), Configs.change(client, owner.resource(), List.of(edit), validateOnly));
         JsonObject plan = new JsonObject()
                 .put("name", setting.name())
                 .put("before", setting.value())

@@ -3,13 +3,11 @@ package io.ottla.broker.observe.console.action;
 import io.ottla.broker.observe.console.request.Fields;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.message.CreateTopicsRequest;
-import io.ottla.wire.message.CreateTopicsResponse;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** Creates a topic. The plan has the cluster's defaults in place of the numbers that the wish leaves out. */
 record TopicCreation(ClusterClient client) implements Action {
@@ -18,45 +16,38 @@ record TopicCreation(ClusterClient client) implements Action {
 
     @Override
     public JsonObject preview(Fields wish) throws IOException, Refusal {
-        return send(new CreateTopicsRequest().validateOnly(true), topicIn(wish));
+        return send(topicIn(wish), true);
     }
 
     @Override
     public JsonObject apply(Fields plan) throws IOException, Refusal {
-        return send(new CreateTopicsRequest(), topicIn(plan));
+        return send(topicIn(plan), false);
     }
 
-    private static CreateTopicsRequest.CreatableTopic topicIn(Fields fields) throws Refusal {
+    private static Topics.NewTopic topicIn(Fields fields) throws Refusal {
         fields.allow("name", "partitions", "replicas", "settings", Actions.APPLIED);
         Fields settings = fields.object("settings");
-        List<CreateTopicsRequest.CreatableTopicConfig> configs = new ArrayList<>();
+        Map<String, String> configs = new LinkedHashMap<>();
         for (String name : settings.names()) {
-            configs.add(
-                    new CreateTopicsRequest.CreatableTopicConfig().name(name).value(settings.text(name)));
+            configs.put(name, settings.text(name));
         }
-        return new CreateTopicsRequest.CreatableTopic()
-                .name(fields.text("name"))
-                .numPartitions(
-                        fields.has("partitions") ? (int) fields.number("partitions", 1, Integer.MAX_VALUE) : DEFAULT)
-                .replicationFactor(
-                        fields.has("replicas") ? (short) fields.number("replicas", 1, Short.MAX_VALUE) : DEFAULT)
-                .configs(configs);
+        return new Topics.NewTopic(
+                fields.text("name"),
+                fields.has("partitions") ? (int) fields.number("partitions", 1, Integer.MAX_VALUE) : DEFAULT,
+                fields.has("replicas") ? (int) fields.number("replicas", 1, Short.MAX_VALUE) : DEFAULT,
+                configs);
     }
 
-    private JsonObject send(CreateTopicsRequest request, CreateTopicsRequest.CreatableTopic topic)
-            throws IOException, Refusal {
-        request.topics(List.of(topic)).timeoutMs(TIMEOUT_MS);
-        var result = client.askOnce(client.home().brokerId(), ApiKey.CREATE_TOPICS, request, CreateTopicsResponse::read)
-                .topics()
-                .getFirst();
-        Refusal.check("topic " + topic.name(), result.errorCode(), result.errorMessage());
+    private JsonObject send(Topics.NewTopic topic, boolean validateOnly) throws IOException, Refusal {
+        var request = topic.request(TIMEOUT_MS).validateOnly(validateOnly);
+        var result = Refusal.check("topic " + topic.name(), Topics.create(client, request));
         JsonObject settings = new JsonObject();
-        topic.configs().forEach(config -> settings.put(config.name(), config.value()));
+        topic.configs().forEach(settings::put);
         // The broker tells the numbers only to a user who may describe the topic's settings.
         return new JsonObject()
                 .put("name", topic.name())
-                .putKnown("partitions", Math.max(topic.numPartitions(), result.numPartitions()))
-                .putKnown("replicas", Math.max(topic.replicationFactor(), result.replicationFactor()))
+                .putKnown("partitions", Math.max(topic.partitions(), result.numPartitions()))
+                .putKnown("replicas", Math.max(topic.replicas(), result.replicationFactor()))
                 .put("settings", settings);
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console.request;
 
+import io.ottla.broker.peer.client.Reply;
 import io.ottla.wire.api.ErrorCode;
 
 /** Thrown when the console refuses a request or cannot answer it. The user gets the message. */
@@ -36,17 +37,13 @@ public final class Refusal extends Exception {
         return new Refusal(isForbidden(errorCode) ? FORBIDDEN : status, subject + ": " + error.text());
     }
 
-    /**
-     * Throws a refusal if a broker has answered with an error.
-     *
-     * @param message the broker's own words; null or empty if it has none
-     */
-    public static void check(String subject, short errorCode, String message) throws Refusal {
-        ErrorCode error = ErrorCode.forCode(errorCode);
-        if (error != ErrorCode.NONE) {
-            String reason = message == null || message.isEmpty() ? error.text() : message;
-            throw new Refusal(isForbidden(errorCode) ? FORBIDDEN : statusOf(error), subject + ": " + reason);
+    /** Returns a broker's answer, or throws a refusal if it is an error. */
+    public static <T> T check(String subject, Reply<T> reply) throws Refusal {
+        if (!reply.isOk()) {
+            throw new Refusal(
+                    reply.isForbidden() ? FORBIDDEN : statusOf(reply.error()), subject + ": " + reply.reason());
         }
+        return reply.value();
     }
 
     private static int statusOf(ErrorCode error) {
@@ -59,9 +56,7 @@ public final class Refusal extends Exception {
 
     /** True for Kafka's errors that say that a user lacks a right. */
     public static boolean isForbidden(short errorCode) {
-        return errorCode == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()
-                || errorCode == ErrorCode.GROUP_AUTHORIZATION_FAILED.code()
-                || errorCode == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code();
+        return Reply.of(errorCode, null).isForbidden();
     }
 
     public static Refusal wrongLogin() {

@@ -1,10 +1,8 @@
 package io.ottla.broker.observe.console.spread;
 
 import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.storage.TopicPartition;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.message.ListPartitionReassignmentsRequest;
-import io.ottla.wire.message.ListPartitionReassignmentsResponse;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.HashMap;
@@ -37,17 +35,10 @@ public final class AddedReplicas implements AutoCloseable {
     }
 
     private Map<TopicPartition, List<Integer>> ask() throws IOException {
-        var answer = client.askOnce(
-                client.home().brokerId(),
-                ApiKey.LIST_PARTITION_REASSIGNMENTS,
-                new ListPartitionReassignmentsRequest().timeoutMs(TIMEOUT_MS).topics(null),
-                ListPartitionReassignmentsResponse::read);
         Map<TopicPartition, List<Integer>> added = new HashMap<>();
-        for (var topic : answer.topics()) {
-            for (var move : topic.partitions()) {
-                added.put(new TopicPartition(topic.name(), move.partitionIndex()), List.copyOf(move.addingReplicas()));
-            }
-        }
+        Reassignments.ongoing(client, TIMEOUT_MS)
+                .value()
+                .forEach((name, move) -> added.put(name, List.copyOf(move.addingReplicas())));
         return added;
     }
 

@@ -1,20 +1,16 @@
 package io.ottla.broker.observe.console.spread;
 
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.Reply;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.wire.api.ApiKey;
-import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.message.DescribeLogDirsRequest;
-import io.ottla.wire.message.DescribeLogDirsResponse;
-import io.ottla.wire.message.ListPartitionReassignmentsResponse;
 import io.ottla.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 
 /** Tells the progress of moves, by comparing the sizes of new replicas with those of old ones. */
 public final class Moves {
@@ -26,46 +22,28 @@ public final class Moves {
     private Moves() {}
 
     /** Adds the field {@code moves} to a page. Asks only the brokers that take part in a move. */
-    public static JsonObject addTo(JsonObject page, ListPartitionReassignmentsResponse moving, BrokerCalls brokers) {
-        if (moving.errorCode() != ErrorCode.NONE.code()) {
+    public static JsonObject addTo(
+            JsonObject page, Reply<Map<TopicPartition, OngoingPartitionReassignment>> moving, BrokerCalls brokers) {
+        if (!moving.isOk()) {
             return page.putNull("moves");
         }
-        Map<TopicPartition, OngoingPartitionReassignment> all = new TreeMap<>();
-        List<DescribeLogDirsRequest.DescribableLogDirTopic> topics = new ArrayList<>();
-        for (var topic : moving.topics()) {
-            topic.partitions().forEach(move -> all.put(new TopicPartition(topic.name(), move.partitionIndex()), move));
-            topics.add(new DescribeLogDirsRequest.DescribableLogDirTopic()
-                    .topic(topic.name())
-                    .partitions(topic.partitions().stream()
-                            .map(move -> move.partitionIndex())
-                            .toList()));
-        }
+        Map<TopicPartition, OngoingPartitionReassignment> all = moving.value();
         Moves moves = new Moves();
-        var request = new DescribeLogDirsRequest().topics(topics);
         all.values().stream()
                 .flatMap(move -> move.replicas().stream())
                 .distinct()
-                .forEach(id -> moves.readSizes(brokers, id, request));
+                .forEach(id -> moves.readSizes(brokers, id, all.keySet()));
         return page.put("moves", all.keySet(), partition -> moves.toJson(partition, all.get(partition)));
     }
 
-    private void readSizes(BrokerCalls brokers, int id, DescribeLogDirsRequest request) {
-        DescribeLogDirsResponse answer;
+    private void readSizes(BrokerCalls brokers, int id, Set<TopicPartition> moving) {
         try {
-            answer = brokers.ask(id, ApiKey.DESCRIBE_LOG_DIRS, request, DescribeLogDirsResponse::read);
+            var folders = Nodes.folders(brokers, id, moving).value();
+            if (!folders.isEmpty()) {
+                sizes.put(id, Nodes.sizes(folders));
+            }
         } catch (IOException silent) {
             // The moves to this broker are shown without their progress.
-            return;
-        }
-        for (var folder : answer.results()) {
-            Map<TopicPartition, Long> logs = sizes.computeIfAbsent(id, unused -> new HashMap<>());
-            for (var topic : folder.topics()) {
-                topic.partitions()
-                        .forEach(log -> logs.merge(
-                                new TopicPartition(topic.name(), log.partitionIndex()),
-                                log.partitionSize(),
-                                Math::max));
-            }
         }
     }
 

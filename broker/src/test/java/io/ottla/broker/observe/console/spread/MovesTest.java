@@ -2,10 +2,11 @@ package io.ottla.broker.observe.console.spread;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.DescribeLogDirsResponse;
 import io.ottla.wire.message.ListPartitionReassignmentsResponse;
@@ -19,8 +20,7 @@ class MovesTest {
     /** @param sizes the size of the log on each broker that answers */
     private record Brokers(Map<Integer, Integer> sizes) implements BrokerCalls {
         @Override
-        @SuppressWarnings("unchecked")
-        public <R> R ask(int id, ApiKey api, ApiMessage request, PeerCall.ResponseReader<R> body) throws IOException {
+        public ApiMessage send(int id, Call call) throws IOException {
             if (!sizes.containsKey(id)) {
                 throw new IOException("not running");
             }
@@ -28,7 +28,7 @@ class MovesTest {
             var topic =
                     new DescribeLogDirsResponse.DescribeLogDirsTopic().name("t").partitions(List.of(log));
             var folder = new DescribeLogDirsResponse.DescribeLogDirsResult().topics(List.of(topic));
-            return (R) new DescribeLogDirsResponse().results(List.of(folder));
+            return new DescribeLogDirsResponse().results(List.of(folder));
         }
     }
 
@@ -36,10 +36,7 @@ class MovesTest {
         var move = new ListPartitionReassignmentsResponse.OngoingPartitionReassignment()
                 .replicas(List.of(3, 4, 1, 2))
                 .addingReplicas(List.of(3, 4));
-        var topic = new ListPartitionReassignmentsResponse.OngoingTopicReassignment()
-                .name("t")
-                .partitions(List.of(move));
-        var moving = new ListPartitionReassignmentsResponse().topics(List.of(topic));
+        var moving = Reply.of(Map.of(new TopicPartition("t", 0), move), ErrorCode.NONE.code(), null);
         return Moves.addTo(new JsonObject(), moving, new Brokers(sizes)).toString();
     }
 

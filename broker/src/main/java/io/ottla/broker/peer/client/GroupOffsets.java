@@ -1,0 +1,178 @@
+package io.ottla.broker.peer.client;
+
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.RawTaggedField;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.AlterShareGroupOffsetsRequest;
+import io.ottla.wire.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition;
+import io.ottla.wire.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestTopic;
+import io.ottla.wire.message.AlterShareGroupOffsetsResponse;
+import io.ottla.wire.message.DescribeShareGroupOffsetsRequest;
+import io.ottla.wire.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
+import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
+import io.ottla.wire.message.OffsetCommitRequest;
+import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
+import io.ottla.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
+import io.ottla.wire.message.OffsetCommitResponse;
+import io.ottla.wire.message.OffsetFetchRequest;
+import io.ottla.wire.message.OffsetFetchRequest.OffsetFetchRequestGroup;
+import io.ottla.wire.message.OffsetFetchResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Reads and sets the offsets of a group: the start offsets of a share group, or the committed offsets of any other. The
+ * static methods serve code that asks about many groups at once, or inside the process.
+ */
+public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId, boolean isShare) {
+    /**
+     * The place of a group in one partition.
+     *
+     * @param partition its topic is empty in newer answers about committed offsets, which have only the id
+     * @param next the first offset that the group has not dealt with; -1 if it has none, or after an error
+     */
+    public record Offset(TopicPartition partition, Uuid topicId, long next, String metadata) {
+        /** @param names returns the name for a topic's id, or null */
+        public Optional<TopicPartition> named(Function<Uuid, String> names) {
+            return Optional.ofNullable(partition.topic().isEmpty() ? names.apply(topicId) : partition.topic())
+                    .map(topic -> new TopicPartition(topic, partition.partition()));
+        }
+    }
+
+    /**
+     * An offset as a coordinator tells it.
+     *
+     * @param lag the number of records that a share group has not done; -1 if it is unknown
+     */
+    public record Row(Offset offset, Reply<Void> outcome, long lag, List<RawTaggedField> fields) {}
+
+    /** The outcome of {@link #store}, for the whole request and for each partition. */
+    public record Stored(Reply<Void> whole, List<Reply<Void>> partitions) {
+        /** True if the coordinator has refused because the group has members. */
+        public boolean hasMembers() {
+            return whole.error() == ErrorCode.NON_EMPTY_GROUP
+                    || partitions.stream().anyMatch(each -> each.error() == ErrorCode.UNKNOWN_MEMBER_ID);
+        }
+    }
+
+    /**
+     * Reads all offsets that the user may see. The error of any partition is that of the reply.
+     *
+     * @param requireStable makes an offset in an open transaction an error
+     */
+    public Reply<List<Offset>> read(boolean requireStable) throws IOException {
+        List<String> ids = List.of(groupId);
+        var groups = isShare
+                ? in(brokers.ask(coordinator, starts(ids), DescribeShareGroupOffsetsResponse.class))
+                : in(brokers.ask(coordinator, commits(ids).requireStable(requireStable), OffsetFetchResponse.class));
+        Reply<List<Row>> rows = groups.get(groupId);
+        Reply<?> outcome = Stream.<Reply<?>>concat(
+                        Stream.of(rows), rows.value().stream().map(Row::outcome))
+                .filter(each -> !each.isOk())
+                .findFirst()
+                .orElse(rows);
+        return new Reply<>(rows.value().stream().map(Row::offset).toList(), outcome.error(), outcome.reason());
+    }
+
+    /** The request for all committed offsets of these groups. */
+    public static OffsetFetchRequest commits(List<String> ids) {
+        return new OffsetFetchRequest()
+                .groups(ids.stream()
+                        .map(id -> new OffsetFetchRequestGroup().groupId(id).topics(null))
+                        .toList());
+    }
+
+    /** The request for all start offsets of these share groups. */
+    public static DescribeShareGroupOffsetsRequest starts(List<String> ids) {
+        var groups = ids.stream()
+                .map(id ->
+                        new DescribeShareGroupOffsetsRequestGroup().groupId(id).topics(null));
+        return new DescribeShareGroupOffsetsRequest().groups(groups.toList());
+    }
+
+    /** The offsets in an answer, by group. */
+    public static Map<String, Reply<List<Row>>> in(OffsetFetchResponse answer) {
+        Map<String, Reply<List<Row>>> groups = new TreeMap<>();
+        for (var group : answer.groups()) {
+            List<Row> rows = new ArrayList<>();
+            for (var topic : group.topics()) {
+                for (var each : topic.partitions()) {
+                    var name = new TopicPartition(topic.name(), each.partitionIndex());
+                    var offset = new Offset(name, topic.topicId(), each.committedOffset(), each.metadata());
+                    rows.add(new Row(offset, Reply.of(each.errorCode(), null), -1, each.unknownTaggedFields()));
+                }
+            }
+            groups.put(group.groupId(), Reply.of(rows, group.errorCode(), null));
+        }
+        return groups;
+    }
+
+    /** The offsets in an answer, by share group. */
+    public static Map<String, Reply<List<Row>>> in(DescribeShareGroupOffsetsResponse answer) {
+        Map<String, Reply<List<Row>>> groups = new TreeMap<>();
+        for (var group : answer.groups()) {
+            List<Row> rows = new ArrayList<>();
+            for (var topic : group.topics()) {
+                for (var each : topic.partitions()) {
+                    var name = new TopicPartition(topic.topicName(), each.partitionIndex());
+                    Reply<Void> outcome = Reply.of(each.errorCode(), each.errorMessage());
+                    var offset = new Offset(name, topic.topicId(), outcome.isOk() ? each.startOffset() : -1, "");
+                    rows.add(new Row(offset, outcome, each.lag(), List.of()));
+                }
+            }
+            groups.put(group.groupId(), Reply.of(rows, group.errorCode(), group.errorMessage()));
+        }
+        return groups;
+    }
+
+    /** Sets offsets of a group without members, in one request. A share group forgets which later records were done. */
+    public Stored store(Collection<Offset> offsets) throws IOException {
+        return isShare ? storeStarts(offsets) : commit(offsets);
+    }
+
+    private Stored commit(Collection<Offset> offsets) throws IOException {
+        Function<Offset, OffsetCommitRequestPartition> wanted = offset -> new OffsetCommitRequestPartition()
+                .partitionIndex(offset.partition().partition())
+                .committedOffset(offset.next())
+                .committedMetadata(offset.metadata());
+        var topics = Parts.byTopic(
+                offsets,
+                Offset::partition,
+                (name, own) -> new OffsetCommitRequestTopic()
+                        .name(name)
+                        .topicId(own.getFirst().topicId())
+                        .partitions(own.stream().map(wanted).toList()));
+        var request = new OffsetCommitRequest().groupId(groupId).topics(topics);
+        var outcomes = brokers.askOnce(coordinator, request, OffsetCommitResponse.class).topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .map(each -> Reply.of(each.errorCode(), null));
+        return new Stored(Reply.of(ErrorCode.NONE.code(), null), outcomes.toList());
+    }
+
+    private Stored storeStarts(Collection<Offset> offsets) throws IOException {
+        Function<Offset, AlterShareGroupOffsetsRequestPartition> wanted =
+                offset -> new AlterShareGroupOffsetsRequestPartition()
+                        .partitionIndex(offset.partition().partition())
+                        .startOffset(offset.next());
+        var topics = Parts.byTopic(
+                offsets,
+                Offset::partition,
+                (name, own) -> new AlterShareGroupOffsetsRequestTopic()
+                        .topicName(name)
+                        .partitions(own.stream().map(wanted).toList()));
+        var request = new AlterShareGroupOffsetsRequest().groupId(groupId).topics(topics);
+        var answer = brokers.askOnce(coordinator, request, AlterShareGroupOffsetsResponse.class);
+        var outcomes = answer.responses().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .map(each -> Reply.of(each.errorCode(), each.errorMessage()));
+        return new Stored(Reply.of(answer.errorCode(), answer.errorMessage()), outcomes.toList());
+    }
+}

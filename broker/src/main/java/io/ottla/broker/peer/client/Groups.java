@@ -1,0 +1,49 @@
+package io.ottla.broker.peer.client;
+
+import io.ottla.wire.message.DeleteGroupsRequest;
+import io.ottla.wire.message.DeleteGroupsResponse;
+import io.ottla.wire.message.FindCoordinatorRequest;
+import io.ottla.wire.message.FindCoordinatorResponse;
+import io.ottla.wire.message.ListGroupsRequest;
+import io.ottla.wire.message.ListGroupsResponse;
+import java.io.IOException;
+import java.util.List;
+
+/** Finds, lists and deletes groups of all types. See also {@link GroupMembers} and {@link GroupOffsets}. */
+public final class Groups {
+    private Groups() {}
+
+    /** @param type as ListGroups names it. No other answer tells it */
+    public record Listed(String id, String type, String state) {
+        public boolean isShare() {
+            return type.equalsIgnoreCase("share");
+        }
+    }
+
+    /** Finds a group's coordinator, which can then be asked by its id. */
+    public static Reply<Integer> coordinatorOf(BrokerCalls brokers, String groupId) throws IOException {
+        Topics.none(brokers);
+        var request = new FindCoordinatorRequest().coordinatorKeys(List.of(groupId));
+        var found = brokers.ask(BrokerCalls.ANY, request, FindCoordinatorResponse.class)
+                .coordinators()
+                .getFirst();
+        return Reply.of(found.nodeId(), found.errorCode(), found.errorMessage());
+    }
+
+    /** Lists the groups that a broker coordinates. */
+    public static Reply<List<Listed>> list(BrokerCalls brokers, int coordinator) throws IOException {
+        return in(brokers.ask(coordinator, new ListGroupsRequest(), ListGroupsResponse.class));
+    }
+
+    public static Reply<List<Listed>> in(ListGroupsResponse answer) {
+        var groups =
+                answer.groups().stream().map(each -> new Listed(each.groupId(), each.groupType(), each.groupState()));
+        return Reply.of(groups.toList(), answer.errorCode(), null);
+    }
+
+    public static Reply<Void> delete(BrokerCalls brokers, int coordinator, String groupId) throws IOException {
+        var request = new DeleteGroupsRequest().groupsNames(List.of(groupId));
+        var answer = brokers.askOnce(coordinator, request, DeleteGroupsResponse.class);
+        return Reply.of(answer.results().getFirst().errorCode(), null);
+    }
+}

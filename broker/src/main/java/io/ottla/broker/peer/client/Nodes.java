@@ -1,0 +1,84 @@
+package io.ottla.broker.peer.client;
+
+import io.ottla.controller.decide.TopicNames;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.message.DescribeClusterRequest;
+import io.ottla.wire.message.DescribeClusterResponse;
+import io.ottla.wire.message.DescribeLogDirsRequest;
+import io.ottla.wire.message.DescribeLogDirsRequest.DescribableLogDirTopic;
+import io.ottla.wire.message.DescribeLogDirsResponse;
+import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
+import io.ottla.wire.message.DescribeQuorumRequest;
+import io.ottla.wire.message.DescribeQuorumResponse;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes the brokers, their data folders, and the controllers. */
+public final class Nodes {
+    private static final int FIRST_VERSION_WITH_FENCED = 2;
+
+    private Nodes() {}
+
+    /** @param isFuture true for the copy that a move to another folder makes */
+    public record Log(TopicPartition partition, long bytes, boolean isFuture) {}
+
+    /**
+     * Lists the registered brokers. Before Kafka 4.0, those that are down are missing.
+     *
+     * @param withRights also asks what the user may do with the cluster
+     */
+    public static Reply<DescribeClusterResponse> registered(BrokerCalls brokers, boolean withRights)
+            throws IOException {
+        IntFunction<ApiMessage> request = version -> new DescribeClusterRequest()
+                .includeClusterAuthorizedOperations(withRights)
+                .includeFencedBrokers(version >= FIRST_VERSION_WITH_FENCED);
+        var answer = (DescribeClusterResponse)
+                brokers.send(BrokerCalls.ANY, new BrokerCalls.Call(ApiKey.DESCRIBE_CLUSTER, request, true));
+        return Reply.of(answer, answer.errorCode(), answer.errorMessage());
+    }
+
+    /** @param logs the partitions whose sizes are wanted; null for all */
+    public static Reply<List<DescribeLogDirsResult>> folders(
+            BrokerCalls brokers, int brokerId, Collection<TopicPartition> logs) throws IOException {
+        var topics = logs == null
+                ? null
+                : Parts.byTopic(
+                        logs,
+                        name -> name,
+                        (topic, own) ->
+                                new DescribableLogDirTopic().topic(topic).partitions(Parts.indexes(own)));
+        var answer = brokers.ask(brokerId, new DescribeLogDirsRequest().topics(topics), DescribeLogDirsResponse.class);
+        return Reply.of(answer.results(), answer.errorCode(), null);
+    }
+
+    public static Stream<Log> logs(List<DescribeLogDirsResult> folders) {
+        return folders.stream()
+                .flatMap(folder -> folder.topics().stream())
+                .flatMap(topic -> topic.partitions().stream()
+                        .map(log -> new Log(
+                                new TopicPartition(topic.name(), log.partitionIndex()),
+                                log.partitionSize(),
+                                log.isFutureKey())));
+    }
+
+    /** The size of each partition on one broker. Of two copies, the larger counts. */
+    public static Map<TopicPartition, Long> sizes(List<DescribeLogDirsResult> folders) {
+        return logs(folders).collect(Collectors.toMap(Log::partition, Log::bytes, Math::max));
+    }
+
+    /** The active controller's view of the metadata log. The broker waits for a controller if there is none. */
+    public static DescribeQuorumResponse quorum(BrokerCalls brokers) throws IOException {
+        var log = new DescribeQuorumRequest.TopicData()
+                .topicName(TopicNames.METADATA_LOG)
+                .partitions(List.of(new DescribeQuorumRequest.PartitionData().partitionIndex(0)));
+        return brokers.ask(
+                BrokerCalls.ANY, new DescribeQuorumRequest().topics(List.of(log)), DescribeQuorumResponse.class);
+    }
+}

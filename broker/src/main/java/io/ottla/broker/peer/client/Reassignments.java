@@ -1,0 +1,59 @@
+package io.ottla.broker.peer.client;
+
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.message.AlterPartitionReassignmentsRequest;
+import io.ottla.wire.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
+import io.ottla.wire.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
+import io.ottla.wire.message.ElectLeadersRequest;
+import io.ottla.wire.message.ListPartitionReassignmentsRequest;
+import io.ottla.wire.message.ListPartitionReassignmentsResponse;
+import io.ottla.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The requests that move replicas and leaders. The active controller answers them. */
+public final class Reassignments {
+    private Reassignments() {}
+
+    /** The reassignments in progress. */
+    public static Reply<Map<TopicPartition, OngoingPartitionReassignment>> ongoing(BrokerCalls brokers, int timeoutMs)
+            throws IOException {
+        var request =
+                new ListPartitionReassignmentsRequest().timeoutMs(timeoutMs).topics(null);
+        var answer = brokers.ask(BrokerCalls.ANY, request, ListPartitionReassignmentsResponse.class);
+        Map<TopicPartition, OngoingPartitionReassignment> all = new TreeMap<>();
+        for (var topic : answer.topics()) {
+            topic.partitions().forEach(each -> all.put(new TopicPartition(topic.name(), each.partitionIndex()), each));
+        }
+        return Reply.of(all, answer.errorCode(), answer.errorMessage());
+    }
+
+    /** @param replicas gives the new replicas of a partition, or null to cancel its reassignment */
+    public static AlterPartitionReassignmentsRequest request(
+            Collection<TopicPartition> names, Function<TopicPartition, List<Integer>> replicas) {
+        Function<TopicPartition, ReassignablePartition> moved = name ->
+                new ReassignablePartition().partitionIndex(name.partition()).replicas(replicas.apply(name));
+        return new AlterPartitionReassignmentsRequest()
+                .topics(Parts.byTopic(
+                        names,
+                        name -> name,
+                        (topic, own) -> new ReassignableTopic()
+                                .name(topic)
+                                .partitions(own.stream().map(moved).toList())));
+    }
+
+    /** The request that lets the preferred replicas lead. */
+    public static ElectLeadersRequest election(Collection<TopicPartition> names) {
+        return new ElectLeadersRequest()
+                .topicPartitions(Parts.byTopic(
+                        names,
+                        name -> name,
+                        (topic, own) -> new ElectLeadersRequest.TopicPartitions()
+                                .topic(topic)
+                                .partitions(Parts.indexes(own))));
+    }
+}

@@ -1,0 +1,93 @@
+package io.ottla.broker.peer.client;
+
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.message.CreateTopicsRequest;
+import io.ottla.wire.message.CreateTopicsRequest.CreatableTopic;
+import io.ottla.wire.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.ottla.wire.message.CreateTopicsResponse;
+import io.ottla.wire.message.CreateTopicsResponse.CreatableTopicResult;
+import io.ottla.wire.message.MetadataRequest;
+import io.ottla.wire.message.MetadataRequest.MetadataRequestTopic;
+import io.ottla.wire.message.MetadataResponse;
+import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
+import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Describes and creates topics. Each description also lists the running brokers, and none creates a topic. */
+public final class Topics {
+    private Topics() {}
+
+    /** @param partitions -1 for the cluster's default, as with {@code replicas} */
+    public record NewTopic(String name, int partitions, int replicas, Map<String, String> configs) {
+        public CreatableTopic toMessage() {
+            var settings = configs.entrySet().stream()
+                    .map(each -> new CreatableTopicConfig().name(each.getKey()).value(each.getValue()));
+            return new CreatableTopic()
+                    .name(name)
+                    .numPartitions(partitions)
+                    .replicationFactor((short) replicas)
+                    .configs(settings.toList());
+        }
+
+        public CreateTopicsRequest request(int timeoutMs) {
+            return new CreateTopicsRequest().topics(List.of(toMessage())).timeoutMs(timeoutMs);
+        }
+    }
+
+    public static MetadataResponse all(BrokerCalls brokers) throws IOException {
+        return describe(brokers, new MetadataRequest().topics(null));
+    }
+
+    /** Asks only for the running brokers. A user's client needs this before it can reach them by their ids. */
+    public static MetadataResponse none(BrokerCalls brokers) throws IOException {
+        return named(brokers, List.of());
+    }
+
+    public static MetadataResponse named(BrokerCalls brokers, Collection<String> names) throws IOException {
+        return describe(brokers, request(names));
+    }
+
+    /** Also asks what the user may do with each topic. */
+    public static MetadataResponse withRights(BrokerCalls brokers, Collection<String> names) throws IOException {
+        return describe(brokers, request(names).includeTopicAuthorizedOperations(true));
+    }
+
+    public static Reply<MetadataResponseTopic> one(BrokerCalls brokers, String name) throws IOException {
+        MetadataResponseTopic topic = named(brokers, List.of(name)).topics().getFirst();
+        return Reply.of(topic, topic.errorCode(), null);
+    }
+
+    private static MetadataRequest request(Collection<String> names) {
+        return new MetadataRequest()
+                .topics(names.stream()
+                        .map(name -> new MetadataRequestTopic().name(name))
+                        .toList());
+    }
+
+    private static MetadataResponse describe(BrokerCalls brokers, MetadataRequest request) throws IOException {
+        return brokers.ask(BrokerCalls.ANY, request.allowAutoTopicCreation(false), MetadataResponse.class);
+    }
+
+    /** The partitions of all topics in a description. */
+    public static Map<TopicPartition, MetadataResponsePartition> partitions(MetadataResponse metadata) {
+        Map<TopicPartition, MetadataResponsePartition> partitions = new LinkedHashMap<>();
+        for (var topic : metadata.topics()) {
+            topic.partitions()
+                    .forEach(each -> partitions.put(new TopicPartition(topic.name(), each.partitionIndex()), each));
+        }
+        return partitions;
+    }
+
+    /** @param request for one topic */
+    public static Reply<CreatableTopicResult> create(BrokerCalls brokers, CreateTopicsRequest request)
+            throws IOException {
+        var result = brokers.askOnce(BrokerCalls.ANY, request, CreateTopicsResponse.class)
+                .topics()
+                .getFirst();
+        return Reply.of(result, result.errorCode(), result.errorMessage());
+    }
+}
