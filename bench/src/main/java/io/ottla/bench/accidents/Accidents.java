@@ -58,7 +58,9 @@ public final class Accidents implements Callable<Integer> {
 
     private String cells(Outcome outcome) {
         String pause = outcome.pause()
-                .map(time -> String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0))
+                .map(time -> time.toMillis() < 100
+                        ? String.format(Locale.ROOT, "%.1f ms", time.toNanos() / 1e6)
+                        : String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0))
                 .orElse("over " + patienceSeconds + " s");
         return pause + " | " + outcome.missing();
     }

@@ -14,6 +14,13 @@ public enum Accident {
     FULL_DISK("a disk has 0 bytes left", nodes -> Stalls.fullDisk(nodes, 0, Duration.ofSeconds(30))),
     HUNG_DISK("a disk hangs", nodes -> Stalls.hungDisk(nodes, nodes.activeController() % 3 + 1)),
     HUNG_CONTROLLER("the active controller's disk hangs", nodes -> Stalls.hungDisk(nodes, nodes.activeController())),
+    SLOW_DISK("a write beside a disk that takes 200 ms", Slowness::prepareTwoDisks, Slowness::besideSlowDisk),
+    BUSY_FAILOVER(
+            "a leader dies while 2,000 partitions are created",
+            nodes -> Slowness.deathDuringCreation(nodes, nodes.activeController() % 3 + 1)),
+    BUSY_CONTROLLER(
+            "the active controller dies while 2,000 partitions are created",
+            nodes -> Slowness.deathDuringCreation(nodes, nodes.activeController())),
     ALL_KILLED("all nodes are killed", nodes -> Restarts.allKilled(nodes, 1, 2, 3)),
     ONE_STAYS_AWAY("all are killed, and one stays away", nodes -> Restarts.allKilled(nodes, 1, 2)),
     POWER_FAILURE("a power failure cuts two of three logs", Restarts::powerFailure),
@@ -35,16 +42,27 @@ public enum Accident {
 
     private static final Set<Accident> ON_VOLUMES = EnumSet.of(NEARLY_FULL_DISK, FULL_DISK, HUNG_DISK, HUNG_CONTROLLER);
 
+    private interface Preparation {
+        /** Changes the nodes before their first start. Returns false if this machine forbids that. */
+        boolean run(ThreeNodes nodes) throws Exception;
+    }
+
     private interface Steps {
         /** Returns the time for which clients had to wait, or empty if they gave up. */
         Optional<Duration> run(ThreeNodes nodes) throws Exception;
     }
 
     private final String title;
+    private final Preparation preparation;
     private final Steps steps;
 
     Accident(String title, Steps steps) {
+        this(title, nodes -> true, steps);
+    }
+
+    Accident(String title, Preparation preparation, Steps steps) {
         this.title = title;
+        this.preparation = preparation;
         this.steps = steps;
     }
 
@@ -54,7 +72,7 @@ public enum Accident {
 
     /** Founds the cluster and causes the accident. Returns empty if that needs a volume, and mounting is forbidden. */
     public Optional<Outcome> happenTo(ThreeNodes nodes) throws Exception {
-        if (ON_VOLUMES.contains(this) && !nodes.mountDisks()) {
+        if ((ON_VOLUMES.contains(this) && !nodes.mountDisks()) || !preparation.run(nodes)) {
             return Optional.empty();
         }
         nodes.found();

@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -87,6 +88,11 @@ public final class ThreeNodes implements AutoCloseable {
             settings = settings.with(property.getKey(), property.getValue());
         }
         return settings;
+    }
+
+    /** Replaces the settings of a node that does not run. Its ports must stay. */
+    void configure(int id, TargetSettings settings) {
+        nodes.set(id - 1, node(id).kind().create(settings));
     }
 
     /** Gives each node a volume of its own. Returns false if this machine forbids that. */
@@ -224,7 +230,15 @@ public final class ThreeNodes implements AutoCloseable {
     }
 
     StoredLog log(int id, TopicPartition partition) {
-        return new StoredLog(node(id).dataFolder().resolve(partition.toString()));
+        Path usual = node(id).dataFolder();
+        return new StoredLog(Stream.of(node(id).settings()
+                        .properties()
+                        .getOrDefault("log.dirs", usual.toString())
+                        .split(",", -1))
+                .map(dir -> Path.of(dir, partition.toString()))
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(usual.resolve(partition.toString())));
     }
 
     StoredLog log(int id, int partition) {

@@ -72,8 +72,8 @@ public final class Founders {
 
     private static Path write(TargetSettings settings) {
         List<String> lines = new ArrayList<>();
-        settings.properties().forEach((key, value) -> lines.add(key + "=" + value));
         lines.add("log.dirs=" + settings.dataFolder());
+        settings.properties().forEach((key, value) -> lines.add(key + "=" + value));
         try {
             Files.createDirectories(settings.workFolder());
             return Files.write(settings.workFolder().resolve("format.properties"), lines);

@@ -1,0 +1,52 @@
+package io.ottla.compat.accidents;
+
+import io.ottla.compat.process.BrokerNetwork;
+import io.ottla.compat.process.TargetSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** Slows down the writes of a broker's process to one folder, by a library that the process loads. Needs {@code cc}. */
+final class SlowWrites implements AutoCloseable {
+    private final Path order;
+
+    private SlowWrites(Path order) {
+        this.order = order;
+    }
+
+    /** Compiles the library, and returns the settings of a node that loads it. */
+    static TargetSettings prepare(TargetSettings node) throws IOException, InterruptedException {
+        Path library = Files.createDirectories(node.workFolder()).resolve("slow-writes.so");
+        Process compiler = new ProcessBuilder("cc", "-shared", "-fPIC", "-o", library.toString(), "-xc", "-", "-ldl")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try (InputStream source = SlowWrites.class.getResourceAsStream("slow-writes.c");
+                OutputStream input = compiler.getOutputStream()) {
+            source.transferTo(input);
+        }
+        if (compiler.waitFor() != 0) {
+            throw new IOException("could not compile " + library);
+        }
+        return node.at(new BrokerNetwork(
+                node.host(), List.of("env", "LD_PRELOAD=" + library, "SLOW_WRITES=" + orderOf(node))));
+    }
+
+    /** Delays each write of a prepared node to {@code folder}, until the result is closed. */
+    static SlowWrites begin(TargetSettings node, Path folder, Duration delay) throws IOException {
+        return new SlowWrites(
+                Files.createSymbolicLink(orderOf(node), Path.of(delay.toMillis() + " " + folder.toRealPath())));
+    }
+
+    private static Path orderOf(TargetSettings node) {
+        return node.workFolder().resolve("slow-writes");
+    }
+
+    @Override
+    public void close() throws IOException {
+        Files.delete(order);
+    }
+}
