@@ -37,7 +37,7 @@ class CompactionDifferentialTest {
             "min.cleanable.dirty.ratio", "0.0");
 
     private final ProducerSettings producers = new ProducerSettings(86_400_000, false);
-    private long nowMs = 1_800_000_000_000L;
+    private long nowMs;
     private Random random;
     private int[] sequences;
     private int values;
@@ -60,6 +60,8 @@ class CompactionDifferentialTest {
     private void compare(long seed, Compression[] compressions) throws Exception {
         random = new Random(seed);
         sequences = new int[5];
+        values = 0;
+        nowMs = 1_800_000_000_000L;
         LogTestBed bed = new LogTestBed(new FileDisk(), temp.resolve("ours" + seed));
         bed.configs.putAll(CONFIGS);
         bed.nowMs = nowMs;
@@ -163,10 +165,10 @@ class CompactionDifferentialTest {
                 0);
     }
 
+    /** The batches without their files. The compressors give different sizes, so segments may merge differently. */
     private static List<String> batches(Path folder) throws IOException {
         List<String> batches = new ArrayList<>();
         for (Path file : logs(folder)) {
-            batches.add(file.getFileName().toString());
             BatchCursor cursor = new BatchCursor(ByteBuffer.wrap(Files.readAllBytes(file)));
             while (cursor.advance()) {
                 batches.add(LogTestBed.describe(cursor.batch()) + " "

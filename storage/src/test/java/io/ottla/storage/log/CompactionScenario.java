@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
+import io.ottla.storage.disk.sim.SimulatedCrash;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.Verification;
@@ -156,7 +157,13 @@ final class CompactionScenario extends CrashScenario {
                     .begin(due.get(), new Compaction.Tools(disk, mapBytes, 0.9, 300, 1 << 20, bytes -> {}), nowMs);
             boolean more = true;
             while (more) {
-                more = log.compactor().take(task, task.next(), nowMs);
+                CompactionTask.Step step = task.next();
+                // The task catches every error, also the one that stands for the death of the process.
+                if (step instanceof CompactionTask.Step.Damaged damaged
+                        && damaged.damage() instanceof SimulatedCrash crash) {
+                    throw crash;
+                }
+                more = log.compactor().take(task, step, nowMs);
             }
         }
     }
