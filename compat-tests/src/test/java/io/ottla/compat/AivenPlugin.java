@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Await;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

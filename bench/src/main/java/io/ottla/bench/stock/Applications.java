@@ -1,6 +1,6 @@
 package io.ottla.bench.stock;
 
-import io.ottla.compat.Await;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

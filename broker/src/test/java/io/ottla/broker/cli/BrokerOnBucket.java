@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -65,13 +64,6 @@ final class BrokerOnBucket implements AutoCloseable {
                         .set("transaction.state.log.num.partitions", "1"))
                 .build());
         admin = Admin.create(client(Map.of()));
-    }
-
-    static void await(Callable<Boolean> condition) throws Exception {
-        while (!condition.call()) {
-            // The test's timeout ends the wait.
-            Thread.sleep(10);
-        }
     }
 
     private Map<String, Object> client(Map<String, Object> own) {

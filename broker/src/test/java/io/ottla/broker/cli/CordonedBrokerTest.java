@@ -16,6 +16,7 @@ import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteKeys;
 import io.ottla.storage.remote.SavedState;
 import io.ottla.storage.remote.SavedTopic;
+import io.ottla.testkit.Await;
 import io.ottla.wire.io.Uuid;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -81,7 +82,7 @@ class CordonedBrokerTest {
     @Test
     void kafkasTopicOfSegmentsGetsTheOtherBrokers() throws Exception {
         Bucket bucket = bucket("own");
-        BrokerOnBucket.await(() -> bucket.owner().isPresent());
+        Await.until(() -> bucket.owner().isPresent());
         URI first = URI.create("//" + cluster.bootstrapServers().split(",", -1)[0]);
         List<String> lines = new ArrayList<>();
 

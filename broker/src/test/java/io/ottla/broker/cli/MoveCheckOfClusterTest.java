@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cluster.OttlaCluster;
+import io.ottla.testkit.Await;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -24,11 +25,11 @@ class MoveCheckOfClusterTest {
                                 new NewTopic("shared", Map.of(0, List.of(1, 2, 3)))))
                         .all()
                         .get();
-                BrokerOnBucket.await(() -> admin.listTopics().names().get().size() == 2);
+                Await.until(() -> admin.listTopics().names().get().size() == 2);
                 assertThat(MoveCheckRun.expecting(0, first)).contains("Brokers: 3.", "No obstacle");
 
                 cluster.stop(3);
-                BrokerOnBucket.await(() -> admin.describeCluster().nodes().get().size() == 2);
+                Await.until(() -> admin.describeCluster().nodes().get().size() == 2);
             }
 
             assertThat(MoveCheckRun.expecting(1, first))

@@ -4,6 +4,7 @@ import static io.ottla.broker.cli.BrokerOnBucket.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.config.PropertiesFile;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class MoveWithStoreTest {
                 BrokerOnBucket.send(producer);
             }
         }
-        BrokerOnBucket.await(() -> node.admin
+        Await.until(() -> node.admin
                         .listOffsets(Map.of(ORDERS, OffsetSpec.earliestLocal()))
                         .partitionResult(ORDERS)
                         .get()

@@ -1,7 +1,6 @@
 package io.ottla.broker.cli;
 
 import static io.ottla.broker.cli.BrokerOnBucket.ORDERS;
-import static io.ottla.broker.cli.BrokerOnBucket.await;
 import static io.ottla.broker.cli.BrokerOnBucket.send;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +13,7 @@ import io.ottla.controller.decide.RestoreTopic;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.storage.remote.SavedState;
+import io.ottla.testkit.Await;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -93,7 +93,7 @@ class RestoreTest {
             old.commit("late", 6);
             old.admin.alterShareGroupOffsets("queue", Map.of(ORDERS, 2L)).all().get();
             SavedState saved = new SavedState(old.bucket);
-            await(() -> old.segments().size() == 4
+            Await.until(() -> old.segments().size() == 4
                     && saved.topics().size() == 2
                     && saved.offsets(key -> {}).size() == 3);
         }
@@ -136,7 +136,7 @@ class RestoreTest {
                 var consumer = fresh.consumer("early")) {
             send(producer);
             send(producer);
-            await(() -> fresh.segments().size() == 5);
+            Await.until(() -> fresh.segments().size() == 5);
             consumer.subscribe(List.of("orders"));
             List<Long> offsets = new ArrayList<>();
             while (!offsets.contains(6L)) {
@@ -198,16 +198,16 @@ class RestoreTest {
         fresh.admin.createTopics(List.of(witness)).all().get();
         fresh.admin.deleteTopics(List.of("orders", "witness")).all().get();
         fresh.restore("--topic", "table", "--take-over");
-        await(() -> !fresh.bucket.tombstones().isEmpty());
+        Await.until(() -> !fresh.bucket.tombstones().isEmpty());
 
         assertThat(fresh.restore("--topic", "orders").out())
                 .contains("offsets 0 to 3")
                 .doesNotContain("lacks its settings");
 
         Uuid id = fresh.bucket.topics().firstKey();
-        await(() -> fresh.bucket.eraOf(id) > 0);
+        Await.until(() -> fresh.bucket.eraOf(id) > 0);
         fresh.admin.deleteTopics(List.of("orders")).all().get();
-        await(() -> fresh.bucket.topics().isEmpty());
+        Await.until(() -> fresh.bucket.topics().isEmpty());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.ottla.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.testkit.Await;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -115,10 +116,8 @@ class BrokersTest {
      * Repeats a change of the voters until it succeeds. For example, a voter cannot be added before it has copied the
      * metadata log.
      */
-    private static void waitUntilDone(Callable<Short> change) throws Exception {
-        while (change.call() != ErrorCode.NONE.code()) {
-            Thread.sleep(20);
-        }
+    private static void waitUntilDone(Callable<Short> change) {
+        Await.until(() -> change.call() == ErrorCode.NONE.code());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.security.oauth.TestIssuer;
 import io.ottla.broker.security.oauth.TokenServer;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.clients.admin.Admin;
@@ -143,9 +143,7 @@ class OauthClusterTest {
     }
 
     private static void waitFor(LogLines lines, String text) {
-        while (lines.lines().stream().noneMatch(line -> line.contains(text))) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
-        }
+        Await.until(() -> lines.lines().stream().anyMatch(line -> line.contains(text)));
     }
 
     private static Map<String, String> settings() {

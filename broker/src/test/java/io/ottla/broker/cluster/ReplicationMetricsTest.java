@@ -3,6 +3,7 @@ package io.ottla.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.metrics.Sample;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,12 +74,11 @@ class ReplicationMetricsTest {
                 .sum();
     }
 
-    private static void await(String what, LongSupplier value, long wanted) throws Exception {
-        long deadlineNanos = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-        while (value.getAsLong() != wanted && System.nanoTime() - deadlineNanos < 0) {
-            Thread.sleep(20);
-        }
-        assertThat(value.getAsLong()).as(what).isEqualTo(wanted);
+    private static void await(String what, LongSupplier value, long wanted) {
+        Await.until(
+                Duration.ofMinutes(2),
+                () -> what + " to be " + wanted + ", not " + value.getAsLong(),
+                () -> value.getAsLong() == wanted);
     }
 
     private static void send(OttlaCluster cluster) throws Exception {

@@ -8,6 +8,7 @@ import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.net.ServerSettings.Connections;
 import io.ottla.broker.net.ServerSettings.ListenerLimits;
 import io.ottla.broker.net.tls.TlsEndpoint;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -20,7 +21,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -151,30 +151,22 @@ final class TestServer implements AutoCloseable {
     }
 
     /** Waits until there are exactly {@code count} connections. */
-    void awaitConnections(long count) throws InterruptedException {
-        await(() -> level("connections") == count);
+    void awaitConnections(long count) {
+        Await.until(() -> level("connections") == count);
     }
 
     /** Waits until requests take at least {@code bytes}, unfinished ones included. */
-    void awaitRequestBytes(long bytes) throws InterruptedException {
-        await(() -> requestBytesInFlight() >= bytes);
+    void awaitRequestBytes(long bytes) {
+        Await.until(() -> requestBytesInFlight() >= bytes);
     }
 
     /** Waits until the memory of all requests is given back, which may take a moment after the end of a connection. */
-    void awaitNoRequestBytes() throws InterruptedException {
-        await(() -> requestBytesInFlight() == 0);
+    void awaitNoRequestBytes() {
+        Await.until(() -> requestBytesInFlight() == 0);
     }
 
-    void awaitBadFrame() throws InterruptedException {
-        await(() -> NetworkMetrics.of(metrics).badFrames().sum() > 0);
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("deadline").isLessThan(deadlineNs);
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
+    void awaitBadFrame() {
+        Await.until(() -> NetworkMetrics.of(metrics).badFrames().sum() > 0);
     }
 
     /** Ends the I/O loops, and leaves open requests unanswered. */

@@ -1,6 +1,6 @@
 package io.ottla.image;
 
-import io.ottla.compat.Await;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.ottla.image;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.Installation;
+import io.ottla.testkit.Await;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.ottla.compat.process;
 
-import io.ottla.compat.Await;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.ottla.compat.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.OnBothTargets;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.ottla.compat.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.OnBothTargets;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -3,11 +3,11 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;

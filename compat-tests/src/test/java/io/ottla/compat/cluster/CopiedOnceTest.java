@@ -2,8 +2,8 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;

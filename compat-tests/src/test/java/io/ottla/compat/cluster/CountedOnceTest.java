@@ -2,11 +2,11 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.JavaProgram;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.streams.CountedWords;
 import io.ottla.compat.streams.WordCountMain;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,12 +3,12 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

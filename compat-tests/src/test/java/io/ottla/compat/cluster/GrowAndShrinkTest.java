@@ -4,13 +4,13 @@ import static io.ottla.compat.cluster.NumberReader.PARTITIONS;
 import static io.ottla.compat.cluster.NumberReader.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

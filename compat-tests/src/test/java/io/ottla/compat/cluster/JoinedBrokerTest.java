@@ -2,10 +2,10 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.OwnTarget;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

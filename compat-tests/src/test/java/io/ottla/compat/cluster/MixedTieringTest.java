@@ -3,7 +3,6 @@ package io.ottla.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.AivenPlugin;
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
@@ -11,6 +10,7 @@ import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

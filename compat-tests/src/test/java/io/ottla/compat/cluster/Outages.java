@@ -1,7 +1,7 @@
 package io.ottla.compat.cluster;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.process.Target;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

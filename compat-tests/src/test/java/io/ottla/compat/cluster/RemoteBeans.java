@@ -1,8 +1,8 @@
 package io.ottla.compat.cluster;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.process.BrokerNetwork;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,12 +2,12 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.tool.ReferenceJvm;
 import io.ottla.compat.tool.ReferenceTool;
 import io.ottla.compat.tool.ToolResult;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.ottla.compat.cluster;
 
-import io.ottla.compat.Await;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,10 +1,10 @@
 package io.ottla.compat.differential;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.badinput.RawConnection;
 import io.ottla.compat.badinput.Requests;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package io.ottla.compat.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.Installation;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

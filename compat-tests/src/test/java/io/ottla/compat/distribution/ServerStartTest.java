@@ -2,10 +2,10 @@ package io.ottla.compat.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.Installation;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;

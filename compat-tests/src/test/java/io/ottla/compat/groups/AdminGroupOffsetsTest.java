@@ -3,9 +3,9 @@ package io.ottla.compat.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
+import io.ottla.testkit.Await;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

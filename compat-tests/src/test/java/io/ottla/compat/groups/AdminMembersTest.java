@@ -3,8 +3,8 @@ package io.ottla.compat.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
+import io.ottla.testkit.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

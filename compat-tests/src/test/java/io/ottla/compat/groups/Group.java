@@ -2,10 +2,10 @@ package io.ottla.compat.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.groups.Event.Committed;
 import io.ottla.compat.process.Target;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

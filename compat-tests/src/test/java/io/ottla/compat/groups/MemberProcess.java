@@ -1,10 +1,10 @@
 package io.ottla.compat.groups;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.Installation;
 import io.ottla.compat.groups.Event.Assigned;
 import io.ottla.compat.groups.Event.Crashed;
 import io.ottla.compat.process.Target;
+import io.ottla.testkit.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;

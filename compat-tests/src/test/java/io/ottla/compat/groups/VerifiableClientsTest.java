@@ -2,10 +2,10 @@ package io.ottla.compat.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.groups.VerifiableProcess.Range;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

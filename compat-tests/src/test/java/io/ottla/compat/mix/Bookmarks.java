@@ -1,7 +1,7 @@
 package io.ottla.compat.mix;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.ottla.compat.mix;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.mix.Reading.Found;
 import io.ottla.compat.mix.Reading.Span;
 import io.ottla.compat.process.Target;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.ottla.compat.mix;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.mix.Operation.Change;
 import io.ottla.compat.mix.Operation.DeleteRecords;
@@ -11,6 +10,7 @@ import io.ottla.compat.mix.Operation.Move;
 import io.ottla.compat.mix.Operation.Renew;
 import io.ottla.compat.mix.Operation.Restart;
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

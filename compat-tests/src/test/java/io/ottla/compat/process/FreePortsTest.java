@@ -2,8 +2,8 @@ package io.ottla.compat.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.JavaProgram;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,9 +3,9 @@ package io.ottla.compat.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.ottla.compat.share;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
+import io.ottla.testkit.Await;
 import java.util.List;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;

@@ -2,7 +2,7 @@ package io.ottla.compat.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
+import io.ottla.testkit.Await;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

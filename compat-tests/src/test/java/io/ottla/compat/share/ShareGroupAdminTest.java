@@ -2,8 +2,8 @@ package io.ottla.compat.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
+import io.ottla.testkit.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.ottla.compat.share;
 import static io.ottla.compat.share.RawWorker.ACCEPT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
+import io.ottla.testkit.Await;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

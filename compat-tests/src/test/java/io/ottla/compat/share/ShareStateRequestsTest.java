@@ -2,7 +2,7 @@ package io.ottla.compat.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
+import io.ottla.testkit.Await;
 import java.util.List;
 import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
 import org.apache.kafka.common.message.DeleteShareGroupStateResponseData;

@@ -1,9 +1,9 @@
 package io.ottla.compat.streams;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.groups.RawGroups;
 import io.ottla.compat.process.Target;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.ottla.compat.streams;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.LeftOutMarkers;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Founders;
@@ -8,6 +7,7 @@ import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;

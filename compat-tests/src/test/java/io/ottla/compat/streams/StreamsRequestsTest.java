@@ -2,9 +2,9 @@ package io.ottla.compat.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

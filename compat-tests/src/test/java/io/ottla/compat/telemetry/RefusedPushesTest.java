@@ -2,11 +2,11 @@ package io.ottla.compat.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.badinput.RawConnection;
 import io.ottla.compat.badinput.Requests;
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.SeaweedFs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package io.ottla.compat.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.streams.RawStreamsGroup;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

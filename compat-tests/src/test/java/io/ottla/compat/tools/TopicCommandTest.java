@@ -2,8 +2,8 @@ package io.ottla.compat.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.tool.ToolResult;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,6 @@ package io.ottla.compat.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
@@ -10,6 +9,7 @@ import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ReferenceTool;
 import io.ottla.compat.tool.ToolResult;
 import io.ottla.compat.transactions.RawTransactions.Identity;
+import io.ottla.testkit.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

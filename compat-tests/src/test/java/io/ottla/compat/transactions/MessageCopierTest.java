@@ -2,10 +2,10 @@ package io.ottla.compat.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.tool.ReferenceJvm;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.ottla.compat.transactions;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.badinput.RawConnection;
 import io.ottla.compat.badinput.Requests;
 import io.ottla.compat.process.Target;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

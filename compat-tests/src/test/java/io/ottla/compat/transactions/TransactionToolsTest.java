@@ -2,12 +2,12 @@ package io.ottla.compat.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.tool.ReferenceTool;
 import io.ottla.compat.tool.ToolResult;
 import io.ottla.compat.tools.ToolTest;
 import io.ottla.compat.transactions.RawTransactions.Identity;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.ottla.broker.node.datafolder;
 
 import static io.ottla.broker.node.datafolder.SmallCluster.get;
 
+import io.ottla.testkit.Await;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -68,7 +69,7 @@ final class SampleGroups {
                 case 3 -> AcknowledgeType.REJECT;
                 default -> AcknowledgeType.RELEASE;
             });
-            SampleNodes.await(() -> lag(admin) == 3);
+            Await.until(() -> lag(admin) == 3);
             Node coordinator = shareGroup(admin).coordinator();
             ask(coordinator, shareHeartbeat(0));
             var offsets = Map.of(new TopicPartition("events", 0), new OffsetAndMetadata(3, "by streams"));

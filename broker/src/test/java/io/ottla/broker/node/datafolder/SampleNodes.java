@@ -4,9 +4,9 @@ import static io.ottla.broker.node.datafolder.SmallCluster.get;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +18,6 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -107,19 +105,10 @@ final class SampleNodes implements AutoCloseable {
         try (Admin admin = admin()) {
             Set<String> topics = get(
                     admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
-            await(() -> get(admin.describeTopics(topics).allTopicNames()).values().stream()
+            Await.until(() -> get(admin.describeTopics(topics).allTopicNames()).values().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .allMatch(partition ->
                             partition.isr().size() == partition.replicas().size()));
-        }
-    }
-
-    static void await(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-            if (Thread.currentThread().isInterrupted()) {
-                throw new AssertionError("the wait was ended");
-            }
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cli.SalvagedRecords;
 import io.ottla.broker.net.LogLines;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -113,8 +114,7 @@ class StoredTieredClusterTest {
                 Consumer<String, String> consumer = SmallCluster.consumer(nodes.address(), Map.of())) {
             var topic = new ConfigResource(ConfigResource.Type.TOPIC, TieredSample.ARCHIVE.topic());
             TieredSample.set(admin, topic, Map.of("segment.ms", "100", "local.retention.ms", "1"));
-            SampleNodes.await(
-                    () -> TieredSample.offset(admin, OffsetSpec.earliestLocal()) == TieredSample.LOCAL_START + 2);
+            Await.until(() -> TieredSample.offset(admin, OffsetSpec.earliestLocal()) == TieredSample.LOCAL_START + 2);
 
             assertThat(SmallCluster.records(consumer, TieredSample.ARCHIVE))
                     .containsExactly(

@@ -2,6 +2,7 @@ package io.ottla.broker.node.datafolder;
 
 import static io.ottla.broker.node.datafolder.SmallCluster.get;
 
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,9 +119,8 @@ final class TieredSample {
                 }
                 timeMs += LONGER_THAN_A_SEGMENT_MS;
             }
-            SampleNodes.await(() -> offset(admin, OffsetSpec.earliestLocal()) == LOCAL_START);
-            SampleNodes.await(
-                    () -> REPLICA_FOLDERS.stream().noneMatch(name -> hasUploadedSegments(folder.resolve(name))));
+            Await.until(() -> offset(admin, OffsetSpec.earliestLocal()) == LOCAL_START);
+            Await.until(() -> REPLICA_FOLDERS.stream().noneMatch(name -> hasUploadedSegments(folder.resolve(name))));
             get(admin.deleteRecords(Map.of(ARCHIVE, RecordsToDelete.beforeOffset(2)))
                     .all());
             var topic = new ConfigResource(ConfigResource.Type.TOPIC, ARCHIVE.topic());

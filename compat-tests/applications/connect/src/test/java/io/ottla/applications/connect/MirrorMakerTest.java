@@ -3,13 +3,13 @@ package io.ottla.applications.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.Application;
-import io.ottla.compat.Await;
 import io.ottla.compat.JavaProgram;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

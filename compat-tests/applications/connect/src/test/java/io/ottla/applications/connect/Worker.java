@@ -1,8 +1,8 @@
 package io.ottla.applications.connect;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.JavaProgram;
 import io.ottla.compat.process.Target;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;

@@ -3,9 +3,9 @@ package io.ottla.applications.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.Application;
-import io.ottla.compat.Await;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.clients.Clients;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.ottla.applications.spring;
 
-import io.ottla.compat.Await;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;

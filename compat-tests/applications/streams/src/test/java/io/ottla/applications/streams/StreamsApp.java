@@ -1,7 +1,7 @@
 package io.ottla.applications.streams;
 
-import io.ottla.compat.Await;
 import io.ottla.compat.process.Target;
+import io.ottla.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Properties;

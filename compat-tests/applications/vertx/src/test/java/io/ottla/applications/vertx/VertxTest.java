@@ -3,9 +3,9 @@ package io.ottla.applications.vertx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.Application;
-import io.ottla.compat.Await;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.OneTopic;
+import io.ottla.testkit.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.kafka.admin.KafkaAdminClient;

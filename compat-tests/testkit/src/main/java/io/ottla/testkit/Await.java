@@ -1,12 +1,14 @@
-package io.ottla.compat;
+package io.ottla.testkit;
 
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Waits for a condition that only polling can check, such as the state of a broker in another process. */
 public final class Await {
     private static final long PAUSE_MS = 20;
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private Await() {}
 
@@ -22,6 +24,17 @@ public final class Await {
             }
             pause();
         }
+    }
+
+    /** Returns when {@code condition} holds. Fails after two minutes, or if the condition throws. */
+    public static void until(Callable<Boolean> condition) {
+        until(PATIENCE, () -> "a condition", () -> {
+            try {
+                return condition.call();
+            } catch (Exception e) {
+                throw new AssertionError("could not check the condition", e);
+            }
+        });
     }
 
     private static void pause() {
