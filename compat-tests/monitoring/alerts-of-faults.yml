@@ -49,6 +49,20 @@ tests:
       - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
         eval_time: 62m
 
+  - name: a clock that stays wrong, and one that is corrected
+    interval: 1m
+    input_series:
+      - series: ottla_clock_doubted{job="wrong", instance="a"}
+        values: 0 1x5
+      - series: ottla_clock_doubted{job="corrected", instance="a"}
+        values: 0 0 0 1 1 0
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - labels: '{alertname="OttlaClockDoubted", job="wrong"}'
+            value: 1
+
   - name: only committed records in cut files count
     interval: 1m
     input_series:

@@ -204,6 +204,17 @@ groups:
             Partitions without a replica on another broker stand still. The page /readyz names the file. Check the device
             and the kernel's log. See "A disk that hangs" in docs/recovery.md.
 
+      - alert: OttlaClockDoubted
+        expr: ottla_clock_doubted > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The clock of {{ $labels.instance }} may be wrong"
+          description: >-
+            It differs from the other brokers' clocks, has jumped, or is unconfirmed. Data expires by the earlier time.
+            Correct the clock: a single broker accepts it after 30 minutes. See "A wrong clock" in docs/recovery.md.
+
       # Faults that the broker overcomes by itself are too short for the other alerts.
       - alert: OttlaDiskUnreliable
         expr: >-

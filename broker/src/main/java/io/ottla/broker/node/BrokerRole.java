@@ -52,6 +52,7 @@ final class BrokerRole {
         PartitionService service = partitions.service();
         tier = new TierWiring(node, service);
         replication = new ReplicationWiring(node, network, service, membership::epoch);
+        var clock = new ClockWiring(node, service, replication);
         if (tier.tiering().isPresent()) {
             TierFollowWiring.start(node, tier.tiering().get(), service, replication);
         }
@@ -78,6 +79,7 @@ final class BrokerRole {
                 transactions,
                 membership,
                 stalls,
+                clock,
                 traffic,
                 tierReads,
                 shares,

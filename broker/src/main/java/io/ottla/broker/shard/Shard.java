@@ -29,7 +29,8 @@ public final class Shard {
     private volatile long roomUpTo;
 
     private final TimerWheel timers = new TimerWheel();
-    private final Turn turn = new Turn(timers);
+    private final Turn turn = new Turn();
+    private volatile ShardClock clock = ShardClock.UNCHECKED;
     private volatile Runnable wakeOwner = () -> {};
 
     /**
@@ -44,6 +45,20 @@ public final class Shard {
 
     public int index() {
         return index;
+    }
+
+    /** Lets {@code checked} correct the time of day, from the next turn on. Called from any thread. */
+    public void goBy(ShardClock checked) {
+        clock = checked;
+    }
+
+    public ShardClock clock() {
+        return clock;
+    }
+
+    /** The {@link ShardTurn#expiryMs} of the present turn. Called by the owner only. */
+    public long expiryMs() {
+        return turn.expiryMs();
     }
 
     /**
@@ -94,13 +109,14 @@ public final class Shard {
     /**
      * Takes a turn like {@link #turn(long)}, with separate clocks for the time of day and for the timers.
      *
-     * @param nowMs the time of day that the turn reports
+     * @param nowMs the time of day by the machine's clock
      * @param steadyMs the time by a monotonic clock, counted from any moment
      */
     public int turn(long nowMs, long steadyMs) {
-        turn.nowMs = nowMs;
+        turn.ownMs = nowMs;
+        turn.nowMs = clock.nowMs(nowMs);
         turn.steadyMs = steadyMs - turn.pausedMs;
-        timers.compareClocks(nowMs, steadyMs);
+        timers.compareClocks(turn.nowMs, steadyMs);
         int delivered = inbox.drain(this::deliver, BURST_MESSAGES_MAX);
         int fired = timers.advance(steadyMs);
         turn.endBurst();
@@ -158,20 +174,21 @@ public final class Shard {
         }
     }
 
-    private static final class Turn implements ShardTurn {
-        private final Timers timers;
+    private final class Turn implements ShardTurn {
         private final Queue<EndOfBurst> participants = new ArrayDeque<>();
+        private long ownMs;
         private long nowMs;
         private long steadyMs;
         private long pausedMs;
 
-        private Turn(Timers timers) {
-            this.timers = timers;
-        }
-
         @Override
         public long nowMs() {
             return nowMs;
+        }
+
+        @Override
+        public long expiryMs() {
+            return Math.min(nowMs, clock.expiryMs(ownMs));
         }
 
         @Override

@@ -10,6 +10,12 @@ public interface ShardTurn {
     long nowMs();
 
     /**
+     * The time by which old data may be deleted. It is {@link #nowMs}, or earlier while the machine's clock is in doubt.
+     * Use it for nothing else, since it can jump by decades.
+     */
+    long expiryMs();
+
+    /**
      * The time in milliseconds by a clock that never jumps, even if the time of day is corrected. Use it to measure how
      * long something takes. It stands still while the shard is {@linkplain #pausedMs paused}, so that a follower does
      * not seem to lag while its fetch lies unread. Do not compare the times of different shards.

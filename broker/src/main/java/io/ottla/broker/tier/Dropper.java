@@ -29,16 +29,16 @@ final class Dropper implements Duty {
 
     @Override
     public void work(RemoteListing listing) {
-        long nowMs = tier.turn.nowMs();
-        if (listing.isEmpty() && listing.abandoned(nowMs).isEmpty()) {
+        long expiryMs = tier.turn.expiryMs();
+        if (listing.isEmpty() && listing.abandoned(expiryMs).isEmpty()) {
             tier.attempts.succeeded();
         } else {
             Uuid noteId = Ids.random(term.tiering().random());
-            tier.run(Lane.EXPIRE, "delete", waiting -> drop(listing, noteId, nowMs, waiting), after -> {});
+            tier.run(Lane.EXPIRE, "delete", waiting -> drop(listing, noteId, expiryMs, waiting), after -> {});
         }
     }
 
-    private RemoteListing drop(RemoteListing listing, Uuid noteId, long nowMs, Waiting waiting) throws IOException {
+    private RemoteListing drop(RemoteListing listing, Uuid noteId, long expiryMs, Waiting waiting) throws IOException {
         Bucket bucket = term.bucket();
         RemoteCatalog unnoted = listing.usable();
         Optional<String> note = unnoted.segments().isEmpty()
@@ -53,7 +53,7 @@ final class Dropper implements Duty {
         if (note.isPresent()) {
             bucket.store().delete(note.get());
         }
-        term.deleteOrphans(listing, nowMs);
+        term.deleteOrphans(listing, expiryMs);
         return bucket.list(term.name(), RemoteCatalog.EMPTY);
     }
 }

@@ -60,7 +60,7 @@ final class Expiry {
         if (config.cleanup().deletes()) {
             List<RemoteSpan> spans = listing.catalog().spansFrom(log.logStartOffset(), Lineage.of(log));
             long keptFrom = RemoteRetention.startOffset(
-                    config.retention(), spans, log.tier().localStartOffset(), log.sizeBytes(), tier.turn.nowMs());
+                    config.retention(), spans, log.tier().localStartOffset(), log.sizeBytes(), tier.turn.expiryMs());
             if (!listing.faults().isEmpty()) {
                 // A segment whose manifest is unreadable for now may be younger than the next one.
                 keptFrom = Math.min(keptFrom, listing.catalog().coveredUntil(log.logStartOffset(), Lineage.of(log)));
@@ -151,9 +151,9 @@ final class Expiry {
         List<Summary> summaries =
                 listing.summaries().stream().filter(noted::supersedes).toList();
         List<Erasure> erasures = listing.outdatedErasures(startOffset, Lineage.of(tier.partition.log()));
-        long nowMs = tier.turn.nowMs();
+        long expiryMs = tier.turn.expiryMs();
         // An object that has lost its manifest may be the only copy of the records in a gap.
-        boolean hasOrphans = !listing.abandoned(nowMs).isEmpty()
+        boolean hasOrphans = !listing.abandoned(expiryMs).isEmpty()
                 && Gap.firstIn(tier.partition.log(), listing).isEmpty();
         if (segments.isEmpty() && summaries.isEmpty() && erasures.isEmpty() && !hasOrphans) {
             return false;
@@ -163,7 +163,7 @@ final class Expiry {
             term.deleteSummaries(summaries);
             term.deleteErasures(erasures);
             if (hasOrphans) {
-                term.deleteOrphans(listing, nowMs);
+                term.deleteOrphans(listing, expiryMs);
             }
             return term.bucket().list(term.name(), listing.catalog());
         };

@@ -143,7 +143,7 @@ final class Sweeper implements ImageListener {
 
     /** Begins the job that is due first, so that one which keeps failing does not hold up the other. */
     private void takeCare(ShardTurn turn) {
-        long abandonedMs = turn.nowMs() - Bucket.ABANDONED_MS;
+        long abandonedMs = turn.expiryMs() - Bucket.ABANDONED_MS;
         long soonMs = turn.steadyMs() + tiering.settings().intervalMs();
         if (tiering.isCaretaker() && sweepMs <= Math.min(surveyMs, turn.steadyMs())) {
             sweepMs = soonMs;

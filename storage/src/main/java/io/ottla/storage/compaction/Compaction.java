@@ -48,6 +48,8 @@ public final class Compaction {
      * @param segments the segments before {@link DirtyRange#firstUncleanableOffset}, oldest first
      * @param highWatermark the end of the log's committed records
      * @param aborted the aborted transactions that have records in these segments
+     * @param nowMs the time from which new delete horizons count
+     * @param expiryMs tombstones and markers go if their horizon is no later than this
      */
     public record Plan(
             Path folder,
@@ -57,7 +59,8 @@ public final class Compaction {
             List<AbortedTransaction> aborted,
             LastRecords lastRecords,
             Rules rules,
-            long nowMs) {}
+            long nowMs,
+            long expiryMs) {}
 
     /** The settings of the log that compaction depends on. */
     public record Rules(long deleteRetentionMs, int segmentBytes, int segmentIndexBytes, int indexIntervalBytes) {}
@@ -169,7 +172,7 @@ public final class Compaction {
                 new BatchFilter.Limits(
                         mappedOffset,
                         plan.highWatermark(),
-                        plan.nowMs(),
+                        plan.expiryMs(),
                         Moment.later(plan.nowMs(), plan.rules().deleteRetentionMs()),
                         tools.unpackedBytesMax()),
                 count);

@@ -103,7 +103,7 @@ public final class LogCompactor {
                 log.segments.all(),
                 new DirtyRange.Bounds(log.logStartOffset, limitOffset(), log.logEndOffset, cleanedOffset),
                 log.config.compaction(),
-                nowMs));
+                log.environment.expiryMs(nowMs)));
     }
 
     /** A damaged replica may lack a marker. An aborted record would then replace the committed value of its key. */
@@ -119,10 +119,17 @@ public final class LogCompactor {
 
     /** Begins to compact a range. The task runs step by step on another thread. {@link #take} applies each result. */
     public CompactionTask begin(DirtyRange range, Compaction.Tools tools, long nowMs) {
-        return guard.runRepeatable("compacting", () -> createTask(range, tools, nowMs));
+        return guard.runRepeatable(
+                "compacting", () -> createTask(range, tools, nowMs, log.environment.expiryMs(nowMs)));
     }
 
-    private CompactionTask createTask(DirtyRange range, Compaction.Tools tools, long nowMs) throws IOException {
+    /** Like {@link #begin}, but acts as if it were {@code timeMs}, whatever the clocks say. */
+    public CompactionTask beginAsOf(DirtyRange range, Compaction.Tools tools, long timeMs) {
+        return guard.runRepeatable("compacting", () -> createTask(range, tools, timeMs, timeMs));
+    }
+
+    private CompactionTask createTask(DirtyRange range, Compaction.Tools tools, long nowMs, long expiryMs)
+            throws IOException {
         List<LogSegment> segments = log.segments.all().stream()
                 .filter(segment -> segment.baseOffset() < range.firstUncleanableOffset())
                 .toList();
@@ -139,7 +146,8 @@ public final class LogCompactor {
                         log.config.segments().bytes(),
                         log.config.segments().indexBytes(),
                         log.config.segments().indexIntervalBytes()),
-                nowMs);
+                nowMs,
+                expiryMs);
         Compaction compaction = new Compaction(plan, tools, log.environment.random());
         running = new CompactionTask(log.logDir(), log.partition.toString(), compaction, segments);
         return running;

@@ -154,7 +154,7 @@ public final class LogCopy {
     public void close(ProducerStateTable producers, long nowMs) {
         ProducerSnapshot known = producers.snapshot();
         if (!copy.producers().snapshot().equals(known)) {
-            copy.producers().restore(known, copy.logEndOffset(), nowMs);
+            copy.producers().restore(known, copy.logEndOffset());
             copy.roll(nowMs);
         }
         copy.close();

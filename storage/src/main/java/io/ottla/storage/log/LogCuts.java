@@ -252,7 +252,7 @@ public final class LogCuts {
     void expire(long nowMs) {
         for (CutFile file : files()) {
             Path path = log.folder.resolve(file.name());
-            if (file.isExpired(log.config, log.logStartOffset, nowMs)) {
+            if (file.isExpired(log.config, log.logStartOffset, log.environment.expiryMs(nowMs))) {
                 LOG.info("Deleting {}: the time to keep its records is over", path);
                 delete(file, nowMs);
             } else if (!guard.runRepeatable(

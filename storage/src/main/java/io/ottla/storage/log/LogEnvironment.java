@@ -6,6 +6,7 @@ import io.ottla.storage.segment.FilePool;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /** The resources that all logs of one thread share: open files, memory and disk space. Used by that thread only. */
@@ -21,6 +22,8 @@ public final class LogEnvironment {
     private final CacheClock cacheClock;
     /** The space of the data folders. Each gauge is created when a log first needs it. */
     private final Map<Path, SpaceGauge> gauges = new HashMap<>();
+
+    private LongSupplier latestExpiryMs = () -> Long.MAX_VALUE;
 
     /** An environment with defaults for the reserve and the size of the page cache. */
     public LogEnvironment(FilePool files, PendingDeletions deletions, RandomGenerator random) {
@@ -67,6 +70,16 @@ public final class LogEnvironment {
 
     public StateBudget budget() {
         return budget;
+    }
+
+    /** Keeps the logs from deleting by a later time than {@code latestMs} gives, whatever time they are called with. */
+    public void expireBy(LongSupplier latestMs) {
+        latestExpiryMs = latestMs;
+    }
+
+    /** The time by which records and files are old enough to go. */
+    long expiryMs(long nowMs) {
+        return Math.min(nowMs, latestExpiryMs.getAsLong());
     }
 
     AppendMemory appends() {

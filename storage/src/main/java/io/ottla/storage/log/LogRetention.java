@@ -111,7 +111,9 @@ record LogRetention(LogState log, LogAppender appender, LogFlusher flusher, LogT
 
     private static int count(LogState log, Retention retention, long nowMs) throws IOException {
         return retention.count(
-                log.segments.all(), new Retention.Bounds(log.logStartOffset, limitOf(log), log.logEndOffset), nowMs);
+                log.segments.all(),
+                new Retention.Bounds(log.logStartOffset, limitOf(log), log.logEndOffset),
+                log.environment.expiryMs(nowMs));
     }
 
     private static long limitOf(LogState log) {

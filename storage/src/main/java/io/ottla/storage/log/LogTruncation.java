@@ -134,7 +134,7 @@ final class LogTruncation {
         log.snapshots.commit(past.endOffset());
         AtomicFile.commit(log.environment.disk(), log.folder.resolve(LeaderEpochCheckpoint.FILE_NAME));
         log.epochs.prepend(past.epochs());
-        log.producers.restore(past.producers(), past.endOffset(), nowMs);
+        log.producers.restore(past.producers(), past.endOffset());
         beginAt(past.endOffset(), nowMs);
     }
 

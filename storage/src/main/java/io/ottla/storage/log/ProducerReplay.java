@@ -37,7 +37,7 @@ final class ProducerReplay implements BatchVisitor {
         this.nowMs = nowMs;
         Optional<ProducerSnapshotFiles.Loaded> snapshot = snapshots.newest(endOffset);
         if (snapshot.isPresent()) {
-            producers.restore(snapshot.get().snapshot(), snapshot.get().offset(), nowMs);
+            producers.restore(snapshot.get().snapshot(), snapshot.get().offset());
         } else {
             producers.clear(logStartOffset);
         }

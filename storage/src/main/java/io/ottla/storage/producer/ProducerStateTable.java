@@ -402,19 +402,17 @@ public final class ProducerStateTable {
     }
 
     /**
-     * Replaces the state by a snapshot that was taken at {@code offset}. Producers that have expired since are left
-     * out.
+     * Replaces the state by a snapshot that was taken at {@code offset}. Expired producers stay until {@link
+     * #removeExpired}, since a broker that starts has not checked its clock yet.
      */
-    public void restore(ProducerSnapshot snapshot, long offset, long nowMs) {
+    public void restore(ProducerSnapshot snapshot, long offset) {
         clear(offset);
         producers = snapshot.entries().isEmpty() ? producers : new HashMap<>();
         for (ProducerSnapshot.Entry entry : snapshot.entries()) {
             ProducerState state = ProducerState.restore(entry);
-            if (!isExpired(state, nowMs)) {
-                producers.put(state.producerId(), state);
-                state.transactionFirstOffset()
-                        .ifPresent(firstOffset -> transactions.begin(state.producerId(), firstOffset));
-            }
+            producers.put(state.producerId(), state);
+            state.transactionFirstOffset()
+                    .ifPresent(firstOffset -> transactions.begin(state.producerId(), firstOffset));
         }
         count();
     }

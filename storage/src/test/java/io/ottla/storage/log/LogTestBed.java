@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A test bed with one log, on a simulated or a real disk. It fills the log, reads it back and restarts it. */
 final class LogTestBed {
@@ -43,6 +44,7 @@ final class LogTestBed {
     FilePool files;
     PartitionLog log;
     long nowMs = 1_000_000;
+    final AtomicLong latestExpiryMs = new AtomicLong(Long.MAX_VALUE);
     OptionalLong cleanedOffset = OptionalLong.empty();
 
     LogTestBed(Disk disk, Path logDir) {
@@ -106,10 +108,9 @@ final class LogTestBed {
 
     LogTestBed own(RecoveredLog found, int maxOpen) {
         files = new FilePool(disk, maxOpen);
-        log = new PartitionLog(
-                found,
-                config(),
-                new LogEnvironment(files, deletions, new Random(1), SpaceReserve.DEFAULT, 1L << 30, budget));
+        var environment = new LogEnvironment(files, deletions, new Random(1), SpaceReserve.DEFAULT, 1L << 30, budget);
+        environment.expireBy(latestExpiryMs::get);
+        log = new PartitionLog(found, config(), environment);
         return this;
     }
 

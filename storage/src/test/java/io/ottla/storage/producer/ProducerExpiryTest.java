@@ -45,13 +45,15 @@ class ProducerExpiryTest {
     }
 
     @Test
-    void aSnapshotRestoresOnlyUnexpiredProducers() {
+    void restoredProducersExpireOnlyAtTheNextCheck() {
         bed.append(1, 0, 0, 5);
         bed.appendInTransaction(2, 0, 0, 5);
         bed.nowMs += EXPIRATION_MS;
         bed.append(3, 0, 0, 5);
         ProducerTestBed restored = new ProducerTestBed();
-        restored.table.restore(bed.table.snapshot(), 15, bed.nowMs);
+        restored.table.restore(bed.table.snapshot(), 15);
+        assertThat(restored.table.producers()).hasSize(3);
+        restored.table.removeExpired(bed.nowMs);
         assertThat(restored.table.producers())
                 .extracting(ProducerView::producerId)
                 .containsExactly(2L, 3L);

@@ -37,7 +37,7 @@ class ProducerReplayTest {
         assertThat(log).hasSizeGreaterThan(200);
         for (Taken taken : snapshots) {
             ProducerStateTable replayed = new ProducerStateTable(PARTITION, SETTINGS);
-            replayed.restore(taken.snapshot, taken.offset, 0);
+            replayed.restore(taken.snapshot, taken.offset);
             log.subList(taken.after, log.size()).forEach(replayed::apply);
 
             assertThat(replayed.snapshot()).isEqualTo(live.snapshot());

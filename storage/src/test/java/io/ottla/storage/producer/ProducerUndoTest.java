@@ -118,7 +118,7 @@ class ProducerUndoTest {
     @Test
     void theStateOfASnapshotIsNotTakenBack() {
         live.append(record(0));
-        live.restore(live.snapshot(), 1, 0);
+        live.restore(live.snapshot(), 1);
 
         assertThat(live.undoFrom(0)).isFalse();
     }

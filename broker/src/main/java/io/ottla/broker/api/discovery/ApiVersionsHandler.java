@@ -1,6 +1,7 @@
 package io.ottla.broker.api.discovery;
 
 import io.ottla.broker.api.discovery.Features.Levels;
+import io.ottla.broker.control.clock.ClockField;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -31,7 +32,8 @@ import java.util.regex.Pattern;
  * <p>A client that expects another cluster or node than this one is told to look for its brokers again (KIP-1242). This
  * broker may have taken over the address of the one that the client knew.
  *
- * <p>The name and version of the client's software are checked, and kept as {@link ClientSoftware}.
+ * <p>The name and version of the client's software are checked, and kept as {@link ClientSoftware}. Other
+ * brokers ask for this node's time, in a {@link ClockField}.
  */
 public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, ApiVersionsResponse> {
     private static final int FIRST_VERSION_WITH_CLIENT_SOFTWARE = 3;
@@ -104,6 +106,8 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
         responder.send(
                 error == ErrorCode.NONE
                         ? answer(context.apiVersion(), features.get())
+                                .unknownTaggedFields(
+                                        ClockField.answerTo(request.unknownTaggedFields(), context.receivedAtMs()))
                         : new ApiVersionsResponse().errorCode(error.code()));
     }
 

@@ -103,7 +103,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         Unpack unpack = check == CompressionCheck.ALL
                 ? Unpack.ALWAYS
                 : BatchSample.of(context.connection()).next();
-        ProduceRequestSorter.Call call = new ProduceRequestSorter.Call(context, request, views.current(), unpack);
+        long trustedMs = partitions.clock().nowMs(context.receivedAtMs());
+        var call = new ProduceRequestSorter.Call(context, request, views.current(), unpack, trustedMs);
         Optional<ProduceRequestSorter.Sorted> sorted = ProduceRequestSorter.sortQuickly(call, QUICK_BYTES);
         if (sorted.isPresent()) {
             append(context, request, sorted.get(), responder);

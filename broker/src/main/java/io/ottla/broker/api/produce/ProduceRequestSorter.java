@@ -19,6 +19,7 @@ import io.ottla.wire.batch.BatchAdmission;
 import io.ottla.wire.batch.BatchRules;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.batch.TimestampType;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.message.ProduceRequest;
 import java.nio.ByteBuffer;
@@ -49,8 +50,23 @@ final class ProduceRequestSorter {
      */
     record Sorted(List<AppendReply> replies, List<IncomingBatch> toAppend) {}
 
-    /** @param unpack says if the request's compressed batches are unpacked */
-    record Call(RequestContext context, ProduceRequest request, ClusterView view, BatchRules.Unpack unpack) {}
+    /**
+     * @param unpack says if the request's compressed batches are unpacked
+     * @param trustedMs the time of the request's arrival, corrected if the machine's clock is wrong
+     */
+    record Call(
+            RequestContext context,
+            ProduceRequest request,
+            ClusterView view,
+            BatchRules.Unpack unpack,
+            long trustedMs) {
+        /** A producer's own timestamps are compared with the later time: the machine may just have woken from sleep. */
+        long nowMs(BatchRules rules) {
+            return rules.timestamps().type() == TimestampType.LOG_APPEND_TIME
+                    ? trustedMs
+                    : Math.max(trustedMs, context.receivedAtMs());
+        }
+    }
 
     /** Asks a plug-in for the rights that {@link #sort} needs. The threads for slow requests do not wait for it. */
     static void askAhead(Call call) {
@@ -156,7 +172,7 @@ final class ProduceRequestSorter {
                 bytes,
                 incoming.call().context().apiVersion(),
                 limited ? asked.unpackingAtMost(repackedBytesMax) : asked,
-                incoming.call().context().receivedAtMs());
+                incoming.call().nowMs(rules));
         boolean cutShort = limited
                 && admission instanceof Admission.Refused refused
                 && refused.error() == ErrorCode.MESSAGE_TOO_LARGE;

@@ -288,7 +288,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
     }
 
     @Override
-    public CoordinatorDecision<GroupEvent, ApiMessage> due(TimerCommand.Key timer, long nowMs) {
+    public CoordinatorDecision<GroupEvent, ApiMessage> due(TimerCommand.Key timer, long nowMs, long expiryMs) {
         for (GroupPart part : groups.parts()) {
             Optional<CoordinatorDecision<GroupEvent, ApiMessage>> decision = part.dueIfOwn(timer, nowMs);
             if (decision.isPresent()) {
@@ -296,7 +296,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
             }
         }
         return switch ((GroupTimer) timer) {
-            case GroupTimer.Expiry expiry -> expire(expiry, nowMs);
+            case GroupTimer.Expiry expiry -> expire(expiry, nowMs, expiryMs);
             case GroupTimer.TopicsDeleted deletion -> removeOffsetsOf(deletion, nowMs);
         };
     }
@@ -317,7 +317,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
      * Removes expired offsets, and empty groups without offsets. If there are many, the timer fires again at once for
      * the rest.
      */
-    private CoordinatorDecision<GroupEvent, ApiMessage> expire(GroupTimer.Expiry timer, long nowMs) {
+    private CoordinatorDecision<GroupEvent, ApiMessage> expire(GroupTimer.Expiry timer, long nowMs, long expiryMs) {
         Draft draft = new Draft(nowMs);
         for (String groupId : groups.groupIds().tailSet(timer.fromGroupId())) {
             if (draft.events().size() >= OffsetRemoval.ENOUGH_AT_ONCE) {
@@ -325,7 +325,7 @@ public final class GroupMachine implements TransactionalMachine<GroupCommand, Gr
                 return draft.nothing().divisible();
             }
             GroupFacts facts = groups.facts(groupId).orElseThrow();
-            OffsetRemoval.Expired expired = removal.expired(groupId, facts, surroundings.topics(), nowMs);
+            OffsetRemoval.Expired expired = removal.expired(groupId, facts, surroundings.topics(), nowMs, expiryMs);
             draft.happens(expired.events());
             // A share group has its offsets elsewhere, and stays until a client deletes it.
             if (expired.nothingLeft() && facts.empty() && facts.type() != GroupType.SHARE) {

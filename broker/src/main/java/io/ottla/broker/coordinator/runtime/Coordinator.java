@@ -210,7 +210,7 @@ final class Coordinator<C, E extends CoordinatorEvent, R> implements LogReplay.T
      * Handles a due timer, for example when a member has sent no heartbeat. Tries again later if the decision fails.
      */
     private void due(TimerCommand.Key timer, long nowMs) {
-        attempt(() -> machine.due(timer, nowMs), new CoordinatorReply<>() {
+        attempt(() -> machine.due(timer, nowMs, turn.expiryMs()), new CoordinatorReply<>() {
             @Override
             public void reply(R response) {
                 // A timer has no client to answer.

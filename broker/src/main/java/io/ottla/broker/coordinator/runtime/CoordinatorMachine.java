@@ -18,8 +18,17 @@ public interface CoordinatorMachine<C, E extends CoordinatorEvent, R> {
     /** Decides on a command. Reads the state, but does not change it. */
     CoordinatorDecision<E, R> decide(C command, long nowMs);
 
-    /** Decides what to do when a timer is due. No client waits for the outcome. */
-    CoordinatorDecision<E, R> due(TimerCommand.Key timer, long nowMs);
+    /**
+     * Decides what to do when a timer is due. No client waits for the outcome.
+     *
+     * @param expiryMs the time by which old state may be deleted; before {@code nowMs} while the clock is in doubt
+     */
+    CoordinatorDecision<E, R> due(TimerCommand.Key timer, long nowMs, long expiryMs);
+
+    /** Decides on a timer with a clock that is not in doubt. */
+    default CoordinatorDecision<E, R> due(TimerCommand.Key timer, long nowMs) {
+        return due(timer, nowMs, nowMs);
+    }
 
     /**
      * Changes the state by one event, new or replayed from the log. Must accept every event that {@link #decide}

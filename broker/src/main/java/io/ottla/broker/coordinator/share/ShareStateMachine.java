@@ -64,7 +64,7 @@ final class ShareStateMachine implements CoordinatorMachine<StateCommand, StateE
     }
 
     @Override
-    public CoordinatorDecision<StateEvent, StateAnswer<?>> due(TimerCommand.Key timer, long nowMs) {
+    public CoordinatorDecision<StateEvent, StateAnswer<?>> due(TimerCommand.Key timer, long nowMs, long expiryMs) {
         return switch ((Chore) timer) {
             case Refresh refresh -> {
                 List<StateEvent> events = new ArrayList<>(coldSnapshots(nowMs));

@@ -31,10 +31,10 @@ final class IdExpiry {
     }
 
     /** Decides to remove up to {@link #IDS_AT_ONCE_MAX} ids. If more have expired, the timer fires again at once. */
-    CoordinatorDecision<TransactionEvent, TransactionAnswer> removeExpired(long nowMs) {
+    CoordinatorDecision<TransactionEvent, TransactionAnswer> removeExpired(long nowMs, long expiryMs) {
         List<TransactionEvent> expired = new ArrayList<>();
         for (Transaction transaction : book.all()) {
-            if (!isExpired(transaction, nowMs)) {
+            if (!isExpired(transaction, expiryMs)) {
                 continue;
             }
             if (expired.size() == IDS_AT_ONCE_MAX) {
@@ -45,8 +45,8 @@ final class IdExpiry {
         return decision(expired, nextTimer(nowMs));
     }
 
-    private boolean isExpired(Transaction transaction, long nowMs) {
-        return transaction.state().isAtRest() && transaction.updatedMs() <= nowMs - settings.idExpirationMs();
+    private boolean isExpired(Transaction transaction, long expiryMs) {
+        return transaction.state().isAtRest() && transaction.updatedMs() <= expiryMs - settings.idExpirationMs();
     }
 
     private static CoordinatorDecision<TransactionEvent, TransactionAnswer> decision(

@@ -106,11 +106,12 @@ final class TransactionMachine implements CoordinatorMachine<TransactionCommand,
     }
 
     @Override
-    public CoordinatorDecision<TransactionEvent, TransactionAnswer> due(TimerCommand.Key timer, long nowMs) {
+    public CoordinatorDecision<TransactionEvent, TransactionAnswer> due(
+            TimerCommand.Key timer, long nowMs, long expiryMs) {
         return switch ((TransactionTimer) timer) {
             case TransactionTimer.Overdue any -> overdue.orderAborts(nowMs);
             case TransactionTimer.AbortOverdue one -> overdue.abort(one.transactionalId(), nowMs);
-            case TransactionTimer.Expiry any -> expiry.removeExpired(nowMs);
+            case TransactionTimer.Expiry any -> expiry.removeExpired(nowMs, expiryMs);
             case TransactionTimer.WaitTimeout wait -> waiting.giveUp(wait);
             case TransactionTimer.RepeatMarkers again ->
                 book.find(again.transactionalId())

@@ -125,7 +125,7 @@ final class Housekeeping {
 
     private void forgetProducers(Partition partition, ShardTurn turn) {
         partition.log().producers().configure(producerSettings.get());
-        partition.log().producers().removeExpired(turn.nowMs());
+        partition.log().producers().removeExpired(turn.expiryMs());
     }
 
     private void report(OffsetCheckpoint checkpoint, ShardTurn turn) {

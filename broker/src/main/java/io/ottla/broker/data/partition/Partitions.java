@@ -4,6 +4,7 @@ import io.ottla.broker.data.replica.InSyncChanges;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.SendBurst;
 import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.ShardClock;
 import io.ottla.broker.shard.Shards;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.log.LogEnvironment;
@@ -38,6 +39,12 @@ public final class Partitions {
         this.tables = shards.all().stream()
                 .map(shard -> new PartitionTable(shard, knowledge, disk, readers, environments.get()))
                 .toList();
+        tables.forEach(table -> table.environment().expireBy(table.shard()::expiryMs));
+    }
+
+    /** The clock by which all shards go. */
+    public ShardClock clock() {
+        return shards.all().getFirst().clock();
     }
 
     /** The shard that owns the name, even if no such partition exists. */

@@ -75,6 +75,9 @@ final class HelpTexts {
             entry("log_dir_online", "1 while the data folder is in use, 0 after it has failed"),
             entry("log_dir_free_bytes", "Free space on the volume of the data folder"),
             entry("log_dir_volume_bytes", "Size of the volume of the data folder"),
+            entry(
+                    "clock_doubted",
+                    "1 while this broker's clock differs from that of the others, has jumped, or is unconfirmed"),
             entry("disk_hanging", "1 while a disk does not answer and holds up the broker"),
             entry("disk_hangs_total", "Times that a disk did not answer and held up the broker"),
             entry("log_damage_found_total", "Times that the running broker has found damaged records"),

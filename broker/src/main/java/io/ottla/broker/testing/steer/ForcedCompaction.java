@@ -68,7 +68,7 @@ enum ForcedCompaction {
         long cleanedOffset = log.logStartOffset();
         while (cleanedOffset < endOffset) {
             CompactionTask task = log.compactor()
-                    .begin(new DirtyRange(cleanedOffset, endOffset, 0, 0, 0), tools, Moment.later(nowMs, aheadMs));
+                    .beginAsOf(new DirtyRange(cleanedOffset, endOffset, 0, 0, 0), tools, Moment.later(nowMs, aheadMs));
             CompactionTask.Step step;
             do {
                 step = task.next();

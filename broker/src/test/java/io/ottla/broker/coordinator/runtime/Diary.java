@@ -157,7 +157,7 @@ final class Diary implements TransactionalMachine<Diary.Command, Diary.Event, St
     }
 
     @Override
-    public CoordinatorDecision<Event, String> due(TimerCommand.Key timer, long nowMs) {
+    public CoordinatorDecision<Event, String> due(TimerCommand.Key timer, long nowMs, long expiryMs) {
         if (words.containsKey(SPEECHLESS)) {
             throw new IllegalStateException("as asked");
         }

@@ -86,7 +86,7 @@ final class SimulatedPartition implements ObservedPartition {
         appended.subList(0, snapshotAt).forEach(before::apply);
         ProducerSnapshot snapshot = before.snapshot();
         producers = new ProducerStateTable(name, ProducerSettings.DEFAULTS);
-        producers.restore(snapshot, snapshotAt, NOW_MS);
+        producers.restore(snapshot, snapshotAt);
         appended.subList(snapshotAt, appended.size()).forEach(producers::apply);
         producers.highWatermarkAdvanced(appended.size());
         checkLastStableOffset();

@@ -29,6 +29,12 @@ class DamagedSideFilesTest {
         AtomicFile.replace(replica.disk, file, UTF_8.encode(text.replace(line, damaged)));
     }
 
+    private long logStartOffsetAt(long timeMs) {
+        replica.broker.advance(timeMs - replica.broker.nowMs());
+        replica.log().applyRetention(timeMs);
+        return replica.log().logStartOffset();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {2, 8})
     void aWrongLogStartDeletesNothing(int start) throws IOException {
@@ -67,10 +73,8 @@ class DamagedSideFilesTest {
         AtomicFile.replace(replica.disk, index, ByteBuffer.allocate(12).putLong(0, writtenMs / 2));
         replica.start();
 
-        assertThat(replica.log().applyRetention(writtenMs + RETENTION_MS - 1_000))
-                .isZero();
-        assertThat(replica.log().applyRetention(writtenMs + RETENTION_MS + 1_000))
-                .isEqualTo(3);
+        assertThat(logStartOffsetAt(writtenMs + RETENTION_MS - 1_000)).isZero();
+        assertThat(logStartOffsetAt(writtenMs + RETENTION_MS + 1_000)).isEqualTo(3);
     }
 
     @Test
@@ -80,10 +84,8 @@ class DamagedSideFilesTest {
         replica.append("d", "e");
         replica.stop().deleteSegment(3).start();
 
-        replica.log().applyRetention(writtenMs + RETENTION_MS + 1_000);
-        assertThat(replica.log().logStartOffset()).isEqualTo(2);
+        assertThat(logStartOffsetAt(writtenMs + RETENTION_MS + 1_000)).isEqualTo(2);
 
-        replica.log().applyRetention(writtenMs + RETENTION_MS + 3_000);
-        assertThat(replica.log().logStartOffset()).isEqualTo(5);
+        assertThat(logStartOffsetAt(writtenMs + RETENTION_MS + 3_000)).isEqualTo(5);
     }
 }

@@ -119,7 +119,8 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
                 "metadata.log.dir=" + metadataDir(),
                 "min.insync.replicas=" + minInSync,
                 "log.flush.interval.messages=" + (has(Trait.FLUSHES) ? 1 : Long.MAX_VALUE),
-                "log.retention.ms=-1",
+                // Only a clock that is a year ahead reaches this.
+                "log.retention.ms=" + HostClock.YEAR_MS / 2,
                 "log.retention.check.interval.ms=" + pace.requestTimeoutMs,
                 "log.cleaner.backoff.ms=" + pace.requestTimeoutMs,
                 "log.cleaner.io.buffer.size=20000",

@@ -41,7 +41,7 @@ record Healing(SimulatedCluster cluster) {
                 "the metrics show the cut records",
                 forAll(records -> replicas(records)
                         .filter(records::areCutOn)
-                        .allMatch(host -> host.process().orElseThrow().showsCutRecords())));
+                        .allMatch(host -> host.process().orElseThrow().shows("cut_records"))));
         until("all replicas have the same keys", cluster.clients()::areKeysEqual);
         cluster.metadata().compareLogs();
     }

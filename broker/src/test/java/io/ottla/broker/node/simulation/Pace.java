@@ -24,6 +24,9 @@ enum Pace {
             transaction.abort.timed.out.transaction.cleanup.interval.ms=100
             metadata.log.max.record.bytes.between.snapshots=6000
             ottla.scrub.interval.ms=1500
+            offsets.retention.check.interval.ms=300
+            producer.id.expiration.check.interval.ms=300
+            transaction.remove.expired.transaction.cleanup.interval.ms=300
             """),
 
     /** The product's own timeouts, for which the times of recovery are stated. */

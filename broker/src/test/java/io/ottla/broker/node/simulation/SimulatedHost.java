@@ -18,6 +18,7 @@ final class SimulatedHost {
     final int id;
     final SimulatedPort brokerPort;
     final SimulatedPort quorumPort;
+    final HostClock clock;
     private final SimulatedCluster cluster;
 
     /** In the order of their failures. */
@@ -34,6 +35,7 @@ final class SimulatedHost {
     SimulatedHost(int id, SimulatedCluster cluster) {
         this.id = id;
         this.cluster = cluster;
+        this.clock = new HostClock(cluster.network());
         this.brokerPort = new SimulatedPort(id);
         this.quorumPort = new SimulatedPort(-id);
         this.disk = SimulatedBroker.emptyDisk(cluster.random().nextLong());
@@ -142,6 +144,7 @@ final class SimulatedHost {
     }
 
     void heal() {
+        clock.setOffBy(0);
         disk.limitSpace(Long.MAX_VALUE);
         disk.crashIn(Long.MAX_VALUE);
         process.ifPresent(SimulatedProcess::heal);

@@ -175,6 +175,7 @@ final class SimulatedProcess implements Machine {
     /** Sets the time of day back, or forward if {@code ms} is negative. */
     void setClockBack(long ms) {
         setBackMs += ms;
+        host.clock.noteSetAhead(-setBackMs);
     }
 
     void heal() {
@@ -190,12 +191,12 @@ final class SimulatedProcess implements Machine {
         return !hasEnded() && host.brokerPort.accepting().isPresent();
     }
 
-    /** True if the node's metrics tell of files with cut records. */
-    boolean showsCutRecords() {
+    /** True if the node has a gauge of this name that is above 0. */
+    boolean shows(String gauge) {
         return hasServed()
                 && started.metrics().snapshot().stream()
                         .anyMatch(sample -> sample instanceof Sample.Level level
-                                && level.name().name().equals("cut_records")
+                                && level.name().name().equals(gauge)
                                 && level.value() > 0);
     }
 
@@ -248,7 +249,7 @@ final class SimulatedProcess implements Machine {
 
     @Override
     public long nowMs() {
-        return steadyMs() - setBackMs;
+        return steadyMs() - setBackMs + host.clock.errorMs();
     }
 
     @Override

@@ -41,12 +41,12 @@ public final class OffsetRemoval {
      */
     public record Expired(List<GroupEvent> events, boolean nothingLeft) {}
 
-    public Expired expired(String groupId, GroupFacts group, TopicsView topics, long nowMs) {
+    public Expired expired(String groupId, GroupFacts group, TopicsView topics, long nowMs, long expiryMs) {
         List<GroupEvent> events = new ArrayList<>();
         int[] kept = new int[1];
         offsets.forEach(groupId, (topic, partition, offset) -> {
             boolean isOfNoUse = offset.isOfFormerTopic(topics.byName(topic), nowMs)
-                    || (!group.subscribed().test(topic) && isExpired(offset, group.expiry(), nowMs));
+                    || (!group.subscribed().test(topic) && isExpired(offset, group.expiry(), expiryMs));
             boolean goes = isOfNoUse && !offsets.isPending(groupId, topic, partition);
             if (goes) {
                 events.add(CommittedOffset.removed(groupId, topic, partition));

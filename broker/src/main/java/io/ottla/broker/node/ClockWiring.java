@@ -1,0 +1,51 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.control.clock.BrokerWitnesses;
+import io.ottla.broker.control.clock.ClockWatch;
+import io.ottla.broker.control.clock.Witnesses;
+import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.observe.console.Condition;
+import io.ottla.broker.peer.PeerCalls;
+import io.ottla.broker.shard.Shard;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The watch over the machine's clock, which gives the time to the shards of the partitions. */
+final class ClockWiring implements BrokerPart {
+    private final Node node;
+    private final Shard owner;
+    private final Optional<PeerCalls> peers;
+    private final ClockWatch watch;
+
+    ClockWiring(Node node, PartitionService service, ReplicationWiring replication) {
+        this.node = node;
+        List<Shard> shards = service.partitions().shards();
+        owner = shards.getFirst();
+        Optional<OtherBrokers> others = replication.others();
+        peers = others.map(any -> replication.callsUntilFenced());
+        Witnesses witnesses = others.isEmpty()
+                ? Witnesses.NONE
+                : new BrokerWitnesses(
+                        service.views()::current,
+                        others.get()::addressOf,
+                        peers.orElseThrow(),
+                        node.machine()::steadyMs);
+        watch = new ClockWatch(owner, node.clockMs(), node.machine()::steadyMs, witnesses, node.metrics());
+        shards.forEach(shard -> shard.goBy(watch));
+    }
+
+    @Override
+    public void beforeJoin(ControllerAccess cluster) {
+        peers.ifPresent(calls -> node.parts().add("The comparison of clocks", calls::close));
+        owner.sendEvenIfFull(watch::start);
+    }
+
+    @Override
+    public List<Condition> conditions(Set<String> topics, boolean seesCluster) {
+        return watch.doubt().filter(any -> seesCluster).stream()
+                .map(sentence -> new Condition(Condition.Level.WARNING, sentence, null))
+                .toList();
+    }
+}
