@@ -19,6 +19,13 @@ public final class Invariant {
         }
     }
 
+    /** Throws unless {@code holds} is true. The message also contains the thing that breaks the rule. */
+    public static void check(boolean holds, String rule, Object found) {
+        if (!holds) {
+            throw new BrokenInvariantException(rule + " (found " + found + ")");
+        }
+    }
+
     /** Throws unless {@code holds} is true. The message also contains the two numbers that the rule compares. */
     public static void check(boolean holds, String rule, long found, long compared) {
         if (!holds) {

@@ -1,6 +1,7 @@
 package io.ottla.controller.raft;
 
 import io.ottla.controller.image.OffsetAndEpoch;
+import io.ottla.storage.Invariant;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -153,16 +154,21 @@ final class Member {
     }
 
     void become(Role next) {
-        if (!next.kind().predecessors().contains(role.kind())) {
-            throw new IllegalStateException(role + " cannot become " + next);
-        }
-        if (next.epoch() < role.epoch()) {
-            throw new IllegalStateException("epoch " + next.epoch() + " cannot follow epoch " + role.epoch());
-        }
+        Invariant.check(next.kind().predecessors().contains(role.kind()), "a role follows a legal predecessor", role);
+        Invariant.check(
+                next.epoch() == election.epoch(), "a role has the stored epoch", next.epoch(), election.epoch());
         role = next;
     }
 
     void remember(ElectionState state) {
+        Invariant.check(state.epoch() >= election.epoch(), "the epoch never falls", state.epoch(), election.epoch());
+        if (state.epoch() == election.epoch() && state.votedFor().isPresent()) {
+            ReplicaKey candidate = state.votedFor().get();
+            Invariant.check(
+                    election.votedFor().orElse(candidate).mayBe(candidate),
+                    "a member has one vote in an epoch",
+                    election);
+        }
         election = state;
         result.isElectionChanged = true;
     }

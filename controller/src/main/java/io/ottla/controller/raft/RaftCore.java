@@ -1,5 +1,6 @@
 package io.ottla.controller.raft;
 
+import io.ottla.storage.Invariant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -48,6 +49,8 @@ public final class RaftCore {
     public Ready step(RaftInput input, long nowMs) {
         member.result = new StepResult();
         OptionalLong before = member.highWatermark;
+        // After damage, the log may already lack committed records at the start.
+        long keptOffset = Math.min(member.committedOffset(), member.log.endOffset());
         input.passTo(receivers, nowMs);
         boolean isSettled = false;
         while (!isSettled) {
@@ -62,6 +65,9 @@ public final class RaftCore {
             deadlineMs = Math.min(deadlineMs, member.rollCall.get().call(nowMs));
         }
         OptionalLong after = member.highWatermark;
+        long endOffset = member.log.endOffset();
+        Invariant.check(endOffset >= keptOffset, "no committed record is truncated", endOffset, keptOffset);
+        Invariant.check(after.orElse(0) >= before.orElse(0), "the high watermark never goes back", after);
         return member.result.ready(member.election, after.equals(before) ? OptionalLong.empty() : after, deadlineMs);
     }
 

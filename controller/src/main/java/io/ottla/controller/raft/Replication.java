@@ -1,6 +1,7 @@
 package io.ottla.controller.raft;
 
 import io.ottla.controller.image.OffsetAndEpoch;
+import io.ottla.storage.Invariant;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -320,6 +321,8 @@ final class Replication {
     }
 
     private void raiseHighWatermark(long offset) {
+        long endOffset = member.log.endOffset();
+        Invariant.check(offset <= endOffset, "the high watermark stays within the log", offset, endOffset);
         if (member.highWatermark.isEmpty() || member.highWatermark.getAsLong() < offset) {
             member.highWatermark = OptionalLong.of(offset);
         }

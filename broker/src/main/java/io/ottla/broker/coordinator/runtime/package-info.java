@@ -14,5 +14,9 @@
  * appends the records of many commands at once. It sends the reply to a command when the records of this command and of
  * all earlier ones are committed. It keeps the timers. It also answers clients while a coordinator is loading or has
  * moved away.
+ *
+ * <p>A machine checks its {@linkplain io.ottla.storage.Invariant invariants} while it decides, and never on replay. So a
+ * broken one refuses a single command and changes nothing. The checks judge the step and not the state, since a
+ * compacted or damaged log may load a state that no decision has made.
  */
 package io.ottla.broker.coordinator.runtime;

@@ -16,6 +16,7 @@ import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.data.share.state.StateAnswer;
 import io.ottla.broker.data.share.state.StateSummary;
 import io.ottla.broker.data.share.state.StateWrite;
+import io.ottla.storage.Invariant;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Map;
@@ -119,9 +120,12 @@ final class StateRequests {
     }
 
     private StateEvent change(StoredState state, Progress update, long nowMs) {
+        Progress now = state.progress();
+        Invariant.check(update.leaderEpoch() >= now.leaderEpoch(), "a fenced leader stays fenced", state.key());
+        Invariant.check(update.startOffset() >= now.startOffset(), "no update lowers the start offset", state.key());
         return state.updates() < updatesPerSnapshot
                 ? new Update(state.key(), state.snapshot().epoch(), update)
-                : state.nextSnapshot(state.progress().after(update), nowMs, nowMs);
+                : state.nextSnapshot(now.after(update), nowMs, nowMs);
     }
 
     private static CoordinatorDecision<StateEvent, StateAnswer<?>> done(List<StateEvent> events) {

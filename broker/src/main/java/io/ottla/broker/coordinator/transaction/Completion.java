@@ -9,6 +9,7 @@ import io.ottla.broker.coordinator.transaction.state.TransactionBook;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
 import io.ottla.broker.coordinator.transaction.state.TransactionState;
 import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
+import io.ottla.storage.Invariant;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
@@ -86,6 +87,7 @@ final class Completion {
 
     /** @param round identifies the request; {@link MarkerAnswered} has the same number */
     Request request(Transaction prepared, SortedSet<TopicPartition> partitions, long round, long nowMs) {
+        Invariant.check(prepared.state().isPreparing(), "markers follow the decision to commit or abort", prepared);
         String id = prepared.transactionalId();
         long againMs = nowMs + settings.markersPatienceMs();
         return new Request(
@@ -158,10 +160,11 @@ final class Completion {
     }
 
     private CoordinatorDecision<TransactionEvent, TransactionAnswer> complete(
-            Transaction prepared, List<TransactionEvent> before, long nowMs) {
-        List<TransactionEvent> events = new ArrayList<>(before);
-        events.add(new TransactionEvent.Changed(prepared.completed(nowMs), book.version()));
+            Transaction prepared, List<TransactionEvent> written, long nowMs) {
         String id = prepared.transactionalId();
+        Invariant.check(book.missingCount(id) == written.size(), "a complete transaction has all markers", prepared);
+        List<TransactionEvent> events = new ArrayList<>(written);
+        events.add(new TransactionEvent.Changed(prepared.completed(nowMs), book.version()));
         List<TimerCommand> timers = new ArrayList<>(waiting.cancellations(id));
         timers.add(new TimerCommand.Cancel(new TransactionTimer.RepeatMarkers(id)));
         return new CoordinatorDecision<>(events, new Outcome.Nothing<>(), waiting.wakes(id), timers);

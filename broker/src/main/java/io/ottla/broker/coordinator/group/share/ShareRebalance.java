@@ -7,6 +7,7 @@ import io.ottla.broker.coordinator.group.part.Surroundings;
 import io.ottla.broker.coordinator.group.part.TopicsView;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareStates;
+import io.ottla.storage.Invariant;
 import io.ottla.wire.io.Uuid;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,6 +143,7 @@ final class ShareRebalance {
         Map<String, PartitionSet> targets = SimpleAssignor.assign(subscribers, ready);
         targets.forEach((memberId, target) -> {
             if (!target.equals(group.target(memberId))) {
+                Invariant.check(target.minus(ready).isEmpty(), "only partitions with a state are assigned", target);
                 draft.happens(ShareRecords.target(group.groupId(), memberId, target));
             }
         });

@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.transaction.state;
 
+import io.ottla.storage.Invariant;
 import io.ottla.storage.TopicPartition;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,9 +21,7 @@ final class TransactionChange {
     private short clientVersion;
 
     TransactionChange(Transaction before, TransactionState state, long nowMs) {
-        if (!state.mayFollow(before.state())) {
-            throw new IllegalStateException(before + " cannot become " + state);
-        }
+        Invariant.check(state.mayFollow(before.state()), "a transaction's state follows a legal predecessor", before);
         this.before = before;
         this.state = state;
         this.nowMs = nowMs;
@@ -75,6 +74,13 @@ final class TransactionChange {
     }
 
     Transaction done() {
+        boolean goesOn = producer.id() == before.producerId() && producer.epoch() >= before.producerEpoch();
+        boolean mayGetNewId = before.isEpochExhausted() || before.nextProducerId() != ProducerIdAndEpoch.NO_ID;
+        Invariant.check(goesOn || (mayGetNewId && producer.epoch() == 0), "a producer's epoch never falls", before);
+        Invariant.check(
+                state.isAtRest() || partitions.size() >= before.partitions().size(),
+                "a transaction keeps its partitions until it is complete",
+                before);
         return new Transaction(
                 before.transactionalId(),
                 producer,

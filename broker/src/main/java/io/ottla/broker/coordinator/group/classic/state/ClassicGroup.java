@@ -1,6 +1,7 @@
 package io.ottla.broker.coordinator.group.classic.state;
 
 import io.ottla.broker.coordinator.group.classic.state.ClassicMember.Progress;
+import io.ottla.storage.Invariant;
 import io.ottla.storage.budget.HeapBytes;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +159,8 @@ public final class ClassicGroup {
         ClassicState.COMPLETING_REBALANCE.requirePredecessor(state());
         Roster members = roster;
         for (ClassicMember member : roster.members()) {
+            Invariant.check(
+                    member.awaitsJoin() || member.isStatic(), "each dynamic member joins a generation", groupId);
             members = members.with(member.with(Progress.IDLE));
         }
         Generation next = generation.next(Optional.of(ProtocolSelection.select(roster)), Optional.of(event.leaderId()));

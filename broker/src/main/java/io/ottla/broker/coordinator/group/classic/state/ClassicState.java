@@ -1,5 +1,7 @@
 package io.ottla.broker.coordinator.group.classic.state;
 
+import io.ottla.storage.Invariant;
+
 /**
  * The states of a classic group, each with the states that it may follow.
  *
@@ -42,8 +44,6 @@ public enum ClassicState {
     }
 
     void requirePredecessor(ClassicState before) {
-        if (!mayFollow(before)) {
-            throw new IllegalStateException("a classic group cannot change from " + before.text + " to " + text);
-        }
+        Invariant.check(mayFollow(before), "a classic group's state follows a legal predecessor", before);
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.broker.coordinator.group.consumer.change;
 import io.ottla.broker.coordinator.group.consumer.state.CurrentAssignment;
 import io.ottla.broker.coordinator.group.consumer.state.HeldPartitions;
 import io.ottla.broker.coordinator.group.consumer.state.MemberState;
+import io.ottla.storage.Invariant;
 import io.ottla.wire.io.Uuid;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -164,6 +165,19 @@ final class Reconciliation {
                 && memberEpoch == current.memberEpoch()
                 && assigned.equals(current.assigned())
                 && revoking.equals(current.revoking());
-        return isSame ? current : new CurrentAssignment(state, memberEpoch, current.memberEpoch(), assigned, revoking);
+        if (isSame) {
+            return current;
+        }
+        Invariant.check(
+                revoking.isEmpty() || memberEpoch == current.memberEpoch(),
+                "a member keeps its epoch until it has given up its partitions",
+                current);
+        assigned.forEach((topic, partition, epoch) -> Invariant.check(
+                current.assigned().contains(topic, partition)
+                        || current.revoking().contains(topic, partition)
+                        || !isWithAnother.test(topic, partition),
+                "a member gets no partition that another one holds",
+                assigned));
+        return new CurrentAssignment(state, memberEpoch, current.memberEpoch(), assigned, revoking);
     }
 }

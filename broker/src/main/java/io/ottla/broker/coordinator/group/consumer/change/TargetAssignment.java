@@ -9,6 +9,7 @@ import io.ottla.broker.coordinator.group.consumer.state.Subscriptions;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.group.part.PartitionSet;
 import io.ottla.broker.coordinator.group.part.TopicsView;
+import io.ottla.storage.Invariant;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +47,11 @@ public record TargetAssignment(int epoch, Map<String, PartitionSet> targets, Lis
                     group.target(heldBy)));
         }
         Map<String, PartitionSet> targets = assignor.assign(new AssignmentProblem(problem, topicIds.partitionCounts));
+        long seats = targets.values().stream().mapToLong(PartitionSet::size).sum();
+        long partitions = topicIds.partitionCounts.values().stream()
+                .mapToLong(count -> count)
+                .sum();
+        Invariant.check(seats == partitions, "a target has each partition once", seats, partitions);
         List<GroupEvent> events = new ArrayList<>();
         targets.forEach((memberId, target) -> {
             if (!target.equals(group.targets().get(memberId))) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.coordinator.group.streams.task;
 
+import io.ottla.storage.Invariant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +63,12 @@ public record Reconciliation(int targetEpoch, Tasks target, BiPredicate<Task, Ta
     }
 
     private HeldTasks step(HeldTasks held, int epoch, Tasks assigned, Tasks revoking) {
+        for (Task task : assigned.in(TaskRole.ACTIVE)) {
+            Invariant.check(
+                    held.assigned().has(task, TaskRole.ACTIVE) || isFree.test(task, TaskRole.ACTIVE),
+                    "a task is active on one member at most",
+                    task);
+        }
         Map<Task, Integer> since = new TreeMap<>();
         for (Tasks tasks : List.of(assigned, revoking)) {
             for (Task task : tasks.in(TaskRole.ACTIVE)) {
