@@ -13,6 +13,7 @@ import io.ottla.broker.coordinator.share.StateEvent.Update;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.StateAnswer;
 import io.ottla.broker.metrics.MetricName;
+import io.ottla.storage.Invariant;
 import io.ottla.storage.budget.Account;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,7 +72,11 @@ final class ShareStateMachine implements CoordinatorMachine<StateCommand, StateE
                 events.addAll(deletions());
                 yield chore(events, nextRefresh(nowMs));
             }
-            case Prune prune -> chore(List.of(), nextPrune(nowMs)).withEffects(List.of(prune));
+            case Prune prune -> {
+                Invariant.check(
+                        prune.logStartOffset() <= neededFrom(), "the log keeps a snapshot of each state", prune);
+                yield chore(List.of(), nextPrune(nowMs)).withEffects(List.of(prune));
+            }
         };
     }
 
@@ -87,11 +92,15 @@ final class ShareStateMachine implements CoordinatorMachine<StateCommand, StateE
     }
 
     private TimerCommand nextPrune(long nowMs) {
+        return new TimerCommand.Set(new Prune(neededFrom()), nowMs + settings.pruneIntervalMs());
+    }
+
+    private long neededFrom() {
         long neededFrom = reachedOffset;
         for (StoredState state : states.values()) {
             neededFrom = Math.min(neededFrom, state.snapshotOffset());
         }
-        return new TimerCommand.Set(new Prune(neededFrom), nowMs + settings.pruneIntervalMs());
+        return neededFrom;
     }
 
     private List<StateEvent> deletions() {
