@@ -30,6 +30,8 @@ public enum Accident {
     LOSS_AFTER_CLEAN_STOP("all stop, and the last leader loses logs", Restarts::lossAfterCleanStop),
     TWO_LOST("two nodes are formatted again", Restarts::twoLostBesideSurvivor),
     TWO_LOST_START_FIRST("two are formatted again, and start before the third", Restarts::twoLostBeforeSurvivor),
+    CLONE("a copy of a running node starts; controllers restart", Clones::atOwnAddress),
+    CLONE_AT_SAME_ADDRESS("the same, and the copy advertises the original's address", Clones::atSameAddress),
     OLDEST_SEGMENT("the next leader lacks its oldest segment", nodes -> Damage.deletedSegment(nodes, 0)),
     MIDDLE_SEGMENT("the next leader lacks a segment in the middle", nodes -> Damage.deletedSegment(nodes, 1)),
     FLIPPED_RECORD("a consumer meets a flipped bit", Damage::flippedRecord),

@@ -124,14 +124,16 @@ public record RegisterBroker(
     }
 
     /**
-     * Tells if the old process has probably ended before this controller began. A process locks its data folders, so the
-     * new one could not have them otherwise. A copy of the folders passes too. The old process then gives up its
-     * partitions when it reads the new registration; brokers that do not heal might keep them.
+     * Tells if this process has probably replaced one that ended together with the controllers. A process locks its data
+     * folders and binds its ports, so the new one could not have both otherwise. A copy of the whole machine passes too.
+     * The old process then gives up its partitions when it reads the new registration, and takes its id back. Brokers
+     * that do not heal might do neither.
      */
-    private boolean hasTakenOverFolders(BrokerRegistration existing, DecisionInput input) {
+    private boolean hasTakenOver(BrokerRegistration existing, DecisionInput input) {
         return existing.heals()
-                && input.sessions().isUnheard(brokerId)
-                && !Collections.disjoint(logDirs, existing.directories());
+                && input.sessions().mayHaveEndedUnseen(brokerId)
+                && !Collections.disjoint(logDirs, existing.directories())
+                && listeners.containsAll(existing.listeners().values());
     }
 
     private Optional<ApiError> checkIdentity(BrokerRegistration existing, DecisionInput input) {
@@ -145,7 +147,8 @@ public record RegisterBroker(
         if (existing != null
                 && !existing.incarnationId().equals(incarnationId)
                 && !hasStoppedCleanly(existing)
-                && !hasTakenOverFolders(existing, input)
+                && !hasTakenOver(existing, input)
+                && !input.sessions().wasReplacedEarly(brokerId, incarnationId, input.nowMs())
                 && input.sessions().isValid(brokerId, existing.epoch(), input.nowMs())) {
             return error(
                     ErrorCode.DUPLICATE_BROKER_REGISTRATION,

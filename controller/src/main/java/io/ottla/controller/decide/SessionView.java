@@ -16,6 +16,15 @@ public interface SessionView {
     /** True if the broker's session began under an earlier controller, and this one has not heard from it. */
     boolean isUnheard(int brokerId);
 
+    /**
+     * True if the broker is {@linkplain #isUnheard unheard}, and this node has followed no other active controller. A
+     * node that has was watching the broker's port meanwhile, and would know of its end.
+     */
+    boolean mayHaveEndedUnseen(int brokerId);
+
+    /** True if another process took the id while this incarnation was unheard, and its session would still last. */
+    boolean wasReplacedEarly(int brokerId, Uuid incarnationId, long nowMs);
+
     /** True if the node copies the metadata log from this controller. A broker does so before it registers. */
     boolean fetchesMetadata(int nodeId, long nowMs);
 

@@ -39,6 +39,11 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     /** The metadata offset that each broker must reach before it is unfenced. The keys are broker ids. */
     private final Map<Integer, Long> registeredAt = new HashMap<>();
 
+    /** The inherited sessions that a new process has ended before their first heartbeat, by broker id. */
+    private final Map<Integer, Session> replaced = new TreeMap<>();
+
+    private boolean hasFormerLeader;
+
     /** The session of one incarnation of a broker, from its registration on. */
     private static final class Session {
         private final long brokerEpoch;
@@ -52,6 +57,9 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
         /** True for an inherited session until its first heartbeat. The broker may still look for this controller. */
         private boolean isUnheard;
+
+        /** Known for an inherited session only. */
+        private Optional<Uuid> incarnationId = Optional.empty();
 
         private boolean isOfFormerLeader;
         /**
@@ -104,6 +112,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
             session.fenced = broker.fenced();
             session.wantsShort = broker.wantsShortSession();
             session.isUnheard = true;
+            session.incarnationId = Optional.of(broker.incarnationId());
             session.activeSinceMs = nowMs;
             session.inheritedAt = OptionalLong.of(image.applied().offset());
             if (!broker.fenced() && broker.id() != ownId) {
@@ -116,6 +125,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     /** Counts the silence of the former active controller against its broker. Called after {@link #activate}. */
     void inherit(FormerLeader.Silence silence, long nowMs) {
+        hasFormerLeader = true;
         Session session = sessions.get(silence.nodeId());
         if (session != null && !session.fenced && session.wantsShort && settings.mayBeShort()) {
             session.isOfFormerLeader = true;
@@ -173,7 +183,10 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         if (!registered.sameIncarnation() || !sessions.containsKey(registered.brokerId())) {
             Session session = new Session(registered.brokerEpoch());
             session.wantsShort = registered.wantsShortSession();
-            sessions.put(registered.brokerId(), session);
+            Session former = sessions.put(registered.brokerId(), session);
+            if (former != null && former.isUnheard) {
+                replaced.put(registered.brokerId(), former);
+            }
         }
     }
 
@@ -223,6 +236,17 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     public boolean isUnheard(int brokerId) {
         Session session = sessions.get(brokerId);
         return session != null && session.isUnheard;
+    }
+
+    @Override
+    public boolean mayHaveEndedUnseen(int brokerId) {
+        return !hasFormerLeader && isUnheard(brokerId);
+    }
+
+    @Override
+    public boolean wasReplacedEarly(int brokerId, Uuid incarnationId, long nowMs) {
+        Session former = replaced.get(brokerId);
+        return former != null && former.incarnationId.equals(Optional.of(incarnationId)) && isInTime(former, nowMs);
     }
 
     @Override
@@ -311,6 +335,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     void clockWasSet(long byMs) {
         shortSessions.clockWasSet(byMs);
         logs.clockWasSet(byMs);
+        replaced.clear();
         for (Session session : sessions.values()) {
             session.activeSinceMs += byMs;
             if (session.heardMs != NEVER) {

@@ -75,6 +75,16 @@ public final class FakeSessions implements SessionView {
     }
 
     @Override
+    public boolean mayHaveEndedUnseen(int brokerId) {
+        return isUnheard(brokerId);
+    }
+
+    @Override
+    public boolean wasReplacedEarly(int brokerId, Uuid incarnationId, long atMs) {
+        return false;
+    }
+
+    @Override
     public boolean fetchesMetadata(int nodeId, long atMs) {
         return false;
     }
