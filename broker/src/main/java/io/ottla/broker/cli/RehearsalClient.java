@@ -1,12 +1,14 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
-import io.ottla.wire.api.ApiKey;
+import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.io.Uuid;
-import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataResponse;
@@ -79,7 +81,7 @@ final class RehearsalClient {
         try {
             for (int sequence = 0; error == ErrorCode.NONE && !stopped.isCompletedExceptionally(); sequence++) {
                 BatchBuilder batch = new BatchBuilder().producer(PRODUCER_ID, (short) 0, sequence);
-                ProduceResponse response = broker.ask(ApiKey.PRODUCE, produce(topicId, batch), ProduceResponse::read);
+                ProduceResponse response = broker.ask(BrokerCalls.ANY, produce(topicId, batch), ProduceResponse.class);
                 error = ErrorCode.forCode(response.responses()
                         .getFirst()
                         .partitionResponses()
@@ -104,9 +106,10 @@ final class RehearsalClient {
 
     private void use() throws IOException {
         Uuid topicId = createTopic().topics().getFirst().topicId();
+        var source = new LedPartition(topicId, new TopicPartition(TOPIC, 0), BrokerCalls.ANY);
         for (int round = 0; round < ROUNDS; round++) {
-            broker.ask(ApiKey.PRODUCE, produce(topicId, new BatchBuilder()), ProduceResponse::read);
-            broker.ask(ApiKey.FETCH, fetch(topicId, round), FetchResponse::read);
+            broker.ask(BrokerCalls.ANY, produce(topicId, new BatchBuilder()), ProduceResponse.class);
+            broker.ask(BrokerCalls.ANY, PartitionReads.fetchRequest(source, round, 1 << 20), FetchResponse.class);
         }
     }
 
@@ -116,7 +119,7 @@ final class RehearsalClient {
                 .allowAutoTopicCreation(true);
         MetadataResponse metadata;
         do {
-            metadata = broker.ask(ApiKey.METADATA, request, MetadataResponse::read);
+            metadata = broker.ask(BrokerCalls.ANY, request, MetadataResponse.class);
         } while (!hasLeader(metadata.topics().getFirst()));
         return metadata;
     }
@@ -135,16 +138,6 @@ final class RehearsalClient {
                         .topicId(topicId)
                         .partitionData(
                                 List.of(new ProduceRequest.PartitionProduceData().records(new BufferRecords(batch))))));
-    }
-
-    private static FetchRequest fetch(Uuid topicId, long offset) {
-        return new FetchRequest()
-                .maxBytes(1 << 20)
-                .topics(List.of(new FetchRequest.FetchTopic()
-                        .topicId(topicId)
-                        .partitions(List.of(new FetchRequest.FetchPartition()
-                                .fetchOffset(offset)
-                                .partitionMaxBytes(1 << 20)))));
     }
 
     private static BrokerConnection connect(String host, int port) throws IOException {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.message.CreateTopicsRequest;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableTopic;
 import io.ottla.wire.message.CreateTopicsResponse;
@@ -58,7 +58,7 @@ class HungBrokerTest {
         var topic = new CreatableTopic().name("t").numPartitions(1).replicationFactor((short) 1);
         try (BrokerConnection connection = BrokerConnection.plain(address, 60_000)) {
             connection.ask(
-                    ApiKey.CREATE_TOPICS, new CreateTopicsRequest().topics(List.of(topic)), CreateTopicsResponse::read);
+                    BrokerCalls.ANY, new CreateTopicsRequest().topics(List.of(topic)), CreateTopicsResponse.class);
         }
     }
 

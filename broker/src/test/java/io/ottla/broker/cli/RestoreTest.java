@@ -9,12 +9,12 @@ import io.ottla.broker.api.topic.RestoreField;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.controller.decide.RestoreTopic;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.storage.remote.SavedState;
 import io.ottla.testkit.Await;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableTopic;
@@ -323,7 +323,7 @@ class RestoreTest {
         var answer = new Connector(ClientSecurity.NONE)
                 .askAny(
                         fresh.broker.endpoints(),
-                        broker -> broker.ask(ApiKey.CREATE_TOPICS, request, CreateTopicsResponse::read));
+                        broker -> broker.ask(BrokerCalls.ANY, request, CreateTopicsResponse.class));
         assertThat(answer.topics().getFirst().errorCode()).isEqualTo(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code());
     }
 }

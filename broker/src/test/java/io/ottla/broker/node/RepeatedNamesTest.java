@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeGroupsRequest;
 import io.ottla.wire.message.DescribeGroupsResponse;
@@ -46,16 +46,16 @@ class RepeatedNamesTest {
         var producers = new DescribeProducersRequest().topics(Collections.nCopies(mentions, topic));
         var transactions = new DescribeTransactionsRequest().transactionalIds(names);
         List<Short> errors = new ArrayList<>();
-        client.ask(ApiKey.OFFSET_FETCH, offsets, OffsetFetchResponse::read)
+        client.ask(BrokerCalls.ANY, offsets, OffsetFetchResponse.class)
                 .groups()
                 .forEach(answer -> errors.add(answer.errorCode()));
-        client.ask(ApiKey.DESCRIBE_GROUPS, new DescribeGroupsRequest().groups(names), DescribeGroupsResponse::read)
+        client.ask(BrokerCalls.ANY, new DescribeGroupsRequest().groups(names), DescribeGroupsResponse.class)
                 .groups()
                 .forEach(answer -> errors.add(answer.errorCode()));
-        client.ask(ApiKey.DESCRIBE_TRANSACTIONS, transactions, DescribeTransactionsResponse::read)
+        client.ask(BrokerCalls.ANY, transactions, DescribeTransactionsResponse.class)
                 .transactionStates()
                 .forEach(answer -> errors.add(answer.errorCode()));
-        client.ask(ApiKey.DESCRIBE_PRODUCERS, producers, DescribeProducersResponse::read)
+        client.ask(BrokerCalls.ANY, producers, DescribeProducersResponse.class)
                 .topics()
                 .forEach(answer -> errors.add(answer.partitions().getFirst().errorCode()));
         return errors;

@@ -123,7 +123,7 @@ public final class ClusterSurvey {
         ApiVersionsRequest request =
                 new ApiVersionsRequest().clientSoftwareName("ottla").clientSoftwareVersion("1");
         SortedMap<String, Short> levels = new TreeMap<>();
-        broker.ask(ApiKey.API_VERSIONS, request, ApiVersionsResponse::read)
+        broker.ask(BrokerCalls.ANY, request, ApiVersionsResponse.class)
                 .finalizedFeatures()
                 .forEach(feature -> levels.put(feature.name(), feature.maxVersionLevel()));
         return levels;

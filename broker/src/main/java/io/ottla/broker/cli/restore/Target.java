@@ -102,7 +102,7 @@ public final class Target {
         return new Leader(this, new LedPartition(partition.topicId(), name, known.leaderId()), known.leaderEpoch());
     }
 
-    /** A share group is told apart. The first member gives any other restored group its type. */
+    /** Classic, consumer and streams groups are restored alike. The first member gives a group its type. */
     GroupOffsets offsetsOf(SavedOffset.Group group) throws IOException {
         int coordinator = check("find its coordinator", Groups.coordinatorOf(calls, group.id()));
         return new GroupOffsets(calls, coordinator, group.id(), group.isShare());

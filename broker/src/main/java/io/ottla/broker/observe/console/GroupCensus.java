@@ -84,15 +84,7 @@ final class GroupCensus implements AutoCloseable {
         }
         for (int broker : brokers) {
             try {
-                Map<String, Snapshot.Group> sharing = new TreeMap<>();
-                for (List<Groups.Listed> some :
-                        Parts.ofAtMost(GROUPS_OF_REQUEST, available(Groups.list(client, broker)))) {
-                    for (Snapshot.Group group : describe(broker, some, names, topics)) {
-                        (group.isShare() && !refused.contains(group.name()) ? sharing : groups)
-                                .put(group.name(), group);
-                    }
-                }
-                withBacklogs(broker, sharing, topics).forEach(group -> groups.put(group.name(), group));
+                describe(broker, names, topics, groups);
             } catch (IOException e) {
                 missing = "broker " + broker + " does not describe its groups: " + e.getMessage();
             }
@@ -106,34 +98,39 @@ final class GroupCensus implements AutoCloseable {
                 : reply.value();
     }
 
-    private List<Snapshot.Group> describe(
-            int broker, List<Groups.Listed> listed, Map<Uuid, String> names, Map<String, Snapshot.Topic> topics)
+    /** Adds the groups of a broker. The share groups come last, so the others stay if their offsets are late. */
+    private void describe(
+            int broker, Map<Uuid, String> names, Map<String, Snapshot.Topic> topics, Map<String, Snapshot.Group> groups)
             throws IOException {
-        Map<String, List<GroupMembers.Member>> members = members(broker, listed, topics);
-        List<String> committing = listed.stream()
-                .filter(group -> !group.isShare())
-                .map(Groups.Listed::id)
-                .filter(group -> !refused.contains(group))
-                .toList();
-        Map<String, List<Position>> positions = new HashMap<>();
-        if (!committing.isEmpty()) {
-            committed(broker, committing, names, topics)
-                    .forEach((group, offsets) -> positions.put(group, positions(group, offsets, topics)));
+        Map<String, List<GroupMembers.Member>> members = new HashMap<>();
+        Map<String, Groups.Listed> sharing = new TreeMap<>();
+        for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, available(Groups.list(client, broker)))) {
+            members.putAll(members(broker, some, topics));
+            List<String> committing = some.stream()
+                    .filter(group -> !group.isShare() && !refused.contains(group.id()))
+                    .map(Groups.Listed::id)
+                    .toList();
+            Map<String, List<Position>> positions = committed(broker, committing, names, topics);
+            for (Groups.Listed group : some) {
+                if (group.isShare() && !refused.contains(group.id())) {
+                    sharing.put(group.id(), group);
+                } else {
+                    var own = positions.getOrDefault(group.id(), List.of());
+                    groups.put(
+                            group.id(),
+                            new Snapshot.Group(group, broker, members.getOrDefault(group.id(), List.of()), own));
+                }
+            }
         }
-        List<Snapshot.Group> groups = new ArrayList<>();
-        for (Groups.Listed group : listed) {
-            groups.add(new Snapshot.Group(
-                    group.id(),
-                    group.type(),
-                    group.state(),
-                    broker,
-                    members.getOrDefault(group.id(), List.of()),
-                    positions.getOrDefault(group.id(), List.of()),
-                    0,
-                    "",
-                    List.of()));
+        for (var offsets : shareOffsets(broker, List.copyOf(sharing.keySet())).entrySet()) {
+            String id = offsets.getKey();
+            List<GroupOffsets.Row> rows = available(offsets.getValue());
+            // A late answer may name a group that is gone.
+            if (sharing.containsKey(id)) {
+                var own = backlogs(id, rows, topics);
+                groups.put(id, new Snapshot.Group(sharing.get(id), broker, members.getOrDefault(id, List.of()), own));
+            }
         }
-        return groups;
     }
 
     /** The members of each group; null for a group whose members the user may not know. */
@@ -179,32 +176,13 @@ final class GroupCensus implements AutoCloseable {
                 && name.partition() < topic.partitions().size();
     }
 
-    /** Adds the positions to the share groups of a broker. */
-    private List<Snapshot.Group> withBacklogs(
-            int broker, Map<String, Snapshot.Group> sharing, Map<String, Snapshot.Topic> topics) throws IOException {
-        if (sharing.isEmpty()) {
-            return List.of();
+    private Map<String, Reply<List<GroupOffsets.Row>>> shareOffsets(int broker, List<String> groups)
+            throws IOException {
+        if (groups.isEmpty()) {
+            return Map.of();
         }
-        ShareInquiry inquiry = shares.computeIfAbsent(broker, id -> new ShareInquiry(client.home(), id));
-        List<Snapshot.Group> groups = new ArrayList<>();
-        var portions = Parts.ofAtMost(GROUPS_OF_REQUEST, List.copyOf(sharing.keySet()));
-        for (var offsets : inquiry.offsets(portions).entrySet()) {
-            List<GroupOffsets.Row> rows = available(offsets.getValue());
-            Snapshot.Group group = sharing.get(offsets.getKey());
-            if (group != null) {
-                groups.add(new Snapshot.Group(
-                        group.name(),
-                        group.type(),
-                        group.state(),
-                        broker,
-                        group.members(),
-                        backlogs(group.name(), rows, topics),
-                        0,
-                        "",
-                        List.of()));
-            }
-        }
-        return groups;
+        return shares.computeIfAbsent(broker, id -> new ShareInquiry(client.home(), id))
+                .offsets(Parts.ofAtMost(GROUPS_OF_REQUEST, groups));
     }
 
     /** Returns a share group's start offset in each partition. Its lag counts only the records that are not done. */
@@ -223,17 +201,20 @@ final class GroupCensus implements AutoCloseable {
     }
 
     /**
-     * The offsets that each group has committed in {@code topics}. Passes the losses in the same answer to {@link #obstacles}.
+     * The offset and lag of each group in {@code topics}. Passes the losses in the same answer to {@link #obstacles}.
      *
      * @param broker coordinates all of {@code groups}
      * @param names maps the ids of topics to their names
      */
-    private Map<String, Map<TopicPartition, Long>> committed(
+    private Map<String, List<Position>> committed(
             int broker, List<String> groups, Map<Uuid, String> names, Map<String, Snapshot.Topic> topics)
             throws IOException {
+        if (groups.isEmpty()) {
+            return Map.of();
+        }
         OffsetFetchRequest request = GroupOffsets.commits(groups);
         request.groups().forEach(group -> group.unknownTaggedFields(Losses.WANTED));
-        Map<String, Map<TopicPartition, Long>> committed = new TreeMap<>();
+        Map<String, List<Position>> committed = new HashMap<>();
         var answer = GroupOffsets.in(client.ask(broker, request, OffsetFetchResponse.class));
         for (String group : answer.keySet()) {
             Map<TopicPartition, Long> offsets = new TreeMap<>();
@@ -247,7 +228,7 @@ final class GroupCensus implements AutoCloseable {
                                     obstacles.check(group, topics.get(name.topic()), name.partition(), next, losses));
                 }
             }
-            committed.put(group, offsets);
+            committed.put(group, positions(group, offsets, topics));
         }
         return committed;
     }

@@ -50,9 +50,6 @@ final class Obstacles {
 
     /** Notes an obstacle if a record has waited during the losses. Without an offset, that is the log's first record. */
     void check(String group, Snapshot.Topic topic, int index, long committed, Losses losses) {
-        if (index >= topic.partitions().size()) {
-            return;
-        }
         Snapshot.Partition read = topic.partitions().get(index);
         var source = new LedPartition(topic.id(), new TopicPartition(topic.name(), index), read.leader());
         long ageMs = ages.position(group, source, Math.max(0, committed), read.endOffset())

@@ -4,6 +4,7 @@ import io.ottla.broker.observe.console.spread.Imbalance;
 import io.ottla.broker.observe.lag.Position;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.GroupMembers;
+import io.ottla.broker.peer.client.Groups;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
@@ -206,10 +207,13 @@ record Snapshot(
             double lagPerS,
             String lastChange,
             List<Obstacles.Obstacle> obstacles) {
-        static final String SHARE = "share";
+        /** A group as its coordinator tells it, before the comparison with earlier answers. */
+        Group(Groups.Listed listed, int coordinator, List<GroupMembers.Member> members, List<Position> positions) {
+            this(listed.id(), listed.type(), listed.state(), coordinator, members, positions, 0, "", List.of());
+        }
 
         boolean isShare() {
-            return type.equalsIgnoreCase(SHARE);
+            return type.equalsIgnoreCase("share");
         }
 
         /** True if the group is known to have no members. */

@@ -27,11 +27,6 @@ import java.util.stream.Stream;
  * and troubles, so these are known only for the partitions that this broker leads.
  */
 public record Tiers(Supplier<TierSnapshot> own, Predicate<String> isTiered) implements ConditionSource {
-    /** The timestamps of ListOffsets for the first offset on the disk, and for the last one in the bucket. */
-    private static final long EARLIEST_LOCAL = -4;
-
-    private static final long LATEST_TIERED = -5;
-
     /** As in the alert {@code OttlaUploadsWait}. */
     private static final Duration WAIT_MAX = Duration.ofMinutes(15);
 
@@ -111,8 +106,8 @@ public record Tiers(Supplier<TierSnapshot> own, Predicate<String> isTiered) impl
             try {
                 Topics.none(client);
                 found.starts.putAll(PartitionReads.offsets(client, leaders, PartitionReads.EARLIEST));
-                found.localStarts.putAll(PartitionReads.offsets(client, leaders, EARLIEST_LOCAL));
-                found.lastRemote.putAll(PartitionReads.offsets(client, leaders, LATEST_TIERED));
+                found.localStarts.putAll(PartitionReads.offsets(client, leaders, PartitionReads.EARLIEST_LOCAL));
+                found.lastRemote.putAll(PartitionReads.offsets(client, leaders, PartitionReads.LATEST_TIERED));
             } catch (IOException silent) {
                 // The rest of the page is still of use. The next census finds the silent broker.
             }

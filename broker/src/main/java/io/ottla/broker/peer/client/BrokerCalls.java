@@ -10,7 +10,7 @@ import java.util.function.IntFunction;
 /** Sends requests to brokers, and waits for the answers. Never called on an I/O loop or a shard. */
 @FunctionalInterface
 public interface BrokerCalls {
-    /** Stands for the id of a broker, where each would do. It is not -1, the leader of a partition that has none. */
+    /** The id to ask when any broker will do. It is not -1, the leader of a partition that has none. */
     int ANY = Integer.MIN_VALUE;
 
     /**

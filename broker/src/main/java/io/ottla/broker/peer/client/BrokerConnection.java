@@ -2,7 +2,6 @@ package io.ottla.broker.peer.client;
 
 import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.net.tls.TlsSockets;
-import io.ottla.broker.peer.PeerCall;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
@@ -15,8 +14,8 @@ import io.ottla.wire.header.ResponseHeader;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.EncodedMessage;
 import io.ottla.wire.io.Encoder;
-import io.ottla.wire.io.Message;
 import io.ottla.wire.io.WireReader;
+import io.ottla.wire.message.ApiMessages;
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.SaslAuthenticateRequest;
@@ -125,7 +124,7 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
 
     /** Asks in version 0, which brokers of all releases know. */
     private void learnVersions() throws IOException {
-        ApiVersionsResponse answer = ask(ApiKey.API_VERSIONS, 0, new ApiVersionsRequest(), ApiVersionsResponse::read);
+        var answer = (ApiVersionsResponse) exchange(ApiKey.API_VERSIONS, 0, new ApiVersionsRequest());
         for (ApiVersionsResponse.ApiVersion api : answer.apiKeys()) {
             ApiKey key = ApiKey.find(api.apiKey());
             if (key != null) {
@@ -139,27 +138,17 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
         return offered.getOrDefault(api, VersionRange.EMPTY);
     }
 
-    /** Sends a request in the newest version that both sides know, and waits for the answer. */
-    public <R> R ask(ApiKey api, Message request, PeerCall.ResponseReader<R> body) throws IOException {
-        return ask(api, commonVersion(api), request, body);
-    }
-
     /** Sends each request to this broker, whatever the id. */
     @Override
     public ApiMessage send(int brokerId, Call call) throws IOException {
-        int version = commonVersion(call.api());
-        return ask(call.api(), version, call.request().apply(version), call::readAnswer);
-    }
-
-    private int commonVersion(ApiKey api) throws IOException {
-        VersionRange common = api.versions().intersect(offered(api));
+        VersionRange common = call.api().versions().intersect(offered(call.api()));
         if (common.isEmpty()) {
-            throw new IOException("a broker does not offer " + api.apiName());
+            throw new IOException("a broker does not offer " + call.api().apiName());
         }
-        return common.highest();
+        return exchange(call.api(), common.highest(), call.request().apply(common.highest()));
     }
 
-    private <R> R ask(ApiKey api, int version, Message request, PeerCall.ResponseReader<R> body) throws IOException {
+    private ApiMessage exchange(ApiKey api, int version, ApiMessage request) throws IOException {
         RequestHeader header = new RequestHeader()
                 .requestApiKey(api.id())
                 .requestApiVersion((short) version)
@@ -175,7 +164,7 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
         WireReader answer = new WireReader(read(size, api));
         answerBytes.add(Integer.BYTES + (long) size);
         ResponseHeader.read(answer, HeaderVersions.response(api, version));
-        return body.read(answer, version);
+        return ApiMessages.readResponse(api.id(), answer, version);
     }
 
     private ByteBuffer read(int size, ApiKey api) throws IOException {
@@ -208,10 +197,8 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
          */
         static void run(BrokerConnection connection, ClientLogin login) throws IOException {
             String mechanism = login.mechanism().saslName();
-            SaslHandshakeResponse accepted = connection.ask(
-                    ApiKey.SASL_HANDSHAKE,
-                    new SaslHandshakeRequest().mechanism(mechanism),
-                    SaslHandshakeResponse::read);
+            SaslHandshakeResponse accepted =
+                    connection.ask(ANY, new SaslHandshakeRequest().mechanism(mechanism), SaslHandshakeResponse.class);
             if (accepted.errorCode() != ErrorCode.NONE.code()) {
                 throw new RefusedLoginException("it has no logins by " + mechanism);
             }
@@ -228,9 +215,9 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
 
         private static byte[] send(BrokerConnection connection, byte[] message) throws IOException {
             SaslAuthenticateResponse answer = connection.ask(
-                    ApiKey.SASL_AUTHENTICATE,
+                    ANY,
                     new SaslAuthenticateRequest().authBytes(ByteBuffer.wrap(message)),
-                    SaslAuthenticateResponse::read);
+                    SaslAuthenticateResponse.class);
             if (answer.errorCode() != ErrorCode.NONE.code()) {
                 throw new RefusedLoginException("it refuses the login: " + answer.errorMessage());
             }

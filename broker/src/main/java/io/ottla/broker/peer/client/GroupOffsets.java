@@ -21,6 +21,7 @@ import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,21 +136,25 @@ public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId,
 
     /** Sets offsets of a group without members, in one request. A share group forgets which later records were done. */
     public Stored store(Collection<Offset> offsets) throws IOException {
-        return isShare ? storeStarts(offsets) : commit(offsets);
+        Map<TopicPartition, Offset> byName = new TreeMap<>();
+        offsets.forEach(offset -> byName.put(offset.partition(), offset));
+        return isShare ? storeStarts(byName) : commit(byName);
     }
 
-    private Stored commit(Collection<Offset> offsets) throws IOException {
-        Function<Offset, OffsetCommitRequestPartition> wanted = offset -> new OffsetCommitRequestPartition()
-                .partitionIndex(offset.partition().partition())
-                .committedOffset(offset.next())
-                .committedMetadata(offset.metadata());
+    private Stored commit(Map<TopicPartition, Offset> offsets) throws IOException {
+        Function<TopicPartition, OffsetCommitRequestPartition> wanted = name -> new OffsetCommitRequestPartition()
+                .partitionIndex(name.partition())
+                .committedOffset(offsets.get(name).next())
+                .committedMetadata(offsets.get(name).metadata());
+        Map<String, Uuid> ids = new HashMap<>();
+        offsets.forEach((name, offset) -> ids.put(name.topic(), offset.topicId()));
         var topics = Parts.byTopic(
-                offsets,
-                Offset::partition,
+                offsets.keySet(),
+                wanted,
                 (name, own) -> new OffsetCommitRequestTopic()
                         .name(name)
-                        .topicId(own.getFirst().topicId())
-                        .partitions(own.stream().map(wanted).toList()));
+                        .topicId(ids.get(name))
+                        .partitions(own));
         var request = new OffsetCommitRequest().groupId(groupId).topics(topics);
         var outcomes = brokers.askOnce(coordinator, request, OffsetCommitResponse.class).topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
@@ -157,17 +162,16 @@ public record GroupOffsets(BrokerCalls brokers, int coordinator, String groupId,
         return new Stored(Reply.of(ErrorCode.NONE.code(), null), outcomes.toList());
     }
 
-    private Stored storeStarts(Collection<Offset> offsets) throws IOException {
-        Function<Offset, AlterShareGroupOffsetsRequestPartition> wanted =
-                offset -> new AlterShareGroupOffsetsRequestPartition()
-                        .partitionIndex(offset.partition().partition())
-                        .startOffset(offset.next());
+    private Stored storeStarts(Map<TopicPartition, Offset> offsets) throws IOException {
+        Function<TopicPartition, AlterShareGroupOffsetsRequestPartition> wanted =
+                name -> new AlterShareGroupOffsetsRequestPartition()
+                        .partitionIndex(name.partition())
+                        .startOffset(offsets.get(name).next());
         var topics = Parts.byTopic(
-                offsets,
-                Offset::partition,
-                (name, own) -> new AlterShareGroupOffsetsRequestTopic()
-                        .topicName(name)
-                        .partitions(own.stream().map(wanted).toList()));
+                offsets.keySet(),
+                wanted,
+                (name, own) ->
+                        new AlterShareGroupOffsetsRequestTopic().topicName(name).partitions(own));
         var request = new AlterShareGroupOffsetsRequest().groupId(groupId).topics(topics);
         var answer = brokers.askOnce(coordinator, request, AlterShareGroupOffsetsResponse.class);
         var outcomes = answer.responses().stream()

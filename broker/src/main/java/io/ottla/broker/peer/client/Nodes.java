@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,13 +48,9 @@ public final class Nodes {
     /** @param logs the partitions whose sizes are wanted; null for all */
     public static Reply<List<DescribeLogDirsResult>> folders(
             BrokerCalls brokers, int brokerId, Collection<TopicPartition> logs) throws IOException {
-        var topics = logs == null
-                ? null
-                : Parts.byTopic(
-                        logs,
-                        name -> name,
-                        (topic, own) ->
-                                new DescribableLogDirTopic().topic(topic).partitions(Parts.indexes(own)));
+        BiFunction<String, List<Integer>, DescribableLogDirTopic> topic =
+                (name, own) -> new DescribableLogDirTopic().topic(name).partitions(own);
+        var topics = logs == null ? null : Parts.byTopic(logs, TopicPartition::partition, topic);
         var answer = brokers.ask(brokerId, new DescribeLogDirsRequest().topics(topics), DescribeLogDirsResponse.class);
         return Reply.of(answer.results(), answer.errorCode(), null);
     }

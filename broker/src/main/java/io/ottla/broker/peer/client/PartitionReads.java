@@ -31,6 +31,8 @@ public final class PartitionReads {
     public static final long LATEST = -1;
     /** The timestamp that stands for the first offset on the leader's disk. */
     public static final long EARLIEST_LOCAL = -4;
+    /** The timestamp that stands for the last offset in the bucket. */
+    public static final long LATEST_TIERED = -5;
     /** The leader epoch of a caller that accepts any. */
     public static final int ANY_EPOCH = -1;
 
@@ -90,10 +92,8 @@ public final class PartitionReads {
                 .timestamp(timestamp);
         var topics = Parts.byTopic(
                 partitions,
-                name -> name,
-                (topic, own) -> new ListOffsetsTopic()
-                        .name(topic)
-                        .partitions(own.stream().map(wanted).toList()));
+                wanted,
+                (topic, own) -> new ListOffsetsTopic().name(topic).partitions(own));
         return new ListOffsetsRequest().replicaId(-1).topics(topics).timeoutMs(LIST_OFFSETS_TIMEOUT_MS);
     }
 

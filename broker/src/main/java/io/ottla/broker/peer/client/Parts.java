@@ -1,13 +1,13 @@
 package io.ottla.broker.peer.client;
 
 import io.ottla.storage.TopicPartition;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Splits lists in the ways that requests need. */
@@ -21,17 +21,17 @@ public final class Parts {
                 .toList();
     }
 
-    /** Builds one element of a request for each topic, in the order of the names. */
-    static <T, R> List<R> byTopic(
-            Collection<T> all, Function<T, TopicPartition> name, BiFunction<String, List<T>, R> element) {
-        Map<String, List<T>> topics = all.stream()
-                .collect(Collectors.groupingBy(each -> name.apply(each).topic(), TreeMap::new, Collectors.toList()));
-        return topics.entrySet().stream()
-                .map(topic -> element.apply(topic.getKey(), topic.getValue()))
-                .toList();
-    }
-
-    static List<Integer> indexes(List<TopicPartition> partitions) {
-        return partitions.stream().map(TopicPartition::partition).toList();
+    /** Builds the elements of a request: one for each partition, inside one for each topic, in the order of the names. */
+    static <P, T> List<T> byTopic(
+            Collection<TopicPartition> names,
+            Function<TopicPartition, P> partition,
+            BiFunction<String, List<P>, T> topic) {
+        Map<String, List<P>> sorted = new TreeMap<>();
+        for (TopicPartition name : names) {
+            sorted.computeIfAbsent(name.topic(), unused -> new ArrayList<>()).add(partition.apply(name));
+        }
+        List<T> topics = new ArrayList<>();
+        sorted.forEach((name, own) -> topics.add(topic.apply(name, own)));
+        return topics;
     }
 }

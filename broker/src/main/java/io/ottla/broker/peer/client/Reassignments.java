@@ -37,23 +37,20 @@ public final class Reassignments {
             Collection<TopicPartition> names, Function<TopicPartition, List<Integer>> replicas) {
         Function<TopicPartition, ReassignablePartition> moved = name ->
                 new ReassignablePartition().partitionIndex(name.partition()).replicas(replicas.apply(name));
-        return new AlterPartitionReassignmentsRequest()
-                .topics(Parts.byTopic(
-                        names,
-                        name -> name,
-                        (topic, own) -> new ReassignableTopic()
-                                .name(topic)
-                                .partitions(own.stream().map(moved).toList())));
+        var topics = Parts.byTopic(
+                names,
+                moved,
+                (topic, own) -> new ReassignableTopic().name(topic).partitions(own));
+        return new AlterPartitionReassignmentsRequest().topics(topics);
     }
 
     /** The request that lets the preferred replicas lead. */
     public static ElectLeadersRequest election(Collection<TopicPartition> names) {
-        return new ElectLeadersRequest()
-                .topicPartitions(Parts.byTopic(
-                        names,
-                        name -> name,
-                        (topic, own) -> new ElectLeadersRequest.TopicPartitions()
-                                .topic(topic)
-                                .partitions(Parts.indexes(own))));
+        var topics = Parts.byTopic(
+                names,
+                TopicPartition::partition,
+                (topic, own) ->
+                        new ElectLeadersRequest.TopicPartitions().topic(topic).partitions(own));
+        return new ElectLeadersRequest().topicPartitions(topics);
     }
 }
