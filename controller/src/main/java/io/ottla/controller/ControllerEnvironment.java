@@ -12,6 +12,7 @@ import java.util.random.RandomGenerator;
  * real ones, tests pass simulated ones.
  *
  * @param clockMs the time, in milliseconds since the epoch
+ * @param expiryMs the time by which delegation tokens may be removed; before {@code clockMs} while that is in doubt
  * @param random source of ids and replica placements; used by the controller's thread alone
  * @param background runs tasks that write snapshots
  * @param rules the settings that decisions depend on
@@ -21,7 +22,20 @@ import java.util.random.RandomGenerator;
 public record ControllerEnvironment(
         Disk disk,
         LongSupplier clockMs,
+        LongSupplier expiryMs,
         RandomGenerator random,
         Executor background,
         DecisionRules rules,
-        Consumer<Throwable> onFatal) {}
+        Consumer<Throwable> onFatal) {
+
+    /** An environment whose clock is never in doubt. */
+    public ControllerEnvironment(
+            Disk disk,
+            LongSupplier clockMs,
+            RandomGenerator random,
+            Executor background,
+            DecisionRules rules,
+            Consumer<Throwable> onFatal) {
+        this(disk, clockMs, clockMs, random, background, rules, onFatal);
+    }
+}

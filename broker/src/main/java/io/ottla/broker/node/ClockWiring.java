@@ -2,15 +2,18 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.control.clock.BrokerWitnesses;
 import io.ottla.broker.control.clock.ClockWatch;
+import io.ottla.broker.control.clock.LoneClock;
 import io.ottla.broker.control.clock.Witnesses;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.observe.console.Condition;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.Shard;
+import io.ottla.broker.shard.ShardClock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /** The watch over the machine's clock, which gives the time to the shards of the partitions. */
 final class ClockWiring implements BrokerPart {
@@ -34,6 +37,15 @@ final class ClockWiring implements BrokerPart {
                         node.machine()::steadyMs);
         watch = new ClockWatch(owner, node.clockMs(), node.machine()::steadyMs, witnesses, node.metrics());
         shards.forEach(shard -> shard.goBy(watch));
+    }
+
+    /** Returns the source of the time by which the node's controller may delete. */
+    static LongSupplier expiryMs(Node node, Optional<BrokerRole> broker) {
+        if (broker.isEmpty()) {
+            return new LoneClock(node.clockMs(), node.machine()::steadyMs)::expiryMs;
+        }
+        ShardClock watched = broker.get().partitions().partitions().clock();
+        return () -> watched.expiryMs(node.machine().nowMs());
     }
 
     @Override

@@ -345,6 +345,7 @@ public final class NodeStart {
         ControllerEnvironment environment = new ControllerEnvironment(
                 disk,
                 node.clockMs(),
+                ClockWiring.expiryMs(node, broker),
                 node.random(),
                 snapshots.tasks(),
                 ControllerSetup.rules(settings, node.budget()),

@@ -3,7 +3,10 @@ package io.ottla.broker.node;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.node.machine.Machine;
+import io.ottla.broker.observe.console.Condition;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** For tests in other packages: starts a node on any machine, and shows its partitions. */
@@ -23,6 +26,14 @@ public final class InspectedNode {
                 .flatMap(broker -> broker.tierReads().reads())
                 .map(reads -> reads.counts().cacheBytes())
                 .orElse(0L);
+    }
+
+    /** The sentences that the broker's parts give to the console, for a viewer who may see the cluster. */
+    public List<String> conditions() {
+        return start.broker().orElseThrow().findings().parts().stream()
+                .flatMap(part -> part.conditions(Set.of(), true).stream())
+                .map(Condition::sentence)
+                .toList();
     }
 
     /** Empty until the data folders are open. */

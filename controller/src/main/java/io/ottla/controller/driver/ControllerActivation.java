@@ -104,15 +104,17 @@ final class ControllerActivation {
     private List<PeriodicCommand> periodic(long nowMs) {
         return List.of(
                 new PeriodicCommand(
-                        new PeriodicElection(ElectLeaders.Kind.PREFERRED),
+                        () -> new PeriodicElection(ElectLeaders.Kind.PREFERRED),
                         settings.elections().preferredMs(),
                         nowMs),
                 new PeriodicCommand(
-                        new PeriodicElection(ElectLeaders.Kind.UNCLEAN),
+                        () -> new PeriodicElection(ElectLeaders.Kind.UNCLEAN),
                         settings.elections().uncleanMs(),
                         nowMs),
                 new PeriodicCommand(
-                        new RemoveExpiredTokens(), environment.rules().tokens().checkIntervalMs(), nowMs));
+                        () -> new RemoveExpiredTokens(environment.expiryMs().getAsLong()),
+                        environment.rules().tokens().checkIntervalMs(),
+                        nowMs));
     }
 
     private ControllerRegistration registration() {

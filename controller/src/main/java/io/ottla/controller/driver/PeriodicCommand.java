@@ -3,18 +3,19 @@ package io.ottla.controller.driver;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
+import java.util.function.Supplier;
 
 /**
  * A command that the active controller submits itself, at intervals. If the reply is true, work is left, and the
  * command is due again at once. Owned by the controller's thread.
  */
 final class PeriodicCommand implements CommandReply<Boolean> {
-    private final Command<Boolean> command;
+    private final Supplier<Command<Boolean>> command;
     private final long intervalMs;
     private long nextMs;
 
     /** @param intervalMs 0 for never */
-    PeriodicCommand(Command<Boolean> command, long intervalMs, long nowMs) {
+    PeriodicCommand(Supplier<Command<Boolean>> command, long intervalMs, long nowMs) {
         this.command = command;
         this.intervalMs = intervalMs;
         this.nextMs = intervalMs > 0 ? nowMs + intervalMs : Long.MAX_VALUE;
@@ -35,7 +36,7 @@ final class PeriodicCommand implements CommandReply<Boolean> {
     }
 
     PendingCommand<Boolean> pending() {
-        return new PendingCommand<>(command, this);
+        return new PendingCommand<>(command.get(), this);
     }
 
     long nextMs() {

@@ -48,9 +48,12 @@ final class ClockJudge {
             run = new Run(ownOffsetMs, steadyMs);
         }
         boolean startsWithoutWitness = trusted.basis() == Basis.NONE && others.fenced() == 0;
-        return startsWithoutWitness || steadyMs - run.sinceMs() >= WAIT_MS
-                ? new TrustedTime(Basis.ONE_CLOCK, run.offsetMs())
-                : trusted;
+        if (!startsWithoutWitness && steadyMs - run.sinceMs() < WAIT_MS) {
+            return trusted;
+        }
+        // A new run begins, so that the slow drift between the two clocks never adds up to a jump.
+        run = new Run(ownOffsetMs, steadyMs);
+        return new TrustedTime(Basis.ONE_CLOCK, ownOffsetMs);
     }
 
     private TrustedTime compared(List<Long> ascendingMs) {

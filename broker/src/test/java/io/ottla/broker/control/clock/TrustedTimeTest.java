@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Which time a broker stamps with and deletes by, after what its own clock and the others have shown. */
@@ -155,6 +156,29 @@ class TrustedTimeTest {
         compare(BEHIND, Testimony.NOBODY);
 
         assertTimes(BEHIND, RIGHT, BEHIND);
+    }
+
+    @Test
+    void aSlowDriftIsNoJump() {
+        for (long aheadMs = 0; aheadMs <= 200_000; aheadMs += 1_000) {
+            steadyMs += ClockJudge.WAIT_MS / 4;
+            compare(RIGHT + aheadMs, Testimony.NOBODY);
+
+            assertTimes(RIGHT + aheadMs, RIGHT + aheadMs, RIGHT + aheadMs);
+        }
+    }
+
+    @Test
+    void aControllerWithoutABrokerAcceptsAJumpAfterTheWait() {
+        AtomicLong offsetMs = new AtomicLong(RIGHT);
+        LoneClock clock = new LoneClock(() -> steadyMs + offsetMs.get(), () -> steadyMs);
+
+        steadyMs += 2 * ClockJudge.WAIT_MS;
+        offsetMs.set(AHEAD);
+        assertThat(clock.expiryMs()).isEqualTo(steadyMs + RIGHT);
+
+        steadyMs += ClockJudge.WAIT_MS;
+        assertThat(clock.expiryMs()).isEqualTo(steadyMs + AHEAD);
     }
 
     @Test

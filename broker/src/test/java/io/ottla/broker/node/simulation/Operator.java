@@ -36,7 +36,7 @@ record Operator(SimulatedCluster cluster) {
                 .findFirst();
     }
 
-    private <R> void submit(Command<R> command) {
+    <R> void submit(Command<R> command) {
         activeController().ifPresent(node -> {
             cluster.log().trace("node " + node.id + " gets " + command);
             node.threads().controller().orElseThrow().submit(command, new CommandReply<>() {

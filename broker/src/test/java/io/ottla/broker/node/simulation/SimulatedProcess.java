@@ -191,6 +191,10 @@ final class SimulatedProcess implements Machine {
         return !hasEnded() && host.brokerPort.accepting().isPresent();
     }
 
+    List<String> conditions() {
+        return node.conditions();
+    }
+
     /** True if the node has a gauge of this name that is above 0. */
     boolean shows(String gauge) {
         return hasServed()

@@ -2,6 +2,8 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.decide.token.CreateDelegationToken;
+import io.ottla.controller.image.SecurityImage.DelegationToken;
 import io.ottla.storage.log.PartitionLog;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +22,14 @@ class WrongClockTest {
     /** The checks of the cluster allow retention in this topic. */
     private static final String STAMPED = TieredPlan.TOPIC;
 
+    private static final String TOKENS = """
+            delegation.token.secret.key=secret
+            delegation.token.expiry.check.interval.ms=300
+            """;
+
     private final SimulatedCluster cluster = new SimulatedCluster(
-            new ClusterPlan(Pace.HURRIED, 3, 2, Set.of(ClusterPlan.Trait.COORDINATORS)), new SplittableRandom(1));
+            new ClusterPlan(Pace.HURRIED, 3, 2, Set.of(ClusterPlan.Trait.COORDINATORS), id -> TOKENS),
+            new SplittableRandom(1));
 
     enum Fault {
         JUMP,
@@ -58,6 +66,7 @@ class WrongClockTest {
         cluster.run(2_000);
 
         assertThat(cluster.hosts()).filteredOn(this::isDoubted).containsExactly(host);
+        assertThat(host.process().orElseThrow().conditions()).anyMatch(line -> line.contains("ahead of that of other"));
         for (PartitionId id : cluster.create(ClusterClients.PLAIN, 2)) {
             assertThat(log(host, id).logStartOffset()).isZero();
             assertThat(log(host, id).producers().producers()).isNotEmpty();
@@ -108,6 +117,23 @@ class WrongClockTest {
         assertThat(log(leader, id).logStartOffset())
                 .isPositive()
                 .isEqualTo(log(leader, id).logEndOffset());
+    }
+
+    @Test
+    void aControllerWhoseClockIsAheadRemovesOnlyExpiredTokens() {
+        cluster.start();
+        cluster.run(2_000);
+        cluster.operator().submit(new CreateDelegationToken("User:brief", "User:brief", List.of(), 1_000));
+        cluster.operator().submit(new CreateDelegationToken("User:lasting", "User:lasting", List.of(), -1));
+        cluster.run(200);
+        SimulatedProcess controller = cluster.operator().activeController().orElseThrow();
+
+        controller.host.clock.setOffBy(HostClock.YEAR_MS);
+        cluster.run(2_000);
+
+        assertThat(controller.image().security().tokens().values())
+                .extracting(DelegationToken::owner)
+                .containsExactly("User:lasting");
     }
 
     @Test

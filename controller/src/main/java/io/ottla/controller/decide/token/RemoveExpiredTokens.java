@@ -13,8 +13,10 @@ import java.util.Map;
 /**
  * Controller command: removes delegation tokens that have expired, up to a limit. The reply is true if some may be
  * left. The active controller then repeats the command at once.
+ *
+ * @param expiryMs the time by which they have expired
  */
-public record RemoveExpiredTokens() implements Command<Boolean> {
+public record RemoveExpiredTokens(long expiryMs) implements Command<Boolean> {
     private static final int RECORDS_MAX = 1000;
 
     @Override
@@ -25,7 +27,7 @@ public record RemoveExpiredTokens() implements Command<Boolean> {
             if (removals.size() == RECORDS_MAX) {
                 return Decision.of(removals, true);
             }
-            if (entry.getValue().isExpired(input.nowMs())) {
+            if (entry.getValue().isExpired(expiryMs)) {
                 removals.add(new VersionedRecord(new RemoveDelegationTokenRecord().tokenId(entry.getKey()), 0));
             }
         }
