@@ -194,9 +194,13 @@ final class ControllerSimulation {
         return true;
     }
 
-    /** A first leader that crashes before its first record starts as an empty voter again. */
+    /**
+     * A first leader that crashes before its first record starts as an empty voter again. A crash in a disk operation
+     * hides the node's files until the simulation has ended the node.
+     */
     private static boolean mayAbstain(SimulatedController node) throws IOException {
-        return node.disk().exists(SimulatedFolders.METADATA.catchingUp())
+        return node.disk().isDead()
+                || node.disk().exists(SimulatedFolders.METADATA.catchingUp())
                 || (!node.isUp() && !node.disk().exists(SimulatedFolders.METADATA.highWatermark()));
     }
 
