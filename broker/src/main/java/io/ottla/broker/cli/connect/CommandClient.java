@@ -3,6 +3,7 @@ package io.ottla.broker.cli.connect;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.KeptConnections;
+import io.ottla.broker.peer.client.Nodes;
 import io.ottla.wire.io.ApiMessage;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -36,9 +37,15 @@ public final class CommandClient implements BrokerCalls, AutoCloseable {
                         .toList()
                 : List.of(connections.addressOf(brokerId));
         if (!call.mayRepeat()) {
-            anyOf = List.of(connector.firstOf(anyOf, connections::reach));
+            anyOf = List.of(connector.firstOf(anyOf, this::reach));
         }
         return connector.firstOf(anyOf, address -> sendTo(address, call));
+    }
+
+    /** Asks a harmless question first. A kept connection may have ended, and a change gets only one attempt. */
+    private PeerAddress reach(PeerAddress address) throws IOException {
+        Nodes.versions((brokerId, question) -> sendTo(address, question));
+        return address;
     }
 
     private ApiMessage sendTo(PeerAddress address, Call call) throws IOException {

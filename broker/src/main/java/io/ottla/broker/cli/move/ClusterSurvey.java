@@ -14,8 +14,6 @@ import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.message.ApiVersionsRequest;
-import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.ottla.wire.message.DescribeQuorumResponse;
@@ -120,10 +118,8 @@ public final class ClusterSurvey {
     }
 
     private static SortedMap<String, Short> levels(BrokerConnection broker) throws IOException {
-        ApiVersionsRequest request =
-                new ApiVersionsRequest().clientSoftwareName("ottla").clientSoftwareVersion("1");
         SortedMap<String, Short> levels = new TreeMap<>();
-        broker.ask(BrokerCalls.ANY, request, ApiVersionsResponse.class)
+        Nodes.versions(broker)
                 .finalizedFeatures()
                 .forEach(feature -> levels.put(feature.name(), feature.maxVersionLevel()));
         return levels;

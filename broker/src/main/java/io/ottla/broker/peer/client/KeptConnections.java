@@ -45,17 +45,11 @@ public final class KeptConnections implements AutoCloseable {
         return List.copyOf(open.keySet());
     }
 
-    /** Connects, unless a connection is kept. Returns the address. */
-    public PeerAddress reach(PeerAddress address) throws IOException {
-        if (!open.containsKey(address)) {
-            open.put(address, dialer.connect(address));
-        }
-        return address;
-    }
-
     public ApiMessage send(PeerAddress address, BrokerCalls.Call call) throws IOException {
         boolean isKept = open.containsKey(address);
-        reach(address);
+        if (!isKept) {
+            open.put(address, dialer.connect(address));
+        }
         try {
             ApiMessage answer = open.get(address).send(BrokerCalls.ANY, call);
             if (answer instanceof MetadataResponse metadata) {

@@ -4,6 +4,8 @@ import io.ottla.controller.decide.TopicNames;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.message.ApiVersionsRequest;
+import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
 import io.ottla.wire.message.DescribeLogDirsRequest;
@@ -29,6 +31,12 @@ public final class Nodes {
 
     /** @param isFuture true for the copy that a move to another folder makes */
     public record Log(TopicPartition partition, long bytes, boolean isFuture) {}
+
+    /** The versions of a broker's APIs, and the levels of the cluster's features. */
+    public static ApiVersionsResponse versions(BrokerCalls brokers) throws IOException {
+        var request = new ApiVersionsRequest().clientSoftwareName("ottla").clientSoftwareVersion("1");
+        return brokers.ask(BrokerCalls.ANY, request, ApiVersionsResponse.class);
+    }
 
     /**
      * Lists the registered brokers. Before Kafka 4.0, those that are down are missing.

@@ -27,10 +27,11 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which requests go out again when a connection breaks before the answer. */
 class RepeatedRequestsTest {
-    /** Answers the first request of each connection, and hangs up after it has read the second. */
+    /** Answers the first request of each connection, and hangs up after it has read the second. ApiVersions never counts. */
     private static final class FlakyBroker implements AutoCloseable {
         private final ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         private final List<ApiKey> received = new CopyOnWriteArrayList<>();
+        private volatile Socket connection;
 
         FlakyBroker() throws IOException {
             Thread.ofPlatform().daemon().start(this::serve);
@@ -41,25 +42,37 @@ class RepeatedRequestsTest {
         }
 
         private void serve() {
-            var offered = Stream.of(ApiKey.LIST_GROUPS, ApiKey.DELETE_GROUPS)
-                    .map(api -> new ApiVersion().apiKey(api.id()))
-                    .toList();
             while (!server.isClosed()) {
                 try (Socket socket = server.accept()) {
-                    read(socket);
-                    write(socket, new ApiVersionsResponse().apiKeys(offered));
-                    received.add(read(socket));
+                    connection = socket;
+                    received.add(nextRequest(socket));
                     var deleted = List.of(new DeleteGroupsResponse.DeletableGroupResult());
                     write(
                             socket,
                             received.getLast() == ApiKey.LIST_GROUPS
                                     ? new ListGroupsResponse()
                                     : new DeleteGroupsResponse().results(deleted));
-                    received.add(read(socket));
+                    received.add(nextRequest(socket));
                 } catch (IOException closed) {
                     // The client or the test has ended.
                 }
             }
+        }
+
+        private static ApiKey nextRequest(Socket socket) throws IOException {
+            var offered = Stream.of(ApiKey.API_VERSIONS, ApiKey.LIST_GROUPS, ApiKey.DELETE_GROUPS)
+                    .map(api -> new ApiVersion().apiKey(api.id()))
+                    .toList();
+            ApiKey api = read(socket);
+            while (api == ApiKey.API_VERSIONS) {
+                write(socket, new ApiVersionsResponse().apiKeys(offered));
+                api = read(socket);
+            }
+            return api;
+        }
+
+        void hangUp() throws IOException {
+            connection.close();
         }
 
         private static ApiKey read(Socket socket) throws IOException {
@@ -112,6 +125,34 @@ class RepeatedRequestsTest {
                     .hasMessageContaining("the connection ended before the answer to DeleteGroups");
             assertThat(first.received).containsExactly(ApiKey.LIST_GROUPS, ApiKey.DELETE_GROUPS);
             assertThat(second.received).isEmpty();
+        }
+    }
+
+    @Test
+    void aChangeGetsANewConnectionIfTheBrokerHasClosedTheIdleOne() throws IOException {
+        try (var first = new FlakyBroker();
+                var second = new FlakyBroker();
+                var client = clientOf(first, second)) {
+            assertThat(Groups.list(client, BrokerCalls.ANY).isOk()).isTrue();
+            first.hangUp();
+
+            assertThat(Groups.delete(client, BrokerCalls.ANY, "g").isOk()).isTrue();
+            assertThat(first.received).containsExactly(ApiKey.LIST_GROUPS, ApiKey.DELETE_GROUPS);
+        }
+    }
+
+    @Test
+    void aChangeGoesToAnotherBrokerIfTheLastOneHasStopped() throws IOException {
+        var first = new FlakyBroker();
+        try (var second = new FlakyBroker();
+                var client = clientOf(first, second)) {
+            try (first) {
+                assertThat(Groups.list(client, BrokerCalls.ANY).isOk()).isTrue();
+            }
+            first.hangUp();
+
+            assertThat(Groups.delete(client, BrokerCalls.ANY, "g").isOk()).isTrue();
+            assertThat(second.received).containsExactly(ApiKey.DELETE_GROUPS);
         }
     }
 }
