@@ -36,10 +36,6 @@ abstract class ClientCommand extends Command {
                 .build());
     }
 
-    static List<Endpoint> servers(ParseResult parsed) {
-        return parsed.matchedOption(SERVERS).getValue();
-    }
-
     static ClientSecurity security(ParseResult parsed) {
         return CommandLineModel.value(parsed, COMMAND_CONFIG, Path.class)
                 .map(ClientSecurity::read)
@@ -47,7 +43,8 @@ abstract class ClientCommand extends Command {
     }
 
     static List<PeerAddress> addresses(ParseResult parsed) {
-        return servers(parsed).stream()
+        List<Endpoint> servers = parsed.matchedOption(SERVERS).getValue();
+        return servers.stream()
                 .map(each -> new PeerAddress(each.host(), each.port()))
                 .toList();
     }

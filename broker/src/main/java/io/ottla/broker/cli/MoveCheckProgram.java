@@ -56,7 +56,7 @@ final class MoveCheckProgram extends ClientCommand {
         Optional<Path> file = CommandLineModel.value(parsed, CONFIG, Path.class);
         Optional<GivenKeys> keys = file.map(MoveCheckProgram::read);
         ClientSecurity security = security(parsed);
-        ClusterSurvey.Result cluster = new ClusterSurvey(security).of(servers(parsed));
+        ClusterSurvey.Result cluster = new ClusterSurvey(security).of(addresses(parsed));
         MoveReport report = new MoveReport(cluster.facts());
         report.add(cluster.health().findings());
         if (keys.isPresent()) {

@@ -9,6 +9,7 @@ import io.ottla.broker.api.topic.RestoreField;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.controller.decide.RestoreTopic;
 import io.ottla.storage.remote.RemoteCatalog;
@@ -320,9 +321,10 @@ class RestoreTest {
 
         var request = new RestoreField(new RestoreTopic.Origin(new Uuid(7, 7), 1, 0), 1)
                 .requestFor(new CreatableTopic().name("t").replicationFactor((short) 1));
+        var endpoint = fresh.broker.endpoints().getFirst();
         var answer = new Connector(ClientSecurity.NONE)
                 .askAny(
-                        fresh.broker.endpoints(),
+                        List.of(new PeerAddress(endpoint.host(), endpoint.port())),
                         broker -> broker.ask(BrokerCalls.ANY, request, CreateTopicsResponse.class));
         assertThat(answer.topics().getFirst().errorCode()).isEqualTo(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code());
     }

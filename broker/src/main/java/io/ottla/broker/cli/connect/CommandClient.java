@@ -24,7 +24,7 @@ public final class CommandClient implements BrokerCalls, AutoCloseable {
 
     public CommandClient(Connector connector, List<PeerAddress> bootstrapServers) {
         this.connector = connector;
-        this.connections = new KeptConnections(address -> connector.connect(Connector.endpoint(address)));
+        this.connections = new KeptConnections(connector::connect);
         this.known = new LinkedHashSet<>(bootstrapServers);
     }
 
@@ -63,7 +63,7 @@ public final class CommandClient implements BrokerCalls, AutoCloseable {
     public BrokerCalls impatient() {
         return (brokerId, call) -> {
             PeerAddress address = connections.addressOf(brokerId);
-            String problem = "no answer at its advertised address " + Connector.endpoint(address);
+            String problem = "no answer at its advertised address " + address;
             if (hung.contains(address)) {
                 throw new IOException(problem);
             }

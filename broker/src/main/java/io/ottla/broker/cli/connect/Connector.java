@@ -1,7 +1,6 @@
 package io.ottla.broker.cli.connect;
 
 import io.ottla.broker.config.ClientSecurity;
-import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.net.tls.HandshakeFailure;
 import io.ottla.broker.net.tls.HttpsSockets;
 import io.ottla.broker.net.tls.TlsSettings;
@@ -48,10 +47,9 @@ public final class Connector {
      *
      * @throws IOException when none does; the message is for the user
      */
-    public <R> R askAny(List<Endpoint> addresses, Question<R> question) throws IOException {
-        var peers = addresses.stream().map(each -> new PeerAddress(each.host(), each.port()));
-        return firstOf(peers.toList(), address -> {
-            try (BrokerConnection broker = connect(endpoint(address))) {
+    public <R> R askAny(List<PeerAddress> addresses, Question<R> question) throws IOException {
+        return firstOf(addresses, address -> {
+            try (BrokerConnection broker = connect(address)) {
                 return question.ask(broker);
             }
         });
@@ -65,10 +63,9 @@ public final class Connector {
     /** Like {@link #askAny}, for a caller that makes its own connections. */
     <R> R firstOf(List<PeerAddress> addresses, Attempt<R> attempt) throws IOException {
         List<String> problems = new ArrayList<>();
-        for (PeerAddress peer : addresses) {
-            Endpoint address = endpoint(peer);
+        for (PeerAddress address : addresses) {
             try {
-                return attempt.at(peer);
+                return attempt.at(address);
             } catch (UnknownHostException e) {
                 problems.add(address + ": the host is unknown");
             } catch (SSLHandshakeException e) {
@@ -83,11 +80,7 @@ public final class Connector {
                 + "; check the address, and the settings in --command-config");
     }
 
-    static Endpoint endpoint(PeerAddress address) {
-        return new Endpoint(address.host(), address.port());
-    }
-
-    BrokerConnection connect(Endpoint address) throws IOException {
+    BrokerConnection connect(PeerAddress address) throws IOException {
         Optional<ClientLogin> login = security.login().map(own -> own.at(address.host()));
         try {
             if (login.isPresent()) {
@@ -105,7 +98,7 @@ public final class Connector {
                 answerTimeoutMs);
     }
 
-    private static Socket encrypt(Socket plain, Endpoint address, TlsSettings tls) throws IOException {
+    private static Socket encrypt(Socket plain, PeerAddress address, TlsSettings tls) throws IOException {
         SSLSocket socket = (SSLSocket) new HttpsSockets(tls).createSocket(plain, address.host(), address.port(), true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(tls.endpointIdentification());

@@ -2,7 +2,7 @@ package io.ottla.broker.cli.move;
 
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.ClientSecurity;
-import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClientClock;
@@ -47,7 +47,7 @@ public final class ClusterSurvey {
     public record Result(ClusterFacts facts, ClusterHealth health) {}
 
     /** @throws IOException when a part of the facts is missing; the message is for the user */
-    public Result of(List<Endpoint> bootstrapServers) throws IOException, InterruptedException {
+    public Result of(List<PeerAddress> bootstrapServers) throws IOException, InterruptedException {
         Overview overview = connector.askAny(bootstrapServers, broker -> {
             if (broker.offered(ApiKey.METADATA).isEmpty()) {
                 throw new IOException("this is a controller's port, and the check needs a broker's");
@@ -58,9 +58,9 @@ public final class ClusterSurvey {
         SortedMap<Integer, ClusterFacts.Broker> brokers = new TreeMap<>();
         SortedMap<Integer, List<DescribeLogDirsResult>> folders = new TreeMap<>();
         SortedMap<Integer, String> silent = new TreeMap<>();
-        List<Endpoint> reached = new ArrayList<>();
+        List<PeerAddress> reached = new ArrayList<>();
         for (var node : overview.metadata().brokers()) {
-            Endpoint address = new Endpoint(node.host(), node.port());
+            PeerAddress address = new PeerAddress(node.host(), node.port());
             try {
                 connector.askAny(List.of(address), broker -> {
                     reached.add(address);
@@ -104,7 +104,7 @@ public final class ClusterSurvey {
     }
 
     /** DescribeQuorum needs the same right as DescribeLogDirs, so each error here is the quorum's. */
-    private Optional<DescribeQuorumResponse.PartitionData> quorum(List<Endpoint> brokers) throws IOException {
+    private Optional<DescribeQuorumResponse.PartitionData> quorum(List<PeerAddress> brokers) throws IOException {
         return connector.askAny(brokers, broker -> {
             try {
                 return Nodes.quorum(broker).topics().stream()

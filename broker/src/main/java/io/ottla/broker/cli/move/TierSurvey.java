@@ -3,7 +3,7 @@ package io.ottla.broker.cli.move;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.cli.move.StoreCheck.RemotePart;
 import io.ottla.broker.config.ClientSecurity;
-import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.PartitionReads;
@@ -36,7 +36,7 @@ public record TierSurvey(ClientSecurity security, ClusterSurvey.Result cluster) 
                     .toList();
             if (!led.isEmpty() && !cluster.health().silent().containsKey(leader.nodeId())) {
                 parts.addAll(new Connector(security)
-                        .askAny(List.of(new Endpoint(leader.host(), leader.port())), broker -> parts(broker, led)));
+                        .askAny(List.of(new PeerAddress(leader.host(), leader.port())), broker -> parts(broker, led)));
             }
         }
         return parts;

@@ -14,6 +14,7 @@ import io.ottla.broker.tier.restore.RetentionDefaults;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.configdef.BrokerConfigs;
 import io.ottla.controller.image.ConfigResource;
+import io.ottla.storage.Backoff;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.remote.RemotePartition;
 import io.ottla.storage.remote.SavedOffset;
@@ -33,8 +34,7 @@ public final class Target {
     static final int TIMEOUT_MS = 20_000;
 
     private static final long PATIENCE_MS = 60_000;
-    private static final long FIRST_PAUSE_MS = 20;
-    private static final long PAUSE_MAX_MS = 1_000;
+    private static final Backoff BACKOFF = new Backoff(20, 1_000);
 
     private final BrokerCalls calls;
     private final ClientClock clock;
@@ -136,7 +136,7 @@ public final class Target {
      */
     <R> R patiently(Requests<R> requests) throws IOException, InterruptedException {
         long endMs = clock.steadyMs() + PATIENCE_MS;
-        for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
+        for (int failures = 1; ; failures++) {
             try {
                 return requests.send();
             } catch (IOException passing) {
@@ -145,7 +145,7 @@ public final class Target {
                     Topics.none(calls);
                     throw new RestoreException(passing.getMessage() + ". The brokers' logs tell why");
                 }
-                clock.sleep(pauseMs);
+                clock.sleep(BACKOFF.pauseMs(failures));
             }
         }
     }

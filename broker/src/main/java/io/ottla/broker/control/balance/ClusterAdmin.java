@@ -275,8 +275,7 @@ public final class ClusterAdmin {
     /** The option that leads one of Kafka's tools to this cluster. Without it, a pasted command would ask localhost. */
     public String bootstrapOption() {
         return bootstrapServers.stream()
-                .map(server ->
-                        server.host().contains(":") ? "[" + server.host() + "]:" + server.port() : server.toString())
+                .map(PeerAddress::toString)
                 .collect(Collectors.joining(",", "--bootstrap-server ", ""));
     }
 }

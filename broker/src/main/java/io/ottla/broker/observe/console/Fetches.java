@@ -5,6 +5,7 @@ import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.MetadataResponse;
@@ -19,7 +20,7 @@ final class Fetches {
     static MetadataResponse.MetadataResponseTopic topic(ClusterClient client, String name) throws IOException, Refusal {
         var found = Topics.one(client, name);
         if (!found.isOk()) {
-            throw Refusal.of(404, "topic " + name, found.error().code());
+            throw Refusal.of(404, "topic " + name, found);
         }
         return found.value();
     }
@@ -47,7 +48,7 @@ final class Fetches {
             boolean isDamage =
                     errorCode == ErrorCode.CORRUPT_MESSAGE.code() || errorCode == ErrorCode.KAFKA_STORAGE_ERROR.code();
             int status = isDamage ? Refusal.BAD_MESSAGE : 503;
-            throw Refusal.of(status, source.partition().toString(), errorCode);
+            throw Refusal.of(status, source.partition().toString(), Reply.of(errorCode, null));
         }
     }
 }

@@ -8,6 +8,7 @@ import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Reassignments;
+import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.message.DescribeQuorumResponse;
@@ -32,7 +33,7 @@ final class Inquiries {
         var members = new GroupMembers(client, BrokerCalls.ANY, ConsumerMetadata::assignment);
         var reply = members.describe("classic", List.of(group)).getFirst();
         if (reply.isForbidden()) {
-            throw Refusal.of(403, "group " + group, reply.error().code());
+            throw Refusal.of(403, "group " + group, reply);
         }
     }
 
@@ -59,7 +60,7 @@ final class Inquiries {
      * Adds the controllers. Each has the time since it last asked the active one for records; null if it never did.
      */
     static JsonObject addControllers(JsonObject page, DescribeQuorumResponse answer) {
-        if (Refusal.isForbidden(answer.errorCode())) {
+        if (Reply.of(answer.errorCode(), null).isForbidden()) {
             return page.putNull("activeController").putNull("controllers");
         }
         if (answer.topics().isEmpty()) {

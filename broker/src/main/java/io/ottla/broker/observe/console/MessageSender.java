@@ -7,9 +7,9 @@ import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
+import io.ottla.broker.peer.client.Reply;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
-import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.RecordHeader;
@@ -123,12 +123,9 @@ final class MessageSender {
                 .getFirst()
                 .partitionResponses()
                 .getFirst();
-        if (answer.errorCode() != ErrorCode.NONE.code()) {
-            String why = answer.errorMessage() == null
-                    ? ErrorCode.forCode(answer.errorCode()).text()
-                    : answer.errorMessage();
-            int status = Refusal.isForbidden(answer.errorCode()) ? Refusal.FORBIDDEN : Refusal.BAD_MESSAGE;
-            throw new Refusal(status, "the message was refused: " + why);
+        Reply<Void> outcome = Reply.of(answer.errorCode(), answer.errorMessage());
+        if (!outcome.isOk()) {
+            throw Refusal.of(Refusal.BAD_MESSAGE, "the message was refused", outcome);
         }
         return new JsonObject().put("partition", partition).put("offset", answer.baseOffset());
     }

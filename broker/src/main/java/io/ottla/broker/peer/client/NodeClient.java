@@ -29,7 +29,6 @@ public record NodeClient(PeerCalls peers, IntFunction<Optional<PeerAddress>> add
 
     @Override
     public ApiMessage send(int id, Call call) throws IOException {
-
         PeerAddress address =
                 addresses.apply(id).orElseThrow(() -> new IOException("broker " + id + " is not registered"));
         String problem = "broker " + id + " does not answer " + call.api().apiName();

@@ -32,16 +32,14 @@ public final class Refusal extends Exception {
      *
      * @param status the HTTP status, unless the user lacks a right
      */
-    public static Refusal of(int status, String subject, short errorCode) {
-        ErrorCode error = ErrorCode.forCode(errorCode);
-        return new Refusal(isForbidden(errorCode) ? FORBIDDEN : status, subject + ": " + error.text());
+    public static Refusal of(int status, String subject, Reply<?> reply) {
+        return new Refusal(reply.isForbidden() ? FORBIDDEN : status, subject + ": " + reply.reason());
     }
 
     /** Returns a broker's answer, or throws a refusal if it is an error. */
     public static <T> T check(String subject, Reply<T> reply) throws Refusal {
         if (!reply.isOk()) {
-            throw new Refusal(
-                    reply.isForbidden() ? FORBIDDEN : statusOf(reply.error()), subject + ": " + reply.reason());
+            throw of(statusOf(reply.error()), subject, reply);
         }
         return reply.value();
     }
@@ -52,11 +50,6 @@ public final class Refusal extends Exception {
             case TOPIC_ALREADY_EXISTS, NON_EMPTY_GROUP, UNKNOWN_MEMBER_ID -> CONFLICT;
             default -> error.isRetriable() ? UNAVAILABLE : BAD_MESSAGE;
         };
-    }
-
-    /** True for Kafka's errors that say that a user lacks a right. */
-    public static boolean isForbidden(short errorCode) {
-        return Reply.of(errorCode, null).isForbidden();
     }
 
     public static Refusal wrongLogin() {

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console.setting;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.json.JsonObject;
@@ -69,7 +70,7 @@ public record Configured(ConfigResource resource, String title) {
         }
         var answer = Configs.withSynonyms(client, resource);
         if (!answer.isOk()) {
-            throw Refusal.of(404, title, answer.error().code());
+            throw Refusal.of(404, title, Reply.of(answer.error().code(), null));
         }
         answer.value().entries().forEach(config -> settings.put(config.name(), Setting.of(config)));
         return settings;

@@ -1,7 +1,9 @@
 package io.ottla.broker.observe.console.setting;
 
+import io.ottla.controller.configdef.ConfigSource;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -20,12 +22,14 @@ public record Setting(
         boolean isSecret,
         boolean isReadOnly,
         String inherited) {
-    static final byte OF_TOPIC = 1;
-    static final byte OF_BROKER = 2;
-    static final byte OF_ALL_BROKERS = 3;
-    static final byte OF_FILE = 4;
-    static final byte DEFAULT = 5;
-    static final byte OF_GROUP = 8;
+    private static final byte DEFAULT = ConfigSource.DEFAULT.id();
+    private static final Map<Byte, String> SOURCE_NAMES = Map.of(
+            ConfigSource.TOPIC.id(), "topic",
+            ConfigSource.DYNAMIC_BROKER.id(), "broker",
+            ConfigSource.DYNAMIC_DEFAULT_BROKER.id(), "all brokers",
+            ConfigSource.STATIC_BROKER.id(), "broker's file",
+            ConfigSource.DEFAULT.id(), "default",
+            ConfigSource.GROUP.id(), "group");
 
     static Setting of(DescribeConfigsResourceResult config) {
         byte source = config.configSource();
@@ -58,18 +62,6 @@ public record Setting(
                 .put("name", name)
                 .put("value", value)
                 .put("secret", isSecret)
-                .put("source", sourceName());
-    }
-
-    private String sourceName() {
-        return switch (source) {
-            case OF_TOPIC -> "topic";
-            case OF_BROKER -> "broker";
-            case OF_ALL_BROKERS -> "all brokers";
-            case OF_FILE -> "broker's file";
-            case DEFAULT -> "default";
-            case OF_GROUP -> "group";
-            default -> "elsewhere";
-        };
+                .put("source", SOURCE_NAMES.getOrDefault(source, "elsewhere"));
     }
 }
