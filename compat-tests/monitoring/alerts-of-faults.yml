@@ -63,6 +63,20 @@ tests:
           - labels: '{alertname="OttlaClockDoubted", job="wrong"}'
             value: 1
 
+  - name: a disk that stays slow, and one that is slow for some minutes
+    interval: 1m
+    input_series:
+      - series: ottla_log_dirs_slow{job="lasting", instance="a"}
+        values: 1x12
+      - series: ottla_log_dirs_slow{job="brief", instance="a"}
+        values: 0x4 1x6 0x2
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - labels: '{alertname="OttlaDiskSlow", job="lasting"}'
+            value: 1
+
   - name: only committed records in cut files count
     interval: 1m
     input_series:

@@ -215,6 +215,17 @@ groups:
             It differs from the other brokers' clocks, has jumped, or is unconfirmed. Data expires by the earlier time.
             Correct the clock: a single broker accepts it after 30 minutes. See "A wrong clock" in docs/recovery.md.
 
+      - alert: OttlaDiskSlow
+        expr: ottla_log_dirs_slow > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A disk of {{ $labels.instance }} is slow"
+          description: >-
+            Producers wait for the partitions on it. The broker's console and its log name the folder. Check the device and
+            its load, or move the partitions. See "A slow disk" in docs/recovery.md.
+
       # Faults that the broker overcomes by itself are too short for the other alerts.
       - alert: OttlaDiskUnreliable
         expr: >-
@@ -251,7 +262,8 @@ groups:
           summary: "{{ $value }} replicas on {{ $labels.instance }} have stepped aside, for the reason: {{ $labels.reason }}"
           description: >-
             Other replicas serve their partitions. After damage, they return when they are copied again. On a full disk,
-            they return when you make room. See "Damaged records" and "A full disk" in docs/recovery.md.
+            they return when you make room, and on a slow one when it recovers. See "Damaged records", "A full disk" and
+            "A slow disk" in docs/recovery.md.
 
       # A series begins with its first errors. They are new if the node was scraped without them, or has just started.
       # A few errors are usual before a repair, so the alert pauses after one that has left no damage.

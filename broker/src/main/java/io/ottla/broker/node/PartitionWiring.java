@@ -10,6 +10,7 @@ import io.ottla.broker.data.logs.PartitionStore;
 import io.ottla.broker.data.logs.RunningDiskThreads;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.SlowDisks;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.observe.console.Condition;
 import io.ottla.broker.shard.Shards;
@@ -70,6 +71,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
                 new PartitionService(store, threads, storage.housekeeping(), storage.cleaner()),
                 node.threads());
         slowDisks = new SlowDisks(shards, node.machine()::steadyMs, threads::writers);
+        metrics.gauge(MetricName.of("log_dirs_slow"), () -> slowDisks.slow().size());
         slowDisks.watch(service().partitions());
         node.parts().add("The host of the partitions", () -> close(brokerEpoch.getAsLong()));
     }

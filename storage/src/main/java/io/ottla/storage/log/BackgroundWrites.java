@@ -1,66 +1,78 @@
 package io.ottla.storage.log;
 
+import io.ottla.storage.segment.BackgroundWrite;
 import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Lets another thread write the staged batches of a log on a slow disk. They stay staged until {@link #advance} finds
- * their write ended. Any step that needs them in the file, such as {@link PartitionLog#write}, waits for that write.
- * Used by the log's owner.
+ * Lets another thread write the staged batches of a log on a slow disk, with their index entries and the rolls between
+ * them. They stay staged until {@link #advance}. Any step that needs them in the file, such as {@link
+ * PartitionLog#write}, waits for that thread. Used by the log's owner.
  */
 public final class BackgroundWrites {
     private final LogState log;
-    private final LogAppender appender;
+    private final LogWriter writer;
 
-    BackgroundWrites(LogState log, LogAppender appender) {
+    BackgroundWrites(LogState log, LogWriter writer) {
         this.log = log;
-        this.appender = appender;
+        this.writer = writer;
     }
 
-    /** True from the beginning of a write until its batches count as written. */
+    /** True from the beginning of a write until the log has taken note of it. */
     public boolean isUnderWay() {
-        return appender.background() != null;
+        return writer.background() != null;
+    }
+
+    public Optional<BackgroundWrite> underWay() {
+        return Optional.ofNullable(writer.background());
+    }
+
+    /** True if the write that is under way starts a new segment, and appends nothing. */
+    public boolean isRolling() {
+        return writer.isRollNext();
     }
 
     /** True if a staged batch lies in its sender's buffer, which must stay unchanged. */
     public boolean borrowsBuffers() {
-        return appender.staged().borrowsBuffers();
+        return writer.staged().borrowsBuffers();
+    }
+
+    /** Copies the staged batches, so that their senders may reuse their buffers. */
+    public void copyBorrowed() {
+        writer.staged().copyBorrowed();
     }
 
     public long stagedBytes() {
-        return appender.staged().bytes();
+        return writer.unwrittenBytes();
     }
 
     /**
-     * Copies the staged batches, and moves the log's end past a write that has ended.
+     * Waits for the write that is under way, if there is one, and moves the log's end past its batches.
      *
      * @return false if the caller must call {@link PartitionLog#write} now, which handles the disk's error
      */
     public boolean advance() {
-        appender.staged().copyBorrowed();
-        BackgroundWrite write = appender.background();
-        if (write == null || !write.hasEnded()) {
+        if (!isUnderWay()) {
             return true;
         }
         try {
-            appender.awaitBackground();
+            writer.awaitBackground();
             return true;
         } catch (IOException refused) {
-            write.fail(refused);
+            writer.background().fail(refused);
             return false;
         }
     }
 
     /**
-     * Begins a write of all staged batches, after {@link #advance}. None may be under way. Empty if the caller must call
-     * {@link PartitionLog#write} instead, which handles the disk's error.
+     * Begins the next write, after {@link #copyBorrowed} and {@link #advance}. Empty if the caller must call {@link
+     * PartitionLog#write} instead, which handles the disk's error.
      */
     public Optional<BackgroundWrite> begin() {
         log.checkUsable();
         try {
-            log.ownFiles.afterChange();
             log.ownFiles.markStart();
-            return Optional.of(appender.beginBackground());
+            return Optional.of(writer.beginBackground());
         } catch (IOException refused) {
             return Optional.empty();
         }

@@ -1,6 +1,5 @@
 package io.ottla.storage.log;
 
-import io.ottla.storage.Invariant;
 import io.ottla.storage.disk.ShortageException;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.AppendVerdict;
@@ -23,33 +22,30 @@ import java.util.OptionalLong;
  * <p>Staging a batch changes the producer state, so that the next batch is checked against the new state. If the disk
  * turns out to be full, {@link LogGuard} rebuilds the state from the log.
  *
- * <p>A transaction's marker is written at once, together with all batches staged before it.
+ * <p>A transaction's marker is written at once, together with all batches staged before it. So is a new segment.
+ * On a slow disk, both wait their turn in the {@link LogWriter}.
  */
 final class LogAppender {
     /** While the budget has no room for another segment, the active one grows to this size at least. */
     private static final int CROWDED_SEGMENT_BYTES = 1 << 30;
 
     private final LogState log;
-    private final LogFlusher flusher;
-    private StagedBatches staged = StagedBatches.NONE;
+    private final LogWriter writer;
     private long stagedEndOffset;
     private long stagedFirstTimestamp;
     private long lastStagedMs;
-
-    /** Null unless another thread writes the first staged batches. */
-    private BackgroundWrite background;
 
     /** Null while the log is sound. */
     private ProducerDoubts doubts;
 
     LogAppender(LogState log, LogFlusher flusher) {
         this.log = log;
-        this.flusher = flusher;
+        this.writer = new LogWriter(log, flusher);
         this.stagedEndOffset = log.logEndOffset;
     }
 
     boolean isEmpty() {
-        return staged.isEmpty();
+        return writer.staged().isEmpty();
     }
 
     StageResult stage(ByteBuffer bytes, AppendRequest request) throws IOException {
@@ -156,8 +152,7 @@ final class LogAppender {
         long maxTimestamp = stampTime ? request.nowMs() : batch.maxTimestamp();
         long lastOffset = firstOffset + batch.lastOffsetDelta();
         if (mustRoll(batch.sizeInBytes(), lastOffset, maxTimestamp, request.nowMs())) {
-            write();
-            roll(firstOffset, request.nowMs());
+            rollBefore(firstOffset, request.nowMs());
         }
         batch.stampBaseOffset(firstOffset);
         if (request.givesOffsets()) {
@@ -167,12 +162,11 @@ final class LogAppender {
             batch.stampMaxTimestamp(TimestampType.LOG_APPEND_TIME, request.nowMs());
         }
         noteEpoch(batch.partitionLeaderEpoch(), firstOffset);
-        if (staged.isEmpty()) {
+        if (isEmpty()) {
             stagedFirstTimestamp = maxTimestamp;
-            staged = memory().take();
         }
-        staged.add(bytes);
         stagedEndOffset = lastOffset + 1;
+        writer.add(bytes, stagedEndOffset);
         if (batch.hasProducerId() && batch.isControl()) {
             endTransaction(batch, firstOffset);
         } else if (batch.hasProducerId()) {
@@ -182,6 +176,16 @@ final class LogAppender {
         }
         return new StageResult.Appended(
                 firstOffset, lastOffset, stampTime ? request.nowMs() : StageResult.NO_TIMESTAMP, log.logStartOffset);
+    }
+
+    /** A roll after a gap cannot wait, since readers would find a segment that begins after the log's end. */
+    private void rollBefore(long firstOffset, long nowMs) throws IOException {
+        if (writer.defers() && firstOffset == stagedEndOffset) {
+            writer.rollLater(firstOffset, nowMs);
+        } else {
+            writer.write();
+            writer.roll(firstOffset, nowMs);
+        }
     }
 
     private void noteEpoch(int leaderEpoch, long firstOffset) {
@@ -195,16 +199,16 @@ final class LogAppender {
                 ProducerAppends.marker(marker, offset).flatMap(log.producers::append);
         log.producers.advanceTo(stagedEndOffset);
         if (completed.isPresent() && completed.get().aborted()) {
-            // The index must have the transaction before readers can see the marker.
-            log.segments.active().noteAborted(ProducerAppends.aborted(completed.get()));
-            log.noteNamesChanged();
+            writer.staged().addAborted(ProducerAppends.aborted(completed.get()));
         }
-        write();
+        if (!writer.defers()) {
+            write();
+        }
     }
 
     private boolean mustRoll(int size, long lastOffset, long maxTimestamp, long nowMs) throws IOException {
-        LogSegment active = log.segments.active();
-        long bytes = active.sizeBytes() + staged.bytes();
+        LogSegment active = writer.lastSegment();
+        long bytes = active.sizeBytes() + writer.staged().bytes();
         if (!active.canHold(lastOffset)) {
             return true;
         }
@@ -218,7 +222,7 @@ final class LogAppender {
 
     /** @param bytes the size of the active segment with the next batch */
     private boolean isRollDue(long bytes, long maxTimestamp, long nowMs) throws IOException {
-        LogSegment active = log.segments.active();
+        LogSegment active = writer.lastSegment();
         if (bytes > log.config.segments().bytes()) {
             return true;
         }
@@ -228,110 +232,39 @@ final class LogAppender {
         if (waitedMs > log.config.segmentMsMax() - active.rollJitterMs()) {
             return true;
         }
-        return !active.canIndex(staged.count() + 1, log.config.segments().indexBytes());
+        return !active.canIndex(
+                writer.staged().count() + 1, log.config.segments().indexBytes());
     }
 
     /** Writes all staged batches. */
     void write() throws IOException {
-        if (background != null) {
-            awaitBackground();
-        }
-        if (staged.isEmpty()) {
-            return;
-        }
-        Invariant.check(
-                stagedEndOffset > log.logEndOffset,
-                "a write moves the log's end forward",
-                stagedEndOffset,
-                log.logEndOffset);
-        log.segments.active().write(staged.buffers(), staged.count());
-        noteWritten(staged.count(), staged.bytes(), stagedEndOffset);
-        discard();
+        writer.write();
     }
 
-    /** Moves the log's end past the first staged batches, which are in the file. */
-    private void noteWritten(int count, long bytes, long endOffset) throws IOException {
-        LogSegment active = log.segments.active();
-        CacheClock cacheClock = log.environment.cacheClock();
-        cacheClock.passed(bytes);
-        log.cached.noteWritten(log.logEndOffset, cacheClock.age());
-        for (int i = 0; i < count; i++) {
-            active.noteAppended(
-                    staged.view(memory().written(), i), log.config.segments().indexIntervalBytes());
-        }
-        log.logEndOffset = endOffset;
-        log.changed = true;
-    }
-
-    StagedBatches staged() {
-        return staged;
-    }
-
-    BackgroundWrite background() {
-        return background;
-    }
-
-    BackgroundWrite beginBackground() throws IOException {
-        Invariant.check(
-                background == null && !staged.isEmpty() && !staged.borrowsBuffers(),
-                "one write at a time runs in the background, and it writes copies");
-        LogSegment active = log.segments.active();
-        background = new BackgroundWrite(active.pinForWrite(), active.sizeBytes(), staged, stagedEndOffset);
-        return background;
-    }
-
-    /** Waits for the write in the background. Batches that were staged after its beginning stay staged. */
-    void awaitBackground() throws IOException {
-        background.await();
-        noteWritten(background.count(), background.bytes(), background.endOffset());
-        staged.removeFirst(background.count(), background.bytes());
-        background = null;
-        if (staged.isEmpty()) {
-            discard();
-        }
-    }
-
-    /** Closes the active segment and starts a new one at {@code baseOffset}. No batch may be staged. */
-    void roll(long baseOffset, long nowMs) throws IOException {
-        LogSegment active = log.segments.active();
-        if (active.baseOffset() == baseOffset) {
-            return;
-        }
-        Invariant.check(staged.isEmpty(), "no batch is staged when the log is rolled");
-        Invariant.check(
-                baseOffset >= log.logEndOffset,
-                "a segment begins where the last one has ended, or later",
-                baseOffset,
-                log.logEndOffset);
-        active.finish();
-        if (flusher.mayRecoverFrom(baseOffset)) {
-            active.forceIndexes();
-        }
-        log.producers.advanceTo(baseOffset);
-        // If the disk is too full for the snapshot or the new segment, the log keeps its old segment.
-        log.snapshots.write(baseOffset, log.producers.snapshot());
-        log.segments.add(LogSegment.create(log.environment.files(), log.folder, baseOffset, nowMs, log.drawJitterMs()));
-        log.noteNamesChanged();
-        flusher.noteRolled(log.snapshots.path(baseOffset));
+    LogWriter writer() {
+        return writer;
     }
 
     /** Moves the log's end forward to {@code offset}. */
     void skipTo(long offset, long nowMs) throws IOException {
         write();
         if (offset > log.logEndOffset) {
-            roll(offset, nowMs);
+            writer.roll(offset, nowMs);
             log.logEndOffset = offset;
             stagedEndOffset = offset;
         }
     }
 
     /**
-     * Starts a new segment at the log's end. Returns false if the disk is full or no more files can be opened. The
-     * caller can still delete old segments, which may free space.
+     * Starts a new segment at the log's end. Returns false if batches wait for a slow disk, the disk is full, or no more
+     * files can be opened. The caller can still delete old segments, which may free space.
      */
     boolean rollAtEnd(long nowMs) throws IOException {
+        if (!isEmpty()) {
+            return false;
+        }
         try {
-            roll(log.logEndOffset, nowMs);
+            writer.roll(log.logEndOffset, nowMs);
             return true;
         } catch (ShortageException shortage) {
             log.noteShortage(shortage, nowMs);
@@ -351,14 +284,7 @@ final class LogAppender {
 
     /** Drops the staged batches. If they were not written, {@link #restartAt} must follow before the next batch. */
     void discard() {
-        if (background != null) {
-            background.cancel();
-            background = null;
-        }
-        if (staged != StagedBatches.NONE) {
-            memory().giveBack(staged);
-            staged = StagedBatches.NONE;
-        }
+        writer.discard();
     }
 
     private AppendMemory memory() {

@@ -16,9 +16,19 @@ import org.slf4j.LoggerFactory;
 record LogRetention(LogState log, LogAppender appender, LogFlusher flusher, LogTruncation truncation) {
     private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
 
-    /** Returns the number of deleted segments. */
-    int apply(long nowMs) throws IOException {
-        appender.write();
+    /** Returns the number of deleted segments. Batches that wait for a slow disk stay staged, even after a shortage. */
+    int run(LogGuard guard, long nowMs) {
+        String doing = "deleting old segments of";
+        if (appender.writer().background() != null) {
+            return guard.runRepeatable(doing, () -> apply(nowMs));
+        }
+        return guard.runOrTakeBack(doing, () -> {
+            appender.write();
+            return apply(nowMs);
+        });
+    }
+
+    private int apply(long nowMs) throws IOException {
         TierConfig tier = log.config.tier();
         boolean usesBucket = tier.isEnabled() && (!tier.isCopyDisabled() || log.hasRemotePart());
         return usesBucket ? freeDisk(nowMs) : deleteRecords(nowMs);

@@ -5,6 +5,7 @@ import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.ShortageException;
+import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import java.io.IOException;
@@ -37,6 +38,9 @@ final class OwnFiles {
     private final LogState log;
     /** The number of segments when the list was last updated; 0 if it was dropped since. */
     private int listedSegments;
+
+    /** The write that has a list of the present segments; null if there is none. */
+    private BackgroundWrite listing;
 
     private long markedStartOffset;
     private boolean mayBecomeTiered;
@@ -110,6 +114,10 @@ final class OwnFiles {
 
     /** Deletes the list. Call this before a segment is removed or replaced. */
     void beforeRemoval() throws IOException {
+        if (listing != null) {
+            listing.join();
+            listing = null;
+        }
         listedSegments = 0;
         log.environment.disk().delete(log.folder.resolve(LIST));
     }
@@ -124,13 +132,37 @@ final class OwnFiles {
 
     /** Writes the list, if the segments have changed. After a shortage, the log has none until they change again. */
     void afterChange() throws IOException {
-        if (listedSegments == log.segments.count() || !log.health.isRepairable()) {
+        if (isListDue()) {
+            beforeRemoval();
+            listedSegments = log.segments.count();
+            writeList(SegmentList.of(log.segments));
+        }
+    }
+
+    /** Leaves {@link #afterChange()} to another thread. */
+    void afterChange(BackgroundWrite write) {
+        if (!isListDue()) {
             return;
         }
-        beforeRemoval();
-        listedSegments = log.segments.count();
-        List<String> lines = new ArrayList<>();
         SegmentList list = SegmentList.of(log.segments);
+        listing = write;
+        write.add(
+                () -> {
+                    log.environment.disk().delete(log.folder.resolve(LIST));
+                    writeList(list);
+                },
+                () -> {
+                    listedSegments = listing == write ? log.segments.count() : 0;
+                    listing = null;
+                });
+    }
+
+    private boolean isListDue() {
+        return listedSegments != log.segments.count() && log.health.isRepairable();
+    }
+
+    private void writeList(SegmentList list) throws IOException {
+        List<String> lines = new ArrayList<>();
         list.sizes.forEach((baseOffset, sizeBytes) -> lines.add(baseOffset + " " + sizeBytes));
         list.abortedChecksums.forEach((baseOffset, checksum) -> lines.add(baseOffset + " " + checksum + " " + ABORTED));
         if (!lines.isEmpty()) {

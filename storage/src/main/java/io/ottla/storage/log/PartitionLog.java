@@ -129,7 +129,7 @@ public final class PartitionLog {
     }
 
     public BackgroundWrites writes() {
-        return new BackgroundWrites(log, appender);
+        return new BackgroundWrites(log, appender.writer());
     }
 
     public LogCompactor compactor() {
@@ -204,7 +204,7 @@ public final class PartitionLog {
      *
      * <p>The CRC is not checked, because the caller checks it when a batch arrives. If the batch needs a new segment,
      * this method first writes all staged batches. If the batch ends a transaction, this method writes it together with
-     * all staged batches.
+     * all staged batches. Both wait if the last write was one of the {@link #writes} in the background.
      *
      * @param batch one batch of format v2, from the buffer's position to its limit
      * @throws Shortage when staged batches could not be written; no batch is staged any more
@@ -254,7 +254,7 @@ public final class PartitionLog {
     public void roll(long nowMs) {
         guard.runOrTakeBack("rolling", () -> {
             appender.write();
-            appender.roll(log.logEndOffset, nowMs);
+            appender.writer().roll(log.logEndOffset, nowMs);
             return null;
         });
     }
@@ -365,8 +365,7 @@ public final class PartitionLog {
             return 0;
         }
         reader.forget();
-        LogRetention retention = new LogRetention(log, appender, flusher, truncation);
-        return guard.runOrTakeBack("deleting old segments of", () -> retention.apply(nowMs));
+        return new LogRetention(log, appender, flusher, truncation).run(guard, nowMs);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.producer.ProducerSnapshot;
+import io.ottla.storage.segment.BackgroundWrite;
 import io.ottla.storage.segment.DeletedName;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.storage.segment.SegmentFileName.Kind;
@@ -65,11 +66,20 @@ final class ProducerSnapshotFiles {
 
     /** Writes a snapshot. The next flush forces it to disk. */
     void write(long offset, ProducerSnapshot snapshot) throws IOException {
+        writeFile(offset, snapshot);
+        remember(offset);
+    }
+
+    /** Leaves a {@link #write} to another thread. */
+    void writeLater(long offset, ProducerSnapshot snapshot, BackgroundWrite write) {
+        write.add(() -> writeFile(offset, snapshot), () -> remember(offset));
+    }
+
+    private void writeFile(long offset, ProducerSnapshot snapshot) throws IOException {
         try (DiskFile file = disk.open(path(offset), Disk.Mode.CREATE)) {
             file.truncate(0);
             file.write(0, snapshot.encode());
         }
-        remember(offset);
     }
 
     /** Writes a snapshot and forces it to disk. A power failure cannot bring back an older snapshot at this offset. */

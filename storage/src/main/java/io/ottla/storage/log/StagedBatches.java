@@ -1,8 +1,11 @@
 package io.ottla.storage.log;
 
+import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.batch.RecordBatch;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The batches that a log will write together. They have their offsets already. {@link AppendMemory} lends an instance
@@ -14,22 +17,44 @@ final class StagedBatches {
 
     private ByteBuffer[] buffers = new ByteBuffer[8];
     private int[] starts = new int[8];
+    private long[] endOffsets = new long[8];
+    private final List<AbortedTransaction> aborted = new ArrayList<>(0);
     private int count;
     private long bytes;
 
     /** The first batches are copies, which no longer need the memory of their senders. */
     private int copies;
 
+    /** The number of first batches that another thread writes. */
+    private int lent;
+
     /** Adds the batch between the position and the limit of {@code buffer}. It must stay unchanged until the write. */
-    void add(ByteBuffer buffer) {
+    void add(ByteBuffer buffer, long endOffset) {
         if (count == buffers.length) {
             buffers = Arrays.copyOf(buffers, count * 2);
             starts = Arrays.copyOf(starts, count * 2);
+            endOffsets = Arrays.copyOf(endOffsets, count * 2);
         }
         buffers[count] = buffer;
         starts[count] = buffer.position();
+        endOffsets[count] = endOffset;
         count++;
         bytes += buffer.remaining();
+    }
+
+    /** Adds the transaction that the last batch aborts. */
+    void addAborted(AbortedTransaction transaction) {
+        aborted.add(transaction);
+    }
+
+    /** The transactions that these batches abort, in the order of their markers. */
+    List<AbortedTransaction> aborted() {
+        return aborted;
+    }
+
+    /** The offset after a batch. */
+    long endOffset(int index) {
+        return endOffsets[index];
     }
 
     boolean isEmpty() {
@@ -68,21 +93,41 @@ final class StagedBatches {
         }
     }
 
-    /** Removes the first batches, which are copies with {@code removedBytes} together. */
+    /** Returns views of all batches for another thread, which writes them. */
+    ByteBuffer[] lend() {
+        lent = count;
+        return Arrays.stream(buffers, 0, count).map(ByteBuffer::duplicate).toArray(ByteBuffer[]::new);
+    }
+
+    int lent() {
+        return lent;
+    }
+
+    /** Removes the first batches, which have {@code removedBytes} together. */
     void removeFirst(int removed, long removedBytes) {
-        System.arraycopy(buffers, removed, buffers, 0, count - removed);
-        System.arraycopy(starts, removed, starts, 0, count - removed);
-        Arrays.fill(buffers, count - removed, count, null);
+        if (removed == count) {
+            clear();
+            return;
+        }
+        long endOffset = endOffsets[removed - 1];
+        aborted.removeIf(transaction -> transaction.lastOffset() < endOffset);
         count -= removed;
+        System.arraycopy(buffers, removed, buffers, 0, count);
+        System.arraycopy(starts, removed, starts, 0, count);
+        System.arraycopy(endOffsets, removed, endOffsets, 0, count);
+        Arrays.fill(buffers, count, count + removed, null);
         copies -= removed;
+        lent = 0;
         bytes -= removedBytes;
     }
 
     /** Removes all batches. */
     void clear() {
         Arrays.fill(buffers, 0, count, null);
+        aborted.clear();
         count = 0;
         copies = 0;
+        lent = 0;
         bytes = 0;
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.storage.segment;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.storage.segment.SegmentFileName.Stage;
 import java.io.IOException;
@@ -81,6 +82,21 @@ final class LogFile {
 
     void write(long position, ByteBuffer buffer) throws IOException {
         opened().file().write(position, buffer);
+    }
+
+    /** Work on an open file. */
+    @FunctionalInterface
+    interface Use {
+        void of(DiskFile file) throws IOException;
+    }
+
+    /** A step for another thread. It opens the file for itself, apart from the pool. */
+    BackgroundWrite.Step apart(Disk.Mode mode, Use use) {
+        return () -> {
+            try (DiskFile file = pool.disk().open(path(), mode)) {
+                use.of(file);
+            }
+        };
     }
 
     int read(long position, ByteBuffer target) throws IOException {

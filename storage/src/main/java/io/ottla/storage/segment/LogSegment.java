@@ -63,9 +63,14 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     /** Creates the files of a new segment. */
     public static LogSegment create(FilePool pool, Path folder, long baseOffset, long nowMs, long rollJitterMs)
             throws IOException {
-        LogSegment segment = new LogSegment(pool, folder, SegmentFacts.empty(baseOffset), nowMs, rollJitterMs);
+        LogSegment segment = withoutFiles(pool, folder, baseOffset, nowMs, rollJitterMs);
         segment.createFiles();
         return segment;
+    }
+
+    /** A new segment, which can be used after {@link #createFiles}. */
+    public static LogSegment withoutFiles(FilePool pool, Path folder, long baseOffset, long nowMs, long rollJitterMs) {
+        return new LogSegment(pool, folder, SegmentFacts.empty(baseOffset), nowMs, rollJitterMs);
     }
 
     /** Creates the {@code .cleaned} files of a segment that compaction writes to replace others. */
@@ -75,7 +80,8 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         return segment;
     }
 
-    private void createFiles() throws IOException {
+    /** Any thread may call this. */
+    public void createFiles() throws IOException {
         try {
             log.create();
             indexes.create();
@@ -123,12 +129,17 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
      * been called for each.
      */
     public void write(ByteBuffer[] batches, int count) throws IOException {
+        indexes.writeFull();
         log.write(sizeBytes, batches, 0, count);
     }
 
-    /** The file, for a write at its end by another thread. The caller unpins it. */
-    public PinnedFile pinForWrite() throws IOException {
-        return log.opened().pin();
+    /** Leaves {@link #noteAborted} and {@link #write} to another thread. */
+    public void writeLater(ByteBuffer[] batches, List<AbortedTransaction> aborted, BackgroundWrite write)
+            throws IOException {
+        PinnedFile records = write.pin(log);
+        int position = sizeBytes;
+        indexes.writeLater(aborted, write);
+        write.add(() -> records.file().write(position, batches, 0, batches.length), () -> {});
     }
 
     /** Counts and indexes a batch that {@link #write} has written. Called for each batch in order. */
@@ -190,6 +201,12 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     public void finish() throws IOException {
         last = null;
         indexes.finish();
+    }
+
+    /** Leaves {@link #finish} and {@link #forceIndexes} to another thread. */
+    public void finishLater(BackgroundWrite write) throws IOException {
+        indexes.finishLater(write);
+        write.add(() -> {}, () -> last = null);
     }
 
     // Flushing.

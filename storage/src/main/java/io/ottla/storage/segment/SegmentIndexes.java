@@ -1,5 +1,7 @@
 package io.ottla.storage.segment;
 
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
@@ -100,10 +102,28 @@ final class SegmentIndexes {
     }
 
     void noteAborted(AbortedTransaction transaction) throws IOException {
+        transactions().append(transaction);
+    }
+
+    private TransactionIndex transactions() {
         if (transactions == null) {
             transactions = new TransactionIndex(log.sibling(Kind.TRANSACTION_INDEX), 0, 0);
         }
-        transactions.append(transaction);
+        return transactions;
+    }
+
+    /** Writes the entries that memory has no more room for. */
+    void writeFull() throws IOException {
+        offsets.writeIfFull();
+        times.writeIfFull();
+    }
+
+    void writeLater(List<AbortedTransaction> aborted, BackgroundWrite write) {
+        offsets.writeLater(write);
+        times.writeLater(write);
+        if (!aborted.isEmpty()) {
+            transactions().appendLater(aborted, write);
+        }
     }
 
     boolean haveRoomFor(int moreBatches, int bytesMax) {
@@ -117,6 +137,15 @@ final class SegmentIndexes {
         indexMaxTimestamp();
         offsets.finish();
         times.finish();
+    }
+
+    void finishLater(BackgroundWrite write) throws IOException {
+        indexMaxTimestamp();
+        offsets.finishLater(write);
+        times.finishLater(write);
+        if (abortedEntries() > 0) {
+            write.add(transactions.file().apart(Disk.Mode.WRITE, DiskFile::force), () -> {});
+        }
     }
 
     // Flushing.

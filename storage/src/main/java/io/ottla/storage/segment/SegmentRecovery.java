@@ -50,6 +50,7 @@ final class SegmentRecovery {
             }
             nextOffset = scan.nextOffset();
             goodBytes = scan.endPosition();
+            indexes.writeFull();
             indexes.noteAppended(batch, scan.position(), indexIntervalBytes);
             visitor.visit(segment, batch, scan.position());
         }

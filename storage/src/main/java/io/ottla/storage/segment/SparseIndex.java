@@ -1,5 +1,6 @@
 package io.ottla.storage.segment;
 
+import io.ottla.storage.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -21,6 +22,9 @@ import java.util.List;
  */
 final class SparseIndex {
     private static final int WINDOW = 1024;
+    /** Leaves room in the window for the entries of one more write. */
+    private static final int FULL = WINDOW - 64;
+
     private static final int SMALLEST_WINDOW = 8;
 
     // Shared by the idle indexes of very many partitions.
@@ -66,7 +70,10 @@ final class SparseIndex {
         return (long) entries * layout.entrySize();
     }
 
-    /** Adds an entry. Its key and value must be larger than those of the last entry. */
+    /**
+     * Adds an entry. Its key and value must be larger than those of the last entry. The window grows until {@link
+     * #writeIfFull} or {@link #writeLater}.
+     */
     void append(long key, int value) throws IOException {
         if (entries > 0) {
             loadNewest();
@@ -75,12 +82,9 @@ final class SparseIndex {
                         + " is not above the last one, " + keys[entries - 1 - windowStart]);
             }
         }
-        if (entries - windowStart == WINDOW) {
-            dropOlderHalf();
-        }
         int at = entries - windowStart;
         if (at == keys.length) {
-            int capacity = Math.max(SMALLEST_WINDOW, Math.min(WINDOW, at * 2));
+            int capacity = at < WINDOW ? Math.clamp(at * 2L, SMALLEST_WINDOW, WINDOW) : at * 2;
             keys = Arrays.copyOf(keys, capacity);
             values = Arrays.copyOf(values, capacity);
         }
@@ -189,6 +193,24 @@ final class SparseIndex {
         release();
     }
 
+    /** Leaves {@link #finish} to another thread, which also forces the file. No entry may be added meanwhile. */
+    void finishLater(BackgroundWrite write) {
+        LogFile.Use pending = writeOfPending();
+        long sizeBytes = sizeInBytes();
+        write.add(
+                file.apart(Disk.Mode.WRITE, open -> {
+                    pending.of(open);
+                    open.truncate(sizeBytes);
+                    open.force();
+                }),
+                () -> {
+                    written = entries;
+                    unfinished = false;
+                    unforced = false;
+                    release();
+                });
+    }
+
     private void release() {
         windowStart = entries;
         keys = NO_KEYS;
@@ -211,13 +233,43 @@ final class SparseIndex {
         windowStart = first;
     }
 
-    private void dropOlderHalf() throws IOException {
-        writePending();
+    void writeIfFull() throws IOException {
+        if (entries - windowStart >= FULL) {
+            writePending();
+            dropOlder();
+        }
+    }
+
+    /** Leaves {@link #writeIfFull} to another thread. No entry may be added meanwhile. */
+    void writeLater(BackgroundWrite write) {
+        if (entries - windowStart >= FULL) {
+            write.add(file.apart(Disk.Mode.WRITE, writeOfPending()), () -> {
+                written = entries;
+                dropOlder();
+            });
+        }
+    }
+
+    private LogFile.Use writeOfPending() {
+        ByteBuffer pending = ByteBuffer.allocate((entries - written) * layout.entrySize());
+        for (int next = written; next < entries; next++) {
+            layout.put(pending, keys[next - windowStart], values[next - windowStart]);
+        }
+        long position = (long) written * layout.entrySize();
+        return open -> open.write(position, pending.flip());
+    }
+
+    /** Keeps half a window of entries in memory. The file must have all. */
+    private void dropOlder() {
         int kept = WINDOW / 2;
-        int dropped = WINDOW - kept;
+        int dropped = entries - windowStart - kept;
         System.arraycopy(keys, dropped, keys, 0, kept);
         System.arraycopy(values, dropped, values, 0, kept);
         windowStart += dropped;
+        if (keys.length > WINDOW) {
+            keys = Arrays.copyOf(keys, WINDOW);
+            values = Arrays.copyOf(values, WINDOW);
+        }
     }
 
     private int search(long target, boolean byKey) throws IOException {

@@ -1,5 +1,6 @@
 package io.ottla.storage.segment;
 
+import io.ottla.storage.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -47,6 +48,22 @@ final class TransactionIndex {
         ByteBuffer block = file.pool().block();
         transaction.put(block);
         file.write((long) entries * AbortedTransaction.SIZE, block.flip());
+        count(transaction);
+    }
+
+    /** Each entry is a step of its own, so that a failure leaves no whole entry in the file that is not counted. */
+    void appendLater(List<AbortedTransaction> transactions, BackgroundWrite write) {
+        for (int i = 0; i < transactions.size(); i++) {
+            AbortedTransaction transaction = transactions.get(i);
+            long position = (long) (entries + i) * AbortedTransaction.SIZE;
+            ByteBuffer entry = ByteBuffer.allocate(AbortedTransaction.SIZE);
+            transaction.put(entry);
+            write.add(
+                    file.apart(Disk.Mode.CREATE, open -> open.write(position, entry.flip())), () -> count(transaction));
+        }
+    }
+
+    private void count(AbortedTransaction transaction) {
         entries++;
         checksum += transaction.checksum();
     }

@@ -37,13 +37,13 @@ class LogInvariantsTest {
     @Test
     void aSegmentBeginsWhereTheLastOneHasEnded() {
         log.logEndOffset = 5;
-        assertBroken(() -> appender.roll(4, bed.nowMs), "a segment begins where the last one has ended");
+        assertBroken(() -> appender.writer().roll(4, bed.nowMs), "a segment begins where the last one has ended");
     }
 
     @Test
     void noBatchIsStagedWhenTheLogIsRolled() throws IOException {
         appender.stage(bed.batch("a"), new AppendRequest(AppendOrigin.CLIENT, 0, bed.nowMs));
-        assertBroken(() -> appender.roll(1, bed.nowMs), "no batch is staged");
+        assertBroken(() -> appender.writer().roll(1, bed.nowMs), "no batch is staged");
     }
 
     @Test

@@ -79,6 +79,7 @@ class SparseIndexTest {
                     index.append(key, value);
                     entries.add(new Entry(key, value));
                 }
+                index.writeIfFull();
             }
         }
         return index;
@@ -117,9 +118,10 @@ class SparseIndexTest {
         SimulatedDisk disk = (SimulatedDisk) file.pool().disk();
         long before = disk.operations();
         for (int i = 1; i <= 10_000; i++) {
+            index.writeIfFull();
             index.append(i, i);
         }
-        assertThat(disk.operations() - before).isLessThan(30);
+        assertThat(disk.operations() - before).isBetween(1L, 29L);
     }
 
     @Test

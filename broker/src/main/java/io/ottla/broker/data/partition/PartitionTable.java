@@ -460,7 +460,9 @@ public final class PartitionTable {
     public void applyRetention(Partition partition, ShardTurn turn) {
         // PartitionLog.applyRetention also writes the staged batches. But if they cannot be written, for example to a
         // full disk, only writeStaged sends an error to their producers.
-        partition.writeStaged();
+        if (!partition.log().writes().isUnderWay()) {
+            partition.writeStaged();
+        }
         flushIfDue(partition, turn);
         try {
             int segments = partition.log().segmentCount();

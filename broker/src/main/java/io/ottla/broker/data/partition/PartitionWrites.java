@@ -1,16 +1,13 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
-import io.ottla.storage.log.BackgroundWrite;
 import io.ottla.storage.log.BackgroundWrites;
-import java.nio.file.Path;
+import io.ottla.storage.segment.BackgroundWrite;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.BiConsumer;
 
 /**
  * Writes the staged batches of a shard's partitions. The shard writes to a quick disk itself. Other threads write to a
@@ -18,30 +15,19 @@ import org.slf4j.LoggerFactory;
  * meanwhile share the next. Owned by the shard.
  */
 public final class PartitionWrites {
-    /** Each write keeps a file open. Beyond this limit and the next, the shard waits for the disk. */
+    /** Each write keeps a file open. Beyond this limit, the shard waits for the disk. */
     private static final int RUNNING_MAX = 256;
 
-    private static final long COPIED_BYTES_MAX = 16 << 20;
-
-    /** A folder without writes counts as quick again. */
-    private static final long FORGET_MS = 300_000;
-
-    private static final Logger LOG = LoggerFactory.getLogger(PartitionWrites.class);
-
     private final PartitionTable table;
-
-    /** Has only the folders with slow writes. */
-    private final Map<Path, WritePace> paces = new HashMap<>();
-
     private final Map<BackgroundWrite, CompletableFuture<Void>> running = new HashMap<>();
     private final Map<Partition, Long> copiedBytes = new HashMap<>();
-    private final LineLimit lines = new LineLimit(more -> LOG.info("Left out {} more lines about slow disks", more));
+    private BiConsumer<Partition, ShardTurn> onTooSlow = (partition, turn) -> {};
 
-    /** Null while writes are not timed. */
+    // Both are null while writes are not timed.
     private SlowDisks disks;
+    private FolderPaces paces;
 
     private long allCopiedBytes;
-    private boolean isForgettingDue;
     private boolean isStopped;
 
     PartitionWrites(PartitionTable table) {
@@ -50,23 +36,43 @@ public final class PartitionWrites {
 
     void reportTo(SlowDisks given) {
         disks = given;
+        paces = new FolderPaces(table.shard(), given);
+    }
+
+    /** Sets the listener for records that wait for a disk that is {@linkplain #isTooSlow too slow}. */
+    public void onTooSlow(BiConsumer<Partition, ShardTurn> listener) {
+        onTooSlow = listener;
     }
 
     public boolean isSlow(Partition partition) {
-        WritePace pace = paces.isEmpty() ? null : paces.get(dirOf(partition));
-        return pace != null && pace.isSlow();
+        return paces != null && paces.isSlow(partition);
+    }
+
+    /** True if each write to the partition's disk takes seconds, and other brokers have proved much faster. */
+    public boolean isOutpaced(Partition partition) {
+        return paces != null && paces.isOutpaced(partition);
+    }
+
+    /** True if the replica should leave the work to others. A leader does that only for brokers that outpace it. */
+    public boolean isTooSlow(Partition partition) {
+        return isOutpaced(partition)
+                || (paces != null && !partition.leadership().leads() && paces.hasLongCrawled(partition));
     }
 
     /** Writes the staged batches, or has them written in the background. */
     void write(Partition partition, ShardTurn turn) {
         if (disks == null || isStopped || !partition.log().hasStaged()) {
             partition.writeStaged();
-        } else if (isSlow(partition)) {
+        } else if (paces.isSlow(partition)) {
+            if (isTooSlow(partition)) {
+                onTooSlow.accept(partition, turn);
+            }
             writeInBackground(partition);
         } else {
+            long bytes = partition.log().writes().stagedBytes();
             long beganMs = disks.nowMs();
             partition.writeStaged();
-            note(partition, disks.nowMs() - beganMs, turn);
+            paces.wrote(partition, bytes, beganMs, disks.nowMs(), turn);
         }
     }
 
@@ -79,15 +85,23 @@ public final class PartitionWrites {
     private void writeInBackground(Partition partition) {
         BackgroundWrites writes = partition.log().writes();
         countCopies(partition, writes.stagedBytes());
-        if (allCopiedBytes > COPIED_BYTES_MAX
-                || !writes.advance()
-                || !partition.log().hasStaged()) {
+        if (allCopiedBytes > disks.copiedBytesMax()) {
             partition.writeStaged();
-        } else if (!writes.isUnderWay()) {
-            Optional<BackgroundWrite> next = running.size() < RUNNING_MAX ? writes.begin() : Optional.empty();
-            next.ifPresentOrElse(write -> run(partition, write), partition::writeStaged);
+        } else {
+            writes.copyBorrowed();
+            if (writes.underWay().filter(running::containsKey).isEmpty()) {
+                beginNext(partition, writes);
+            }
         }
         countCopies(partition, writes.stagedBytes());
+    }
+
+    private void beginNext(Partition partition, BackgroundWrites writes) {
+        if (!writes.advance() || running.size() >= RUNNING_MAX) {
+            partition.writeStaged();
+        } else if (partition.log().hasStaged()) {
+            writes.begin().ifPresentOrElse(write -> run(partition, write), partition::writeStaged);
+        }
     }
 
     private void countCopies(Partition partition, long bytes) {
@@ -98,19 +112,26 @@ public final class PartitionWrites {
     private void run(Partition partition, BackgroundWrite write) {
         running.put(write, new CompletableFuture<>());
         TimedWrite timed = new TimedWrite(partition, write);
-        disks.writersOf(dirOf(partition)).submit(timed::run, timed::report);
+        disks.writersOf(FolderPaces.dirOf(partition)).submit(timed::run, timed::report);
     }
 
     /** Runs on a writer's thread. Its time leaves out the waits for that thread and for the shard. */
     private final class TimedWrite {
         private final Partition partition;
         private final BackgroundWrite write;
+        private final long bytes;
+
+        /** A roll syncs files, which takes long on a healthy disk too. */
+        private final boolean counts;
+
         private long beganMs;
         private boolean hasWritten;
 
         TimedWrite(Partition partition, BackgroundWrite write) {
             this.partition = partition;
             this.write = write;
+            this.bytes = partition.log().writes().stagedBytes();
+            this.counts = !partition.log().writes().isRolling();
         }
 
         void run() {
@@ -120,12 +141,12 @@ public final class PartitionWrites {
 
         /** The log finds a failure in its write. */
         void report(Optional<Throwable> unused) {
-            long tookMs = disks.nowMs() - beganMs;
-            table.shard().sendEvenIfFull(turn -> ended(this, tookMs, turn));
+            long stepMs = (disks.nowMs() - beganMs) / write.steps();
+            table.shard().sendEvenIfFull(turn -> ended(this, stepMs, turn));
         }
     }
 
-    private void ended(TimedWrite timed, long tookMs, ShardTurn turn) {
+    private void ended(TimedWrite timed, long stepMs, ShardTurn turn) {
         Partition partition = timed.partition;
         running.remove(timed.write).complete(null);
         countCopies(partition, 0);
@@ -133,51 +154,9 @@ public final class PartitionWrites {
             return;
         }
         table.touch(partition, turn);
-        if (timed.hasWritten) {
-            note(partition, tookMs, turn);
+        if (timed.hasWritten && timed.counts) {
+            paces.wrote(partition, timed.bytes, timed.beganMs, timed.beganMs + stepMs, turn);
         }
-    }
-
-    private void note(Partition partition, long tookMs, ShardTurn turn) {
-        if (tookMs < WritePace.SLOW_MS && paces.isEmpty()) {
-            return;
-        }
-        Path dir = dirOf(partition);
-        WritePace pace = paces.computeIfAbsent(dir, any -> new WritePace());
-        boolean wasSlow = pace.isSlow();
-        pace.wrote(tookMs, disks.nowMs());
-        if (pace.isClear()) {
-            paces.remove(dir);
-        }
-        if (pace.isSlow() != wasSlow) {
-            publish();
-        }
-        if (pace.isSlow() && !wasSlow && lines.admits(turn)) {
-            LOG.info(
-                    "The disk of {} is slow: a write took {} ms. If that lasts, check the device and its load",
-                    dir,
-                    tookMs);
-        }
-        forgetLater(turn);
-    }
-
-    private void forgetLater(ShardTurn turn) {
-        if (isForgettingDue || paces.isEmpty()) {
-            return;
-        }
-        isForgettingDue = true;
-        turn.timers().at(turn.nowMs() + FORGET_MS / 10, nowMs -> {
-            isForgettingDue = false;
-            paces.values().removeIf(pace -> disks.nowMs() - pace.lastWriteMs() > FORGET_MS);
-            publish();
-            forgetLater(turn);
-        });
-    }
-
-    private void publish() {
-        disks.found(
-                table.shard(),
-                paces.keySet().stream().filter(dir -> paces.get(dir).isSlow()).toList());
     }
 
     /** Runs {@code task} when the writes that run now have ended. */
@@ -189,9 +168,5 @@ public final class PartitionWrites {
     /** Begins no more writes in the background. Closing a log writes the rest. */
     void stop() {
         isStopped = true;
-    }
-
-    private static Path dirOf(Partition partition) {
-        return partition.log().folder().getParent();
     }
 }

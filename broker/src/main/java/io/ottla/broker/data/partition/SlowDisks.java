@@ -4,18 +4,26 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.Shards;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The data folders that the shards have found slow, and the means for writing to them. Safe from any thread. */
 public final class SlowDisks {
+    /** The copies of batches that wait for slow disks take up to this fraction of the heap, on all shards together. */
+    private static final int HEAP_SHARE = 16;
+
     private final Shards shards;
+    private final long copiedBytesMax;
     private final LongSupplier clockMs;
     private final Function<Path, DiskWork> writers;
-    private final AtomicReferenceArray<List<Path>> findings;
+    private final AtomicReferenceArray<Finding> findings;
+
+    /** One shard's folders, by the verdicts of their {@link WritePace}. */
+    record Finding(Set<Path> slow, Set<Path> outpaced, Set<Path> matched) {}
 
     /**
      * @param clockMs a clock that never jumps
@@ -23,10 +31,12 @@ public final class SlowDisks {
      */
     public SlowDisks(Shards shards, LongSupplier clockMs, Function<Path, DiskWork> writers) {
         this.shards = shards;
+        this.copiedBytesMax =
+                Runtime.getRuntime().maxMemory() / HEAP_SHARE / shards.all().size();
         this.clockMs = clockMs;
         this.writers = writers;
         this.findings = new AtomicReferenceArray<>(shards.all().size());
-        shards.all().forEach(shard -> findings.set(shard.index(), List.of()));
+        shards.all().forEach(shard -> findings.set(shard.index(), new Finding(Set.of(), Set.of(), Set.of())));
     }
 
     /** Lets the shards time their writes from now on. */
@@ -37,17 +47,34 @@ public final class SlowDisks {
     }
 
     public List<Path> slow() {
-        SortedSet<Path> all = new TreeSet<>();
-        for (int i = 0; i < findings.length(); i++) {
-            all.addAll(findings.get(i));
-        }
-        return List.copyOf(all);
+        return findings()
+                .flatMap(finding -> finding.slow().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
-    /** A shard with a slow disk still waits for it at times, as when a segment rolls. No I/O loop may wait with it. */
-    void found(Shard shard, List<Path> slow) {
-        findings.set(shard.index(), slow);
-        shards.admitVisitors(shard, slow.isEmpty());
+    boolean isOutpaced(Path dir) {
+        return findings().anyMatch(finding -> finding.outpaced().contains(dir));
+    }
+
+    boolean isMatched(Path dir) {
+        return findings().anyMatch(finding -> finding.matched().contains(dir));
+    }
+
+    private Stream<Finding> findings() {
+        return IntStream.range(0, findings.length()).mapToObj(findings::get);
+    }
+
+    /** A shard with a slow disk still waits for it at times, as in a truncation. No I/O loop may wait with it. */
+    void found(Shard shard, Finding finding) {
+        findings.set(shard.index(), finding);
+        shards.admitVisitors(shard, finding.slow().isEmpty());
+    }
+
+    /** A shard whose copies exceed this size waits for the disk. */
+    long copiedBytesMax() {
+        return copiedBytesMax;
     }
 
     long nowMs() {

@@ -91,7 +91,7 @@ final class Absence {
         return stage;
     }
 
-    /** True if the present or last absence is for a full folder, and false if it is for damage. */
+    /** True if the present or last absence is for a folder that is full or too slow, and false if it is for damage. */
     boolean isForRoom() {
         return isForRoom;
     }

@@ -1,6 +1,7 @@
 package io.ottla.broker.data.repair;
 
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionWrites;
 import io.ottla.broker.data.repair.Absence.Stage;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.shard.LineLimit;
@@ -18,13 +19,15 @@ final class RepairNews {
     private static final Logger LOG = LoggerFactory.getLogger(RepairNews.class);
 
     private final Counter repairs;
+    private final PartitionWrites writes;
     private final Deque<ReplicaStatus> latest = new ArrayDeque<>();
     private final LineLimit warnings = new LineLimit(
             more -> LOG.warn("Left out {} more warnings about replicas that are damaged or lack room", more));
     private final LineLimit notes =
             new LineLimit(more -> LOG.info("Left out {} more lines about replicas that return or are repaired", more));
 
-    RepairNews(Counter repairs) {
+    RepairNews(Counter repairs, PartitionWrites writes) {
+        this.writes = writes;
         this.repairs = repairs;
     }
 
@@ -36,14 +39,14 @@ final class RepairNews {
     void moved(Partition partition, Stage before, Absence absence, long checkedOffset, ShardTurn turn) {
         Stage after = absence.stage();
         if (after == Stage.LEAVING && warnings.admits(turn)) {
-            String reason = absence.isForRoom() ? "its disk takes no more records" : whyUnreadable(partition);
+            String reason = absence.isForRoom() ? whyUnwritable(partition) : whyUnreadable(partition);
             LOG.warn(
                     "The replica of {} in {} steps aside for the others: {}",
                     partition,
                     partition.log().folder().getParent(),
                     reason);
         } else if (before == Stage.RETURNING && absence.isForRoom() && notes.admits(turn)) {
-            LOG.info("The replica of {} is back, and catches up as soon as its disk has room", partition);
+            LOG.info("The replica of {} is back, and catches up as soon as its disk allows", partition);
         } else if (after == Stage.RETURNING && before == Stage.CHECKING && warnings.admits(turn)) {
             LOG.warn(
                     "The repair of {} is tried again later: no other replica has delivered offset {} yet",
@@ -59,6 +62,12 @@ final class RepairNews {
                             + " and room for a copy of the log",
                     partition);
         }
+    }
+
+    private String whyUnwritable(Partition partition) {
+        return writes.isTooSlow(partition)
+                ? "its disk takes seconds for each write. Check the device and its load"
+                : "its disk takes no more records";
     }
 
     private static String whyUnreadable(Partition partition) {

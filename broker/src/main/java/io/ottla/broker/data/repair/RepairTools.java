@@ -4,11 +4,13 @@ import io.ottla.broker.data.follow.ShardFollower;
 import io.ottla.broker.data.follow.TrialReads;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.PartitionFailures;
+import io.ottla.broker.data.partition.PartitionWrites;
 
 /** The parts of the broker through which the replicas of one shard act. Used on that shard. */
 record RepairTools(
         PartitionService service,
         PartitionFailures failures,
+        PartitionWrites writes,
         ShardFollower follower,
         TrialReads reads,
         RepairNews news) {}

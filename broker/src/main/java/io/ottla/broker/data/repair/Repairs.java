@@ -30,8 +30,9 @@ public final class Repairs {
         List<ShardRepairs> shards = new ArrayList<>();
         for (Shard shard : service.partitions().shards()) {
             PartitionTable table = service.partitions().tableOf(shard);
+            RepairNews news = new RepairNews(repaired, table.writes());
             RepairTools tools =
-                    new RepairTools(service, table.failures(), copied.on(shard), reads, new RepairNews(repaired));
+                    new RepairTools(service, table.failures(), table.writes(), copied.on(shard), reads, news);
             ShardRepairs repairs = new ShardRepairs(table, tools);
             shard.sendEvenIfFull(repairs::start);
             shards.add(repairs);
@@ -47,6 +48,7 @@ public final class Repairs {
         metrics.gauge(
                 MetricName.of("replicas_aside", "reason", "damage"), count(one -> one.state() == State.REPAIRING));
         metrics.gauge(MetricName.of("replicas_aside", "reason", "full"), count(one -> one.state() == State.FULL));
+        metrics.gauge(MetricName.of("replicas_aside", "reason", "slow"), count(one -> one.state() == State.SLOW));
     }
 
     private LongSupplier count(Predicate<ReplicaStatus> counts) {

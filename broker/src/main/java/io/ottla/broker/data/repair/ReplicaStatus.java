@@ -18,6 +18,8 @@ public record ReplicaStatus(TopicPartition partition, State state, long sinceMs,
         REPAIRING,
         /** Is out of sync because its disk takes no records. */
         FULL,
+        /** Is out of sync because its disk takes seconds for each write. */
+        SLOW,
         /** Is in sync again after a repair. */
         REPAIRED
     }

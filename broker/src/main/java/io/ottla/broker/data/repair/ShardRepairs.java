@@ -39,6 +39,7 @@ final class ShardRepairs implements PartitionWatcher {
         table.failures().onDamage(this::watch);
         table.failures()
                 .onLackOfRemoteRecords((partition, now) -> watch(partition, now).lacksRemoteRecords());
+        table.writes().onTooSlow((partition, now) -> watch(partition, now).waitsForDisk());
         table.watch(this, turn);
     }
 

@@ -23,10 +23,12 @@ record Situation(int self, PartitionRegistration partition, int minInSync, Damag
 
     enum Room {
         ENOUGH,
-        /** The folder is full, but the replica has had nothing to write. */
+        /** The folder is full or too slow, but the replica has had nothing to write. */
         SHORT,
         /** The replica has just refused records. */
-        REFUSING
+        REFUSING,
+        /** The replica has records for a disk that takes seconds for each write. */
+        CRAWLING
     }
 
     boolean leads() {
@@ -56,8 +58,9 @@ record Situation(int self, PartitionRegistration partition, int minInSync, Damag
         return othersInSync() >= Math.min(minInSync, partition.replicas().size());
     }
 
+    /** A crawling replica counts even while it is out of sync. It would catch up, and then hold up producers again. */
     boolean blocksWrites() {
-        return room == Room.REFUSING && isInSync() && canBeSpared();
+        return ((room == Room.REFUSING && isInSync()) || room == Room.CRAWLING) && canBeSpared();
     }
 
     /** True if another leader may have the records that this one cannot read. */

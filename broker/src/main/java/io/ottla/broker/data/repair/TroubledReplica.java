@@ -33,6 +33,7 @@ final class TroubledReplica {
 
     private boolean isRepairing;
     private long lacksRemoteUntilMs = Long.MIN_VALUE;
+    private long waitsForDiskUntilMs = Long.MIN_VALUE;
     private long refusedMs;
     private long refusedAtOffset = -1;
     private Optional<ReplicaStatus> status = Optional.empty();
@@ -63,6 +64,7 @@ final class TroubledReplica {
         PartitionLog log = partition.log();
         return absence.isOver(turn.steadyMs())
                 && !isRefusing()
+                && !isWaitingForDisk()
                 && !isLackingRemote()
                 && !log.health().isDamaged()
                 && !log.cuts().awaitsRepair();
@@ -81,6 +83,15 @@ final class TroubledReplica {
         return turn.steadyMs() < lacksRemoteUntilMs;
     }
 
+    /** Notes that records wait for a disk that is too slow. */
+    void waitsForDisk() {
+        waitsForDiskUntilMs = turn.steadyMs() + REFUSAL_COUNTS_MS;
+    }
+
+    private boolean isWaitingForDisk() {
+        return turn.steadyMs() < waitsForDiskUntilMs;
+    }
+
     private boolean isRefusing() {
         return refusedAtOffset == partition.log().logEndOffset() && turn.steadyMs() - refusedMs < REFUSAL_COUNTS_MS;
     }
@@ -94,8 +105,7 @@ final class TroubledReplica {
         if (!view.hosts(known) || !view.isRegistered()) {
             return;
         }
-        Situation now = new Situation(
-                view.nodeId(), known, partition.settings().minInSyncReplicas(), damage(mayRepair), room());
+        Situation now = new Situation(view.nodeId(), known, minInSync(), damage(mayRepair), room());
         Stage before = absence.stage();
         if (takesReports(view) && absence.step(now, turn.steadyMs())) {
             tools.news().moved(partition, before, absence, check.nextOffset(), turn);
@@ -112,6 +122,13 @@ final class TroubledReplica {
         }
         isRepairing = absence.stage() != Stage.SERVING && !absence.isForRoom() && now.allowsRepair();
         status = state(now).map(this::statusOf);
+    }
+
+    /** Without proof that other brokers are faster, a slow replica must not leave a partition to a single disk. */
+    private int minInSync() {
+        boolean lacksProof =
+                tools.writes().isTooSlow(partition) && !tools.writes().isOutpaced(partition);
+        return Math.max(partition.settings().minInSyncReplicas(), lacksProof ? 2 : 1);
     }
 
     private static boolean takesReports(ClusterView view) {
@@ -137,6 +154,9 @@ final class TroubledReplica {
     private Room room() {
         if (isRefusing()) {
             return Room.REFUSING;
+        }
+        if (tools.writes().isTooSlow(partition)) {
+            return isWaitingForDisk() ? Room.CRAWLING : Room.SHORT;
         }
         return partition.log().space().isShort(turn.nowMs()) ? Room.SHORT : Room.ENOUGH;
     }
@@ -195,6 +215,9 @@ final class TroubledReplica {
     }
 
     private Optional<State> state(Situation now) {
+        if (!now.isInSync() && tools.writes().isTooSlow(partition)) {
+            return Optional.of(State.SLOW);
+        }
         boolean isFull = now.room() == Room.REFUSING || (absence.isForRoom() && now.room() == Room.SHORT);
         if (!now.isInSync() && isFull) {
             return Optional.of(State.FULL);

@@ -75,6 +75,8 @@ public record Condition(Level level, String sentence, String cause) {
         return Stream.of(
                 ifAny(findings.count(State.FULL), "replica", "of this broker set aside: the disk is full")
                         .map(warning(null)),
+                ifAny(findings.count(State.SLOW), "replica", "of this broker set aside: the disk is too slow")
+                        .map(warning(null)),
                 ifAny(findings.count(State.REPAIRING), "replica", "of this broker under repair")
                         .map(warning(null)),
                 ifAny(behind, "partition", "with a replica that is missing or behind")

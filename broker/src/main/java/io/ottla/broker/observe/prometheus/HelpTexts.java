@@ -78,13 +78,14 @@ final class HelpTexts {
             entry(
                     "clock_doubted",
                     "1 while this broker's clock differs from that of the others, has jumped, or is unconfirmed"),
+            entry("log_dirs_slow", "Data folders to which one write after the other takes 10 ms or more"),
             entry("disk_hanging", "1 while a disk does not answer and holds up the broker"),
             entry("disk_hangs_total", "Times that a disk did not answer and held up the broker"),
             entry("log_damage_found_total", "Times that the running broker has found damaged records"),
             entry("replicas_damaged", "Replicas on this broker with records that they cannot read"),
             entry(
                     "replicas_aside",
-                    "Replicas on this broker that are out of sync for a repair, or because their disk is full"),
+                    "Replicas on this broker that are out of sync for a repair, or because their disk is full or too slow"),
             entry("replica_repairs_total", "Damaged replicas that were copied again, and are back in sync"),
             entry("scrub_bytes_total", "Bytes of logs that were checked for damage in the background"),
             entry("scrub_rounds_total", "Completed checks of all logs in the background"),

@@ -52,6 +52,7 @@ const REPLICA_STATES = {
   damaged: ['damaged, not repaired yet', 'bad'],
   repairing: ['under repair', 'warning'],
   full: ['set aside: the disk is full', 'warning'],
+  slow: ['set aside: the disk is too slow', 'warning'],
   repaired: ['repaired', 'good']
 }
 

@@ -18,6 +18,7 @@ final class Accidents {
     private static final int AFTER_SILENCE_MS = 6_000;
     private static final int AFTER_KILL_MS = 6_000;
     private static final int AFTER_BAD_DISK_MS = 15_000;
+    private static final int AFTER_CRAWLING_MS = 45_000;
     private static final int AFTER_LOSS_MS = 20_000;
 
     /** An election of the controller, the session of the missing broker, and the wait for its logs. */
@@ -43,6 +44,7 @@ final class Accidents {
         SILENCE(1),
         FULL_DISK(1),
         HUNG_SHARD(1),
+        CRAWLING_DISKS(1),
         ALL_KILLED(1),
         TAILS_CUT(1),
         POWER_FAILURE(1),
@@ -85,6 +87,7 @@ final class Accidents {
             case SILENCE -> silence();
             case FULL_DISK -> fillDisk();
             case HUNG_SHARD -> hangShard();
+            case CRAWLING_DISKS -> crawl();
             case ALL_KILLED -> killAll();
             case TAILS_CUT -> cutTails();
             case POWER_FAILURE -> failPower();
@@ -145,6 +148,14 @@ final class Accidents {
         victim.process().orElseThrow().threads().hangShard(FOR_GOOD_MS);
         cluster.run(1_000);
         return AFTER_BAD_DISK_MS - 1_000;
+    }
+
+    /** Each write takes longer than the clients wait. */
+    private int crawl() {
+        DiskSpeed speed = victim.process().orElseThrow().threads().speed;
+        cluster.plan().logDirs().forEach(dir -> speed.set(dir, random.nextInt(2_000, 3_000)));
+        cluster.run(1_000);
+        return AFTER_CRAWLING_MS - 1_000;
     }
 
     /** Nothing is lost. So two nodes are enough, if they can compare their logs. */

@@ -8,6 +8,8 @@ import java.util.Map;
 final class DiskSpeed {
     private final Map<Path, Long> writeMs = new LinkedHashMap<>();
 
+    private long spentMs;
+
     void set(Path dir, long ms) {
         writeMs.put(dir, ms);
         writeMs.remove(dir, 0L);
@@ -24,6 +26,16 @@ final class DiskSpeed {
             }
         }
         return 0;
+    }
+
+    /** Called within each write. */
+    void spend(Path file) {
+        spentMs += writeMs(file);
+    }
+
+    /** The time of all writes so far. */
+    long spentMs() {
+        return spentMs;
     }
 
     void heal() {

@@ -139,6 +139,7 @@ final class ProcessThreads implements Threads {
 
     /** Called within each write to the disk. */
     void writes(Path file) {
+        speed.spend(file);
         dataShards.forEach(shard -> shard.writes(file));
         keeper.waits.waitUntil(machine.steadyMs() + speed.writeMs(file), file);
     }

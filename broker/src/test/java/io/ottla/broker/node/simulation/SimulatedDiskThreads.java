@@ -69,10 +69,13 @@ final class SimulatedDiskThreads implements RunningDiskThreads, KeeperThread {
         return this::submit;
     }
 
-    /** The bytes reach the file at once, and the call returns late. */
+    /** The bytes reach the file at once, and the calls return late. */
     @Override
     public DiskWork writers(Path dir) {
-        return (task, done) -> submit(task, failure -> pools.after(speed.writeMs(dir), () -> done.accept(failure)));
+        return (task, done) -> pools.after(machine.random().nextInt(TASK_MAX_MS), () -> {
+            long beforeMs = speed.spentMs();
+            DiskWork.run(task, failure -> pools.after(speed.spentMs() - beforeMs, () -> done.accept(failure)));
+        });
     }
 
     @Override

@@ -96,4 +96,60 @@ class SlowDiskTest {
 
         cluster.runUntil("the move", 20_000, () -> dirOf(slow).equals(dirOf(good)));
     }
+
+    @Test
+    void rollsOfSmallSegmentsOnASlowDiskDelayNoPartitionOnTheOther() {
+        cluster.operator().configure(ClusterClients.PLAIN, "internal.segment.bytes", "1000");
+        letLead(NODE);
+        int segments = node().partition(slow).log().segmentCount();
+
+        assertGoodDiskKeepsItsPace(NODE);
+
+        assertThat(node().partition(slow).log().segmentCount()).isGreaterThan(segments + 2);
+    }
+
+    @Test
+    void aLeaderThatItsFollowersOutpaceStaysAsideUntilItsDiskRecovers() {
+        letLead(NODE);
+
+        node().threads().speed.set(dirOf(slow), 3_000);
+
+        cluster.runUntil(
+                "another leader", 20_000, () -> cluster.metadata().of(slow).leader() != NODE);
+        cluster.runUntil("writes go on", 5_000, cluster.clients().progress(SimulatedWriter.class));
+        for (int second = 0; second < 45; second++) {
+            cluster.run(1_000);
+            assertThat(cluster.metadata().of(slow).isr().contains(NODE)).isFalse();
+        }
+        assertThat(cluster.metadata().of(good).leader()).isEqualTo(NODE);
+
+        node().threads().speed.heal();
+        cluster.runUntil(
+                "the return", 60_000, () -> cluster.metadata().of(slow).isr().contains(NODE));
+    }
+
+    @Test
+    void aFollowerWhoseWritesTakeSecondsStepsAside() {
+        letLead(1);
+
+        node().threads().speed.set(dirOf(slow), 3_000);
+
+        cluster.runUntil(
+                "its leaving", 30_000, () -> !cluster.metadata().of(slow).isr().contains(NODE));
+        cluster.runUntil("writes go on", 5_000, cluster.clients().progress(SimulatedWriter.class));
+    }
+
+    @Test
+    void theLeaderAndAFollowerStayWhileAllDisksAreSlow() {
+        cluster.operator().configure(ClusterClients.PLAIN, "min.insync.replicas", "1");
+        letLead(NODE);
+
+        for (SimulatedProcess node : cluster.running()) {
+            cluster.plan().logDirs().forEach(dir -> node.threads().speed.set(dir, 2_000));
+        }
+        cluster.run(40_000);
+
+        assertThat(cluster.metadata().of(slow).leader()).isEqualTo(NODE);
+        assertThat(cluster.metadata().of(slow).isr().size()).isGreaterThan(1);
+    }
 }
