@@ -1,5 +1,6 @@
 package io.ottla.storage.remote;
 
+import io.ottla.storage.budget.HeapBytes;
 import io.ottla.storage.object.StoredObject;
 import java.util.Map;
 
@@ -14,7 +15,6 @@ final class HeapCost {
     /** One byte of a text while it is read, decoded and parsed. */
     static final int TEXT_BYTE = 8;
 
-    private static final int STRING = 48;
     private static final int MAP_ENTRY = 48;
     private static final int JSON_VALUE = 160;
     private static final int SEGMENT = 450;
@@ -31,7 +31,7 @@ final class HeapCost {
 
     /** A string in a collection. */
     static long of(String text) {
-        return MAP_ENTRY + STRING + 2L * text.length();
+        return MAP_ENTRY + HeapBytes.of(text);
     }
 
     static long of(StoredObject object) {

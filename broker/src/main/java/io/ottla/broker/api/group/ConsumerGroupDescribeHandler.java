@@ -15,7 +15,6 @@ import io.ottla.wire.message.ConsumerGroupDescribeRequest;
 import io.ottla.wire.message.ConsumerGroupDescribeResponse;
 import io.ottla.wire.message.ConsumerGroupDescribeResponse.DescribedGroup;
 import io.ottla.wire.message.ConsumerGroupDescribeResponse.TopicPartitions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -62,35 +61,22 @@ final class ConsumerGroupDescribeHandler
             RequestContext context,
             ConsumerGroupDescribeRequest request,
             Responder<ConsumerGroupDescribeResponse> responder) {
-        List<DescribedGroup> all = new ArrayList<>();
-        List<GroupRequests.Part<DescribedGroup>> parts = new ArrayList<>();
-        for (String groupId : request.groupIds()) {
-            if (groupId.isEmpty()) {
-                all.add(failed(groupId, ErrorCode.INVALID_GROUP_ID));
-            } else {
-                parts.add(new GroupRequests.Part<>(
-                        groupId,
-                        new ConsumerGroupDescribeRequest().groupIds(List.of(groupId)),
-                        error -> failed(groupId, error)));
-            }
-        }
-        groups.askAll(
+        groups.askAllNamed(
                 context,
-                parts,
+                GroupRequests.Part.ofEach(
+                        request.groupIds(),
+                        id -> new ConsumerGroupDescribeRequest().groupIds(List.of(id)),
+                        ConsumerGroupDescribeHandler::failed),
                 response -> ((ConsumerGroupDescribeResponse) response).groups().getFirst(),
-                described -> {
-                    described.forEach(group -> all.add(withoutHidden(context, group)));
-                    if (request.includeAuthorizedOperations()) {
-                        all.forEach(group -> addOperations(context, group));
-                    }
-                    responder.send(new ConsumerGroupDescribeResponse().groups(all));
-                },
+                described -> responder.send(new ConsumerGroupDescribeResponse()
+                        .groups(described.stream()
+                                .map(group -> shown(context.access(), request, group))
+                                .toList())),
                 responder::fail);
     }
 
     /** Returns an error instead of the group if the client has no permission to describe one of its topics. */
-    private static DescribedGroup withoutHidden(RequestContext context, DescribedGroup group) {
-        Access access = context.access();
+    private static DescribedGroup shown(Access access, ConsumerGroupDescribeRequest request, DescribedGroup group) {
         boolean isVisible = access.isUnlimited()
                 || group.members().stream()
                         .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
@@ -98,13 +84,12 @@ final class ConsumerGroupDescribeHandler
                         .map(TopicPartitions::topicName)
                         .distinct()
                         .allMatch(topic -> access.may(Operation.DESCRIBE, ResourceKind.TOPIC, topic));
-        return isVisible ? group : failed(group.groupId(), ErrorCode.TOPIC_AUTHORIZATION_FAILED);
-    }
-
-    private static void addOperations(RequestContext context, DescribedGroup group) {
-        if (group.errorCode() == ErrorCode.NONE.code()) {
-            group.authorizedOperations(AuthorizedOperations.ofGroup(context.access(), group.groupId()));
+        if (!isVisible) {
+            return failed(group.groupId(), ErrorCode.TOPIC_AUTHORIZATION_FAILED);
         }
+        return request.includeAuthorizedOperations() && group.errorCode() == ErrorCode.NONE.code()
+                ? group.authorizedOperations(AuthorizedOperations.ofGroup(access, group.groupId()))
+                : group;
     }
 
     @Override

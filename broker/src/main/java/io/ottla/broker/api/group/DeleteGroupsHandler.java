@@ -47,13 +47,10 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
     public void handle(RequestContext context, DeleteGroupsRequest request, Responder<DeleteGroupsResponse> responder) {
         groups.askAll(
                 context,
-                request.groupsNames().stream()
-                        .distinct()
-                        .map(groupId -> new GroupRequests.Part<>(
-                                groupId,
-                                new DeleteGroupsRequest().groupsNames(List.of(groupId)),
-                                error -> failed(groupId, error)))
-                        .toList(),
+                GroupRequests.Part.ofEach(
+                        request.groupsNames().stream().distinct().toList(),
+                        id -> new DeleteGroupsRequest().groupsNames(List.of(id)),
+                        DeleteGroupsHandler::failed),
                 response -> ((DeleteGroupsResponse) response).results().getFirst(),
                 results -> responder.send(new DeleteGroupsResponse().results(results)),
                 responder::fail);

@@ -53,12 +53,10 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, D
                 context.apiVersion() >= FIRST_VERSION_WITH_OPERATIONS && request.includeAuthorizedOperations();
         groups.askAll(
                 context,
-                request.groups().stream()
-                        .map(groupId -> new GroupRequests.Part<>(
-                                groupId,
-                                new DescribeGroupsRequest().groups(List.of(groupId)),
-                                error -> failed(groupId, error)))
-                        .toList(),
+                GroupRequests.Part.ofEach(
+                        request.groups(),
+                        id -> new DescribeGroupsRequest().groups(List.of(id)),
+                        DescribeGroupsHandler::failed),
                 response -> ((DescribeGroupsResponse) response).groups().getFirst(),
                 described -> {
                     if (withOperations) {

@@ -8,6 +8,7 @@ import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.runtime.TransactionalWrite;
 import io.ottla.broker.dispatch.Access;
+import io.ottla.broker.dispatch.Parted;
 import io.ottla.broker.dispatch.Repetitions;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.controller.access.Operation;
@@ -18,6 +19,7 @@ import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.TxnOffsetCommitRequest;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -104,7 +106,33 @@ public final class GroupRequests {
      *
      * @param refused returns the answer for an error
      */
-    public record Part<A>(String groupId, ApiMessage request, Function<ErrorCode, A> refused) {}
+    public record Part<A>(String groupId, ApiMessage request, Function<ErrorCode, A> refused) {
+        /** One part for each id, in the same order. */
+        public static <A> List<Part<A>> ofEach(
+                Collection<String> groupIds,
+                Function<String, ApiMessage> request,
+                BiFunction<String, ErrorCode, A> refused) {
+            return groupIds.stream()
+                    .map(id -> new Part<>(id, request.apply(id), error -> refused.apply(id, error)))
+                    .toList();
+        }
+    }
+
+    /** Like {@link #askAll}, but an empty id is refused. Its answer comes first, as in Kafka. */
+    public <A> void askAllNamed(
+            RequestContext context,
+            List<Part<A>> parts,
+            Function<ApiMessage, A> answer,
+            Consumer<List<A>> whenAll,
+            Consumer<Throwable> onFailure) {
+        List<A> refusals = parts.stream()
+                .filter(part -> part.groupId().isEmpty())
+                .map(part -> part.refused().apply(ErrorCode.INVALID_GROUP_ID))
+                .toList();
+        List<Part<A>> named =
+                parts.stream().filter(part -> !part.groupId().isEmpty()).toList();
+        askAll(context, named, answer, answers -> whenAll.accept(Parted.joined(refusals, answers)), onFailure);
+    }
 
     /**
      * Sends a request to the coordinators of several groups.

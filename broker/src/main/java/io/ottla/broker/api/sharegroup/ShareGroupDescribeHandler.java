@@ -15,7 +15,6 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ShareGroupDescribeRequest;
 import io.ottla.wire.message.ShareGroupDescribeResponse;
 import io.ottla.wire.message.ShareGroupDescribeResponse.DescribedGroup;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,26 +48,17 @@ record ShareGroupDescribeHandler(GroupRequests groups, ShareProtocol protocol)
             RequestContext context,
             ShareGroupDescribeRequest request,
             Responder<ShareGroupDescribeResponse> responder) {
-        List<DescribedGroup> all = new ArrayList<>();
-        List<GroupRequests.Part<DescribedGroup>> parts = new ArrayList<>();
-        for (String groupId : request.groupIds()) {
-            if (groupId.isEmpty()) {
-                all.add(failed(groupId, ErrorCode.INVALID_GROUP_ID));
-            } else {
-                parts.add(new GroupRequests.Part<>(
-                        groupId,
-                        new ShareGroupDescribeRequest().groupIds(List.of(groupId)),
-                        error -> failed(groupId, error)));
-            }
-        }
-        groups.askAll(
+        groups.askAllNamed(
                 context,
-                parts,
+                GroupRequests.Part.ofEach(
+                        request.groupIds(),
+                        id -> new ShareGroupDescribeRequest().groupIds(List.of(id)),
+                        ShareGroupDescribeHandler::failed),
                 response -> ((ShareGroupDescribeResponse) response).groups().getFirst(),
-                described -> {
-                    described.forEach(group -> all.add(shown(context.access(), request, group)));
-                    responder.send(new ShareGroupDescribeResponse().groups(all));
-                },
+                described -> responder.send(new ShareGroupDescribeResponse()
+                        .groups(described.stream()
+                                .map(group -> shown(context.access(), request, group))
+                                .toList())),
                 responder::fail);
     }
 

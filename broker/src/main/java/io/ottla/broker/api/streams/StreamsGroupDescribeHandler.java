@@ -17,7 +17,6 @@ import io.ottla.wire.message.StreamsGroupDescribeResponse;
 import io.ottla.wire.message.StreamsGroupDescribeResponse.DescribedGroup;
 import io.ottla.wire.message.StreamsGroupDescribeResponse.Subtopology;
 import io.ottla.wire.message.StreamsGroupDescribeResponse.TopicInfo;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -65,26 +64,17 @@ final class StreamsGroupDescribeHandler
             RequestContext context,
             StreamsGroupDescribeRequest request,
             Responder<StreamsGroupDescribeResponse> responder) {
-        List<DescribedGroup> all = new ArrayList<>();
-        List<GroupRequests.Part<DescribedGroup>> parts = new ArrayList<>();
-        for (String groupId : new LinkedHashSet<>(request.groupIds())) {
-            if (groupId.isEmpty()) {
-                all.add(failed(groupId, ErrorCode.INVALID_GROUP_ID));
-            } else {
-                parts.add(new GroupRequests.Part<>(
-                        groupId,
-                        new StreamsGroupDescribeRequest().groupIds(List.of(groupId)),
-                        error -> failed(groupId, error)));
-            }
-        }
-        groups.askAll(
+        groups.askAllNamed(
                 context,
-                parts,
+                GroupRequests.Part.ofEach(
+                        new LinkedHashSet<>(request.groupIds()),
+                        id -> new StreamsGroupDescribeRequest().groupIds(List.of(id)),
+                        StreamsGroupDescribeHandler::failed),
                 response -> ((StreamsGroupDescribeResponse) response).groups().getFirst(),
-                described -> {
-                    described.forEach(group -> all.add(forClient(context.access(), request, group)));
-                    responder.send(new StreamsGroupDescribeResponse().groups(all));
-                },
+                described -> responder.send(new StreamsGroupDescribeResponse()
+                        .groups(described.stream()
+                                .map(group -> forClient(context.access(), request, group))
+                                .toList())),
                 responder::fail);
     }
 
