@@ -77,6 +77,26 @@ tests:
           - labels: '{alertname="OttlaDiskSlow", job="lasting"}'
             value: 1
 
+  - name: a transaction that hangs, and one that was aborted
+    interval: 1m
+    input_series:
+      - series: ottla_transactions_hanging{job="hangs", instance="a"}
+        values: 0 1x5 0x70
+      - series: ottla_transactions_orphaned_total{job="aborted", instance="a"}
+        values: 0 1x70
+      - series: ottla_transactions_orphaned_total{job="sound", instance="a"}
+        values: 0x70
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - labels: '{alertname="OttlaTransactionHangs", job="hangs"}'
+            value: 1
+          - labels: '{alertname="OttlaTransactionOrphaned", job="aborted"}'
+            value: 1
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 62m
+
   - name: only committed records in cut files count
     interval: 1m
     input_series:

@@ -242,6 +242,30 @@ groups:
             The broker's log names the folder. Check the device, and replace it if this happens again. This alert ends
             after an hour.
 
+      - alert: OttlaTransactionHangs
+        expr: ottla_transactions_hanging > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A transaction hangs on {{ $labels.instance }}, and stops read_committed consumers"
+          description: >-
+            The broker's log names the partition. Start all brokers, or abort the transaction. See "A transaction hangs"
+            in docs/recovery.md.
+
+      - alert: OttlaTransactionOrphaned
+        expr: >-
+          ottla_transactions_orphaned_total > 0
+          unless ottla_transactions_orphaned_total == ottla_transactions_orphaned_total offset 1h
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has aborted a transaction that no coordinator knew"
+          description: >-
+            The broker's log names the partition and the offset. Check if the application misses these records. See "A
+            transaction hangs" in docs/recovery.md. This alert ends after an hour.
+
       - alert: OttlaDamageWaits
         expr: ottla_replicas_damaged > 0
         for: 10m

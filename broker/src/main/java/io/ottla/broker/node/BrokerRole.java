@@ -77,6 +77,7 @@ final class BrokerRole {
                 groups,
                 new ShareGroupWiring(groups, shareStates, service, replication),
                 transactions,
+                new OrphanWiring(node, network, service, transactions.parts(), replication.others()),
                 membership,
                 stalls,
                 clock,

@@ -57,6 +57,10 @@ final class TransactionWiring implements BrokerPart {
         node.parts().addAwaited("The transaction coordinators", coordinators::stop);
     }
 
+    TransactionParts parts() {
+        return transactions;
+    }
+
     TransactionGuards guards() {
         return transactions.guarded().guards();
     }

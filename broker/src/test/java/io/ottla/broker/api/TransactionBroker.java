@@ -61,7 +61,8 @@ public final class TransactionBroker implements MarkerWriter {
         addOffsets = new AddOffsetsToTxnHandler(coordinators, group -> new TopicPartition("__consumer_offsets", 7));
         end = new EndTxnHandler(coordinators);
         describe = new DescribeTransactionsHandler(coordinators);
-        list = new ListTransactionsHandler(coordinators);
+        list = new ListTransactionsHandler(
+                coordinators, () -> broker.service.views().current().image());
         broker.apply(new FeatureLevelRecord().name("transaction.version").featureLevel((short) 2));
         broker.createTopic("accounts", 2);
         broker.createTopic("__transaction_state", 3);

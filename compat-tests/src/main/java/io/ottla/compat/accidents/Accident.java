@@ -40,6 +40,7 @@ public enum Accident {
     FLIPPED_EPOCH(
             "an empty follower meets a flipped leader epoch",
             nodes -> Damage.flippedBeforeCopy(nodes, StoredLog.LEADER_EPOCH_AT)),
+    ORPHANED_TRANSACTION("a power failure makes a coordinator forget a transaction", Orphan::afterPowerFailure),
     FLIPPED_COORDINATORS("coordinators meet a flipped bit", Damage::flippedCoordinators);
 
     private static final Set<Accident> ON_VOLUMES = EnumSet.of(NEARLY_FULL_DISK, FULL_DISK, HUNG_DISK, HUNG_CONTROLLER);

@@ -50,7 +50,10 @@ class HangingTransactionTest {
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     void aHangingTransactionIsFoundAndAborted(TargetKind kind) throws Exception {
-        TargetSettings settings = TargetSettings.in(folder).with(VERIFICATION, "false");
+        // Ottla would end the transaction by itself after some of these intervals.
+        TargetSettings settings = TargetSettings.in(folder)
+                .with(VERIFICATION, "false")
+                .with("transaction.abort.timed.out.transaction.cleanup.interval.ms", "600000");
         try (Target target = kind.create(settings)) {
             target.start();
             Clients.createTopic(target, TOPIC, 1, Map.of());

@@ -5,6 +5,7 @@ import io.ottla.storage.budget.Account;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -422,6 +423,14 @@ public final class ProducerStateTable {
     /** All producers, sorted by id. */
     public List<ProducerView> producers() {
         return sorted().map(ProducerState::toView).toList();
+    }
+
+    /** The producers that have a transaction open. */
+    public List<ProducerView> inTransaction() {
+        Collection<Long> ids = transactions.openProducerIds();
+        return ids.isEmpty()
+                ? List.of()
+                : ids.stream().map(id -> producers.get(id).toView()).toList();
     }
 
     public Optional<ProducerView> producer(long producerId) {

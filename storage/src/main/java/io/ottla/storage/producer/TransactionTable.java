@@ -1,5 +1,6 @@
 package io.ottla.storage.producer;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -55,6 +56,11 @@ final class TransactionTable {
         if (!unreplicated.isEmpty()) {
             unreplicated.values().removeIf(markerOffset -> markerOffset < offset);
         }
+    }
+
+    /** The producers of the open transactions, oldest transaction first. */
+    Collection<Long> openProducerIds() {
+        return open.values();
     }
 
     OptionalLong firstOpenOffset() {

@@ -1,5 +1,8 @@
 package io.ottla.broker.api.transaction;
 
+import io.ottla.broker.coordinator.orphan.OrphanField;
+import io.ottla.broker.coordinator.orphan.OrphanJudge;
+import io.ottla.broker.coordinator.orphan.Question;
 import io.ottla.broker.coordinator.runtime.Outcome;
 import io.ottla.broker.coordinator.transaction.TransactionAnswer;
 import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
@@ -12,6 +15,7 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.text.ClientRegex;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
+import io.ottla.controller.image.ClusterImage;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.ListTransactionsRequest;
@@ -23,16 +27,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * ListTransactions, versions 0 to 2: lists the transactional ids that this broker coordinates (KIP-664, KIP-994,
  * KIP-1152). Filters are states, producer ids, a duration, and a pattern for the whole transactional id.
+ *
+ * <p>Other brokers use this API to ask about transactions that are open for long: see {@link OrphanField}.
  */
 public final class ListTransactionsHandler implements ApiHandler<ListTransactionsRequest, ListTransactionsResponse> {
     private final TransactionCoordinators transactions;
+    private final Supplier<ClusterImage> images;
 
-    public ListTransactionsHandler(TransactionCoordinators transactions) {
+    public ListTransactionsHandler(TransactionCoordinators transactions, Supplier<ClusterImage> images) {
         this.transactions = transactions;
+        this.images = images;
     }
 
     @Override
@@ -43,6 +52,9 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
     @Override
     public Permit<ListTransactionsRequest, ListTransactionsResponse> permit(
             RequestContext context, ListTransactionsRequest request) {
+        if (OrphanField.questionsIn(request).isPresent()) {
+            return Permit.cluster(context, Operation.CLUSTER_ACTION);
+        }
         return new Permit.Partial<>(
                 request,
                 response -> response.transactionStates(response.transactionStates().stream()
@@ -54,6 +66,20 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
     @Override
     public void handle(
             RequestContext context, ListTransactionsRequest request, Responder<ListTransactionsResponse> responder) {
+        Optional<List<Question>> questions = OrphanField.questionsIn(request);
+        if (questions.isEmpty()) {
+            list(request, responder);
+            return;
+        }
+        OrphanJudge.answer(
+                transactions,
+                images.get(),
+                questions.get(),
+                answers -> responder.send(
+                        answers.map(OrphanField::response).orElse(failed(ErrorCode.COORDINATOR_NOT_AVAILABLE))));
+    }
+
+    private void list(ListTransactionsRequest request, Responder<ListTransactionsResponse> responder) {
         Set<TransactionState> states = EnumSet.noneOf(TransactionState.class);
         List<String> unknown = new ArrayList<>();
         for (String name : request.stateFilters()) {

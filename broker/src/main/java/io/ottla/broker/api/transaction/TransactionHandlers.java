@@ -24,6 +24,6 @@ public final class TransactionHandlers {
                 new EndTxnHandler(transactions),
                 new WriteTxnMarkersHandler(parts.markers()),
                 new DescribeTransactionsHandler(transactions),
-                new ListTransactionsHandler(transactions));
+                new ListTransactionsHandler(transactions, images));
     }
 }

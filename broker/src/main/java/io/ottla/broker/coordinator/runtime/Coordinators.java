@@ -3,6 +3,7 @@ package io.ottla.broker.coordinator.runtime;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.shard.Gather;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
@@ -170,6 +171,24 @@ public final class Coordinators<C, E extends CoordinatorEvent, R> {
      */
     public void endTransaction(int partition, TransactionEnd end, Consumer<ErrorCode> told) {
         onShardOf(partition, told, coordinator -> coordinator.endTransaction(end, told));
+    }
+
+    /**
+     * Reads the log of a coordinator on this broker, for events that its state no longer shows.
+     *
+     * @param events is called on the partition's shard
+     * @param whenOver is told whether the whole log was read
+     */
+    public void readLog(int partition, Consumer<E> events, Consumer<Boolean> whenOver) {
+        PartitionTable table = service.partitions().tableOf(nameOf(partition));
+        table.shard().sendEvenIfFull(turn -> {
+            Coordinator<C, E, R> coordinator = tables.get(table.shard().index()).find(nameOf(partition));
+            if (coordinator == null) {
+                whenOver.accept(false);
+            } else {
+                new LogReading<>(events, whenOver).begin(kind, table, coordinator.partition(), turn);
+            }
+        });
     }
 
     private void onShardOf(int partition, Consumer<ErrorCode> whenMissing, Consumer<Coordinator<C, E, R>> action) {

@@ -18,12 +18,6 @@ import java.util.OptionalLong;
  * {@link TransactionMachine}; changes no state itself.
  */
 final class Overdue {
-    /**
-     * The timeout of transactions that take part in a two-phase commit (KIP-939). The coordinator of that commit
-     * decides on the outcome, however late.
-     */
-    private static final int UNLIMITED_MS = Integer.MAX_VALUE;
-
     private final TransactionBook book;
     private final TransactionSettings settings;
     private final Completion completion;
@@ -61,7 +55,7 @@ final class Overdue {
 
     private boolean isOverdue(Transaction transaction, long nowMs) {
         return transaction.state() == TransactionState.ONGOING
-                && transaction.timeoutMs() != UNLIMITED_MS
+                && !transaction.isTwoPhase()
                 && nowMs - book.startedMs(transaction, nowMs).orElse(nowMs) > transaction.timeoutMs();
     }
 

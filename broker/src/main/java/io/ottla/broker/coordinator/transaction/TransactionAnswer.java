@@ -1,11 +1,13 @@
 package io.ottla.broker.coordinator.transaction;
 
 import io.ottla.broker.coordinator.transaction.state.ProducerIdAndEpoch;
+import io.ottla.broker.coordinator.transaction.state.Transaction;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeTransactionsResponse;
 import io.ottla.wire.message.ListTransactionsResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -30,6 +32,8 @@ public sealed interface TransactionAnswer {
     record Described(DescribeTransactionsResponse.TransactionState state) implements TransactionAnswer {}
 
     record Listed(List<ListTransactionsResponse.TransactionState> states) implements TransactionAnswer {}
+
+    record ProducersFound(Map<Long, Transaction> byProducerId) implements TransactionAnswer {}
 
     /** The request has changed nothing. It must be repeated with a fresh producer id. */
     record ProducerIdNeeded() implements TransactionAnswer {}

@@ -5,6 +5,7 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 
 /**
@@ -95,6 +96,15 @@ public sealed interface TransactionCommand {
 
     /** Lists the transactional ids that pass the filter. */
     record ListAll(TransactionFilter filter) implements TransactionCommand {}
+
+    /** Looks for the transactional ids of these producers. */
+    record FindProducers(Set<Long> producerIds) implements TransactionCommand {}
+
+    /**
+     * A leader asks to end a transaction that is open in its partition, and for which no marker will come. If the
+     * request succeeds, the producer is fenced.
+     */
+    record Disown(String transactionalId, ProducerIdAndEpoch producer, TopicPartition partition) implements Request {}
 
     /**
      * Tells if a partition has stored the transaction's marker.

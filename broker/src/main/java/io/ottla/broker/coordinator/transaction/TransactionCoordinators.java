@@ -4,6 +4,7 @@ import io.ottla.broker.coordinator.runtime.CoordinatorMetrics;
 import io.ottla.broker.coordinator.runtime.CoordinatorReply;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.Outcome;
+import io.ottla.broker.coordinator.transaction.state.Transaction;
 import io.ottla.broker.coordinator.transaction.state.TransactionEvent;
 import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
 import io.ottla.broker.data.logs.PartitionService;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +57,11 @@ public final class TransactionCoordinators implements OngoingTransactions {
         coordinators.clusterChanged(image, delta);
     }
 
+    /** The topic whose partitions have the coordinators' logs. */
+    public String topic() {
+        return coordinators.topic();
+    }
+
     /** The partition whose leader coordinates a transactional id. */
     public TopicPartition partitionOf(String transactionalId) {
         return new TopicPartition(coordinators.topic(), coordinators.partitionOf(transactionalId));
@@ -90,6 +97,7 @@ public final class TransactionCoordinators implements OngoingTransactions {
                     case TransactionAnswer.Ended done -> reply.reply(done);
                     case TransactionAnswer.Described done -> reply.reply(done);
                     case TransactionAnswer.Listed done -> reply.reply(done);
+                    case TransactionAnswer.ProducersFound done -> reply.reply(done);
                 }
             }
 
@@ -143,6 +151,39 @@ public final class TransactionCoordinators implements OngoingTransactions {
                         partition, new TransactionCommand.ListAll(filter)))
                 .toList();
         coordinators.sendAll(questions, whenAll, onFailure);
+    }
+
+    /** Asks all coordinators on this broker for some producers. The outcomes have their partitions as keys. */
+    public void findProducers(
+            Set<Long> producerIds,
+            Consumer<Map<Integer, Outcome<TransactionAnswer>>> whenAll,
+            Consumer<Throwable> onFailure) {
+        List<Coordinators.Question<TransactionCommand>> questions = coordinators.ledPartitions().stream()
+                .map(partition -> new Coordinators.Question<TransactionCommand>(
+                        partition, new TransactionCommand.FindProducers(producerIds)))
+                .toList();
+        coordinators.sendAll(
+                questions,
+                outcomes -> {
+                    Map<Integer, Outcome<TransactionAnswer>> byPartition = new TreeMap<>();
+                    for (int i = 0; i < outcomes.size(); i++) {
+                        byPartition.put(questions.get(i).partition(), outcomes.get(i));
+                    }
+                    whenAll.accept(byPartition);
+                },
+                onFailure);
+    }
+
+    /** Passes on each state that a coordinator's log still has. See {@link Coordinators#readLog}. */
+    public void readLog(int partition, Consumer<Transaction> states, Consumer<Boolean> whenOver) {
+        coordinators.readLog(
+                partition,
+                event -> {
+                    if (event instanceof TransactionEvent.Changed changed) {
+                        states.accept(changed.now());
+                    }
+                },
+                whenOver);
     }
 
     @Override

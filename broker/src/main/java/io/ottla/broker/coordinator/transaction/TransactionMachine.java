@@ -33,6 +33,7 @@ final class TransactionMachine implements CoordinatorMachine<TransactionCommand,
     private final Overdue overdue;
     private final IdExpiry expiry;
     private final TransactionDescriptions descriptions;
+    private final Disowning disowning;
 
     TransactionMachine(TransactionSettings settings) {
         this.waiting = new Waiting(book, settings);
@@ -44,6 +45,7 @@ final class TransactionMachine implements CoordinatorMachine<TransactionCommand,
         this.overdue = new Overdue(book, settings, completion);
         this.expiry = new IdExpiry(book, settings);
         this.descriptions = new TransactionDescriptions(book);
+        this.disowning = new Disowning(book, completion);
     }
 
     @Override
@@ -55,6 +57,8 @@ final class TransactionMachine implements CoordinatorMachine<TransactionCommand,
             case EndTransaction request -> end(request, nowMs);
             case TransactionCommand.Describe request -> descriptions.describe(request.transactionalId());
             case TransactionCommand.ListAll request -> descriptions.list(request.filter(), nowMs);
+            case TransactionCommand.FindProducers request -> disowning.find(request.producerIds());
+            case TransactionCommand.Disown request -> disowning.disown(request, nowMs);
             case TransactionCommand.MarkerAnswered answer -> completion.answered(answer, nowMs);
             case TransactionCommand.AbortWith abort -> overdue.abort(abort, nowMs);
             case TransactionCommand.VersionChanged change -> changeVersion(change.version());

@@ -205,6 +205,10 @@ final class HelpTexts {
             entry(
                     "transaction_coordinator_transactional_ids",
                     "Transactional ids, by the state of their latest transaction"),
+            entry("transactions_orphaned_total", "Transactions that were aborted because no coordinator knew them"),
+            entry(
+                    "transactions_hanging",
+                    "Open transactions that no coordinator has claimed for transaction.max.timeout.ms"),
             entry(
                     "transaction_coordinator_missing_markers",
                     "Partitions that still need the marker of a transaction that has ended"),

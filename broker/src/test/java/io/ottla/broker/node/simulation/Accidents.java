@@ -71,6 +71,10 @@ final class Accidents {
     }
 
     void causeAny() {
+        if (cluster.plan().has(ClusterPlan.Trait.COORDINATORS) && random.nextInt(3) == 0) {
+            cause(Kind.POWER_FAILURE);
+            return;
+        }
         cause(cluster.anyOf(Stream.of(Kind.values())
                 .flatMap(kind -> Collections.nCopies(kind.weight, kind).stream())
                 .toList()));
@@ -209,6 +213,7 @@ final class Accidents {
 
     private int failPower() {
         endAll(SimulatedHost::losePower);
+        new LostEnds(cluster).tearTransactions();
         return startOneByOne();
     }
 

@@ -29,7 +29,7 @@ final class ClusterClients {
     /** The partitions that transactions write to. */
     private List<PartitionId> ledger = List.of();
 
-    /** True once records of transactions are lost. Transactions may then be half done, or stay open for good. */
+    /** True once records of transactions are lost. Transactions may then be half done. */
     private boolean areTransactionsTorn;
 
     private boolean writing = true;
@@ -112,8 +112,11 @@ final class ClusterClients {
         }
     }
 
+    /** A coordinator whose log is damaged on all replicas stays loading. */
     boolean mayStayOpen(PartitionId partition) {
-        return areTransactionsTorn && ledger.contains(partition);
+        return ledger.contains(partition)
+                && cluster.checks().all().stream()
+                        .anyMatch(log -> log.id.topic().equals("__transaction_state") && log.isBeyondRepair());
     }
 
     void step() {
@@ -162,12 +165,10 @@ final class ClusterClients {
                         .as("batches that a consumer of %s got", records.id)
                         .isEqualTo(TransactionHistory.committed(records.batches()));
             }
-            if (ledger.contains(records.id)) {
+            if (ledger.contains(records.id) && !mayStayOpen(records.id)) {
                 ofLedger.put(records.id, records.batches());
             }
         }
-        if (!areTransactionsTorn) {
-            transactions.check(ofLedger);
-        }
+        transactions.check(ofLedger, areTransactionsTorn);
     }
 }

@@ -59,8 +59,9 @@ final class TransactionHistory {
      * partitions, and an aborted one on none. No batch may be there twice.
      *
      * @param logs each partition's batches, with their offsets as keys, after all transactions have ended
+     * @param areTorn true if all disks have lost records, so that a committed transaction may lack batches
      */
-    void check(Map<PartitionId, Map<Long, ByteBuffer>> logs) {
+    void check(Map<PartitionId, Map<Long, ByteBuffer>> logs, boolean areTorn) {
         Map<String, Map<PartitionId, Integer>> found = new HashMap<>();
         logs.forEach((partition, log) -> {
             for (long offset : committed(log)) {
@@ -75,6 +76,9 @@ final class TransactionHistory {
             Map<PartitionId, Integer> all = new HashMap<>();
             entry.batches().forEach(partition -> all.merge(partition, 1, Integer::sum));
             Map<PartitionId, Integer> there = found.getOrDefault(name, Map.of());
+            if (areTorn && entry.known() != Known.ABORTED) {
+                return;
+            }
             switch (entry.known()) {
                 case ABORTED ->
                     assertThat(there).as("%s, which is aborted", name).isEmpty();

@@ -78,6 +78,44 @@ public record Transaction(
         return ProducerIdAndEpoch.isExhausted(producerEpoch());
     }
 
+    /**
+     * True if the transaction takes part in a two-phase commit (KIP-939). The coordinator of that commit decides on the
+     * outcome, however late.
+     */
+    public boolean isTwoPhase() {
+        return timeoutMs == Integer.MAX_VALUE;
+    }
+
+    /** True if the fate of a writer's records in a partition is still up to this coordinator. */
+    public boolean claims(ProducerIdAndEpoch writer, TopicPartition partition) {
+        if (state.isAtRest()) {
+            return false;
+        }
+        return writer.id() == producerId()
+                ? partitions.contains(partition) || isTwoPhase()
+                : writer.id() == nextProducerId;
+    }
+
+    /** True if the transactional id has gone on to a later epoch, or to another producer id. */
+    public boolean hasFenced(ProducerIdAndEpoch writer) {
+        return writer.id() != producerId() || writer.epoch() < producerEpoch();
+    }
+
+    /** The same state with the epoch that a producer is known to have. */
+    public Transaction heldBy(ProducerIdAndEpoch writer) {
+        return new Transaction(
+                transactionalId,
+                writer,
+                previous,
+                nextProducerId,
+                timeoutMs,
+                state,
+                partitions,
+                startedMs,
+                updatedMs,
+                clientVersion);
+    }
+
     /** Makes {@code next} the producer of the transactional id. No transaction is open yet. */
     public Transaction initialised(ProducerIdAndEpoch next, short lastEpoch, int newTimeoutMs, long nowMs) {
         return change(TransactionState.EMPTY, nowMs)

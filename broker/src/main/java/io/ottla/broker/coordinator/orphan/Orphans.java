@@ -1,0 +1,41 @@
+package io.ottla.broker.coordinator.orphan;
+
+import io.ottla.broker.coordinator.transaction.MarkerWriter;
+import io.ottla.broker.coordinator.transaction.TransactionSettings;
+import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.metrics.Counter;
+import io.ottla.broker.shard.Shard;
+import io.ottla.storage.TopicPartition;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Ends the orphans in all partitions that this broker leads, as long as its shards run. Any thread may use it. */
+public final class Orphans {
+
+    private final List<OrphanReport> reports = new ArrayList<>();
+
+    /** @param markers writes to the partitions of this broker */
+    public Orphans(
+            Partitions partitions,
+            TransactionSettings settings,
+            AllCoordinators coordinators,
+            MarkerWriter markers,
+            Counter aborts) {
+        for (Shard shard : partitions.shards()) {
+            OrphanReport report = new OrphanReport(aborts);
+            reports.add(report);
+            shard.sendEvenIfFull(
+                    new ShardOrphans(partitions.tableOf(shard), settings, coordinators, markers, report)::round);
+        }
+    }
+
+    /** The partitions in which an orphan was aborted within the last hour. */
+    public List<TopicPartition> aborted() {
+        return reports.stream().flatMap(report -> report.aborted().stream()).toList();
+    }
+
+    /** The partition of each transaction that no coordinator has claimed for {@code transaction.max.timeout.ms}. */
+    public List<TopicPartition> hanging() {
+        return reports.stream().flatMap(report -> report.hanging().stream()).toList();
+    }
+}

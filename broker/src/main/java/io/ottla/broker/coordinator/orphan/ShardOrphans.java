@@ -1,0 +1,130 @@
+package io.ottla.broker.coordinator.orphan;
+
+import io.ottla.broker.coordinator.transaction.MarkerWriter;
+import io.ottla.broker.coordinator.transaction.TransactionSettings;
+import io.ottla.broker.coordinator.transaction.state.ProducerIdAndEpoch;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.producer.ProducerView;
+import io.ottla.wire.api.ErrorCode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Looks for orphans in the partitions that one shard leads, in rounds, and ends them. Owned by the shard. */
+final class ShardOrphans {
+
+    /** Most transactions end before anyone is asked about them. */
+    private static final int ROUNDS_BEFORE_QUESTION = 2;
+
+    private final PartitionTable table;
+    private final TransactionSettings settings;
+    private final AllCoordinators coordinators;
+    private final MarkerWriter markers;
+    private final OrphanReport report;
+    private final Suspects suspects = new Suspects();
+    private boolean isAsking;
+
+    ShardOrphans(
+            PartitionTable table,
+            TransactionSettings settings,
+            AllCoordinators coordinators,
+            MarkerWriter markers,
+            OrphanReport report) {
+        this.table = table;
+        this.settings = settings;
+        this.coordinators = coordinators;
+        this.markers = markers;
+        this.report = report;
+    }
+
+    /** Runs a round, and sets the timer for the next. */
+    void round(ShardTurn turn) {
+        long intervalMs = settings.overdueCheckIntervalMs();
+        turn.timers().at(turn.nowMs() + intervalMs, nowMs -> round(turn));
+        Map<OpenTransaction, Long> open = findOpen();
+        suspects.see(open.keySet(), turn.steadyMs());
+        long patienceMs = ROUNDS_BEFORE_QUESTION * intervalMs;
+        report.update(suspects.unclaimedFor(patienceMs + settings.timeoutMaxMs(), turn.steadyMs()), turn.steadyMs());
+        List<OpenTransaction> due = suspects.unclaimedFor(patienceMs, turn.steadyMs()).stream()
+                .filter(this::mayEnd)
+                .limit(Inquiry.QUESTIONS_MAX)
+                .toList();
+        if (!due.isEmpty() && !isAsking) {
+            isAsking = true;
+            List<Question> questions = due.stream()
+                    .map(one -> new Question(
+                            one.partition(),
+                            one.leaderEpoch(),
+                            one.producer(),
+                            open.get(one),
+                            suspects.isDisowned(one)))
+                    .toList();
+            coordinators.ask(questions, table.shard(), verdicts -> judged(due, verdicts, turn));
+        }
+    }
+
+    /** The open transactions, each with the timestamp of its last batch. */
+    private Map<OpenTransaction, Long> findOpen() {
+        Map<OpenTransaction, Long> open = new LinkedHashMap<>();
+        for (Partition partition : table.allUnsorted()) {
+            if (partition.leadership().leads()) {
+                for (ProducerView producer : partition.log().producers().inTransaction()) {
+                    open.put(identify(partition, producer), producer.lastTimestampMs());
+                }
+            }
+        }
+        return open;
+    }
+
+    private static OpenTransaction identify(Partition partition, ProducerView producer) {
+        return new OpenTransaction(
+                partition.name(),
+                partition.leadership().epoch(),
+                new ProducerIdAndEpoch(producer.producerId(), producer.producerEpoch()),
+                producer.coordinatorEpoch(),
+                producer.transactionFirstOffset().orElseThrow());
+    }
+
+    /** True if the transaction is still open, and no damage may hide a marker that a repair would bring back. */
+    private boolean mayEnd(OpenTransaction transaction) {
+        Partition partition = table.online(transaction.partition());
+        return partition != null
+                && partition.log().health().damage().stream()
+                        .allMatch(damage -> damage.toOffset() <= transaction.firstOffset())
+                && partition
+                        .log()
+                        .producers()
+                        .producer(transaction.producer().id())
+                        .filter(producer -> producer.transactionFirstOffset().isPresent())
+                        .filter(producer -> identify(partition, producer).equals(transaction))
+                        .isPresent();
+    }
+
+    private void judged(List<OpenTransaction> asked, List<Verdict> verdicts, ShardTurn turn) {
+        isAsking = false;
+        for (int place = 0; place < asked.size(); place++) {
+            OpenTransaction transaction = asked.get(place);
+            suspects.judged(transaction, verdicts.get(place), turn.steadyMs());
+            switch (verdicts.get(place)) {
+                case COMMIT -> end(transaction, true);
+                case ABORT, UNKNOWN -> end(transaction, false);
+                case CLAIMED, UNSURE, DISOWNED -> {}
+            }
+        }
+    }
+
+    /** If the marker is refused, the next round asks again. */
+    private void end(OpenTransaction orphan, boolean commits) {
+        if (mayEnd(orphan)) {
+            List<TopicPartition> target = List.of(orphan.partition());
+            markers.write(orphan.marker(commits), target, (partition, error) -> {
+                if (error == ErrorCode.NONE) {
+                    table.shard().sendEvenIfFull(later -> report.ended(orphan, commits, later.steadyMs()));
+                }
+            });
+        }
+    }
+}

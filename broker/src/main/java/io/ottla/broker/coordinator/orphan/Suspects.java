@@ -1,0 +1,41 @@
+package io.ottla.broker.coordinator.orphan;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The open transactions of one shard, and for how long no coordinator has claimed them. Owned by the shard. */
+final class Suspects {
+
+    private Map<OpenTransaction, Standing> all = Map.of();
+
+    /** @param claimedMs when the transaction was first seen, or last claimed */
+    private record Standing(long claimedMs, boolean isDisowned) {}
+
+    /** Notes the transactions that are open now, and forgets the others. */
+    void see(Collection<OpenTransaction> open, long steadyMs) {
+        Map<OpenTransaction, Standing> before = all;
+        all = new LinkedHashMap<>();
+        open.forEach(one -> all.put(one, before.getOrDefault(one, new Standing(steadyMs, false))));
+    }
+
+    /** The transactions without a claim for at least {@code ageMs}. */
+    List<OpenTransaction> unclaimedFor(long ageMs, long steadyMs) {
+        return all.keySet().stream()
+                .filter(one -> steadyMs - all.get(one).claimedMs() >= ageMs)
+                .toList();
+    }
+
+    boolean isDisowned(OpenTransaction transaction) {
+        return all.get(transaction).isDisowned();
+    }
+
+    void judged(OpenTransaction transaction, Verdict verdict, long steadyMs) {
+        all.computeIfPresent(transaction, (same, standing) -> switch (verdict) {
+            case CLAIMED -> new Standing(steadyMs, false);
+            case DISOWNED -> new Standing(standing.claimedMs(), true);
+            case UNSURE, COMMIT, ABORT, UNKNOWN -> standing;
+        });
+    }
+}

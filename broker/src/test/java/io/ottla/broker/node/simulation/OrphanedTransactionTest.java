@@ -1,0 +1,151 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.wire.api.ErrorCode;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A transaction for which no marker will come is ended by the partition's leader. All others are left alone. */
+@Tag("full")
+class OrphanedTransactionTest {
+
+    /** Six rounds, which last a minute by default. */
+    private static final int STATED_MS = 6_000;
+
+    private ScriptedTransactions script;
+
+    @AfterEach
+    void close() {
+        script.close();
+    }
+
+    private void begin(int version) {
+        script = new ScriptedTransactions(version);
+    }
+
+    private void awaitEnd(PartitionId id) {
+        script.awaitLeader(script.states);
+        script.awaitLeader(id);
+        script.cluster.runUntil("the transaction has ended", STATED_MS, () -> !script.isOpen(id));
+    }
+
+    /** Writes to a partition, and lets the coordinator lose its record of that. */
+    private void orphan(PartitionId id) {
+        long before = script.log(script.states).logEndOffset();
+        assertThat(script.write(id)).isEqualTo(ErrorCode.NONE);
+        script.failPower(script.states, before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void anOrphanIsAbortedAndItsProducerCannotCommitTheRest(int version) {
+        begin(version);
+        orphan(script.debits);
+        awaitEnd(script.debits);
+
+        assertThat(script.committed(script.debits)).isEmpty();
+        assertThat(script.write(script.credits)).isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH);
+        assertThat(script.commit()).isNotEqualTo(ErrorCode.NONE);
+        script.startProducer();
+        script.write(script.debits);
+        assertThat(script.commit()).isEqualTo(ErrorCode.NONE);
+        assertThat(script.committed(script.debits)).containsExactly(2L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void thePartThatTheCoordinatorKnowsIsAbortedToo(int version) {
+        begin(version);
+        script.write(script.credits);
+        orphan(script.debits);
+        awaitEnd(script.debits);
+
+        assertThat(script.commit()).isNotEqualTo(ErrorCode.NONE);
+        assertThat(script.committed(script.debits)).isEmpty();
+        assertThat(script.committed(script.credits)).isEmpty();
+    }
+
+    @Test
+    void offsetsOfAProducerThatNoCoordinatorKnowsAreDropped() {
+        begin(2);
+        assertThat(script.writeOffset()).isEqualTo(ErrorCode.NONE);
+        script.failPower(script.states, 0);
+        awaitEnd(script.offsets);
+
+        assertThat(script.committed(script.offsets)).isEmpty();
+    }
+
+    @Test
+    void aLostCommitMarkerIsWrittenAgainAfterLaterTransactions() {
+        begin(2);
+        script.write(script.debits);
+        script.commit();
+        script.write(script.credits);
+        script.commit();
+        script.failPower(script.debits, 1);
+        awaitEnd(script.debits);
+
+        assertThat(script.committed(script.debits)).containsExactly(0L);
+    }
+
+    @Test
+    void anOrphanIsCommittedIfItsProducerHasCommittedTheRest() {
+        begin(2);
+        script.write(script.credits);
+        orphan(script.debits);
+        assertThat(script.commit()).isEqualTo(ErrorCode.NONE);
+        awaitEnd(script.debits);
+
+        assertThat(script.committed(script.debits)).containsExactly(0L);
+    }
+
+    @Test
+    void theCommitOfAnEpochThatWasGivenOutAgainDoesNotCount() {
+        begin(2);
+        long before = script.log(script.states).logEndOffset();
+        script.startProducer();
+        script.write(script.debits);
+        script.failPower(script.states, before);
+        script.startProducer();
+        script.write(script.credits);
+        assertThat(script.commit()).isEqualTo(ErrorCode.NONE);
+        awaitEnd(script.debits);
+
+        assertThat(script.committed(script.debits)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aLongTransactionCommitsAlthoughItsCoordinatorWasGone(int version) {
+        begin(version);
+        script.write(script.debits);
+        script.cluster.run(STATED_MS);
+        script.cluster.host(1).kill();
+        script.cluster.host(3).kill();
+        script.cluster.run(2 * STATED_MS);
+        assertThat(script.log(script.debits).logEndOffset()).isEqualTo(1);
+        script.cluster.hosts().forEach(SimulatedHost::start);
+
+        assertThat(script.commit()).isEqualTo(ErrorCode.NONE);
+        assertThat(script.committed(script.debits)).containsExactly(0L);
+    }
+
+    @Test
+    void aMarkerThatCannotBeWrittenYetIsAwaited() {
+        begin(1);
+        script.cluster.operator().reassign(script.states, List.of(1, 3));
+        script.write(script.debits);
+        script.cluster.network().cut(1, 2);
+        assertThat(script.commit()).isEqualTo(ErrorCode.NONE);
+        script.cluster.run(2 * STATED_MS);
+        script.cluster.network().mend();
+        script.cluster.runUntil("the marker is there", 10 * STATED_MS, () -> !script.isOpen(script.debits));
+
+        assertThat(script.committed(script.debits)).containsExactly(0L);
+    }
+}
