@@ -91,11 +91,15 @@ public final class TransactionRecords {
                     + version + ", but only versions " + type.versions() + " are supported");
         }
         TransactionLogValue value = (TransactionLogValue) type.readValue(reader, version);
-        return Optional.of(new TransactionEvent.Changed(transaction(transactionalId, value), version));
+        return Optional.of(
+                value.transactionStatus() == TransactionState.DEAD.id()
+                        ? new TransactionEvent.Expired(transactionalId)
+                        : new TransactionEvent.Changed(transaction(transactionalId, value), version));
     }
 
     private static Transaction transaction(String transactionalId, TransactionLogValue value) {
         TransactionState state = TransactionState.find(value.transactionStatus())
+                .map(stored -> stored == TransactionState.PREPARE_EPOCH_FENCE ? TransactionState.ONGOING : stored)
                 .orElseThrow(() -> new MalformedMessage("the record of the transactional id " + transactionalId
                         + " has the unknown state " + value.transactionStatus()));
         return new Transaction(

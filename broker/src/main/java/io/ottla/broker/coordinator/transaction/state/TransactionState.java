@@ -19,6 +19,7 @@ import java.util.Optional;
  * <p>An id at rest expires when it is not used for long. Its record is then replaced by a tombstone.
  *
  * <p>No id is ever in {@code DEAD} or {@code PREPARE_EPOCH_FENCE}. Kafka has these states, so tools may ask for them.
+ * A record with the first is read as a tombstone, and one with the second as {@code ONGOING}, until its abort.
  * As in Kafka, {@code mayFollow} allows {@code DEAD} after a state at rest.
  */
 public enum TransactionState {
