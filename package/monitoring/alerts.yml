@@ -154,8 +154,8 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has cut off {{ $value }} committed records that their leaders lack"
           description: >-
-            Consumers no longer get them. They are kept for up to a week: print them by 'ottla salvage', and delete their
-            files to end this alert. See "Records that were cut off" in docs/recovery.md.
+            Consumers no longer get them. They are kept for up to a week: print them by 'ottla salvage', and end this alert
+            by its option --delete. See "Records that were cut off" in docs/recovery.md.
 
       - alert: OttlaDiskFillsUp
         expr: >-

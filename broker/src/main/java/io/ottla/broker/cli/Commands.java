@@ -21,6 +21,7 @@ public final class Commands {
             case "hot" -> new HotProgram(out, err).run(args);
             case "move-check" -> new MoveCheckProgram(out, err).run(args);
             case "remote" -> new RemoteProgram(out, err).run(args);
+            case "repair" -> new RepairProgram(out, err).run(args);
             case "restore" -> new RestoreProgram(System.getenv(), out, err).run(args);
             case "salvage" -> new SalvageProgram(out, err).run(args);
             default -> {

@@ -40,6 +40,11 @@ final class KeptFile {
         return NAME.matcher(String.valueOf(path.getFileName())).matches();
     }
 
+    /** True if the replica is copying these records again. The file may turn out to be their last copy. */
+    boolean isOfRepair() {
+        return facts.filter(file -> file.reason() == CutFile.Reason.REPAIR).isPresent();
+    }
+
     /** One line about the file. */
     String describe() {
         return path + ": " + facts.map(KeptFile::describeCut).orElse("cut off by a start, after damage");

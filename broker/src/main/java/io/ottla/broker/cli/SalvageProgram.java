@@ -6,15 +6,18 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The command {@code ottla salvage}: lists or prints the records that were cut off logs. The broker may be running. */
+/** The command {@code ottla salvage}: lists, prints or deletes the records that were cut off logs. The broker may run. */
 final class SalvageProgram extends Command {
     private static final String RECORDS = "--records";
+    private static final String DELETE = "--delete";
 
     /** Enough for the folder of {@code ottla cluster}, which has the data folders of its nodes. */
     private static final int DEPTH_MAX = 4;
@@ -29,7 +32,7 @@ final class SalvageProgram extends Command {
     CommandSpec spec(String name) {
         CommandSpec salvage = CommandSpec.create();
         salvage.usageMessage()
-                .description("Lists the files with records that a broker has cut off its logs. Changes nothing.")
+                .description("Lists the files with records that a broker has cut off its logs.")
                 .footer("%nExample:", "  ottla salvage --records data/orders-0 > orders.jsonl");
         salvage.addPositional(PositionalParamSpec.builder()
                 .paramLabel("PATH")
@@ -41,6 +44,9 @@ final class SalvageProgram extends Command {
                 .build());
         salvage.addOption(OptionSpec.builder(RECORDS)
                 .description("Prints the records, each as a line of JSON.")
+                .build());
+        salvage.addOption(OptionSpec.builder(DELETE)
+                .description("Deletes the files, except those of a repair.")
                 .build());
         return salvage;
     }
@@ -57,11 +63,25 @@ final class SalvageProgram extends Command {
     int execute(ParseResult parsed) {
         List<Path> paths =
                 parsed.commandSpec().positionalParameters().getFirst().getValue();
-        paths.forEach(path -> salvage(path, parsed.hasMatchedOption(RECORDS)));
+        Consumer<Path> action = action(parsed);
+        paths.forEach(path -> salvage(path, action));
         return exitCode;
     }
 
-    private void salvage(Path given, boolean withRecords) {
+    private Consumer<Path> action(ParseResult parsed) {
+        if (!parsed.hasMatchedOption(DELETE)) {
+            return parsed.hasMatchedOption(RECORDS)
+                    ? this::printRecords
+                    : file -> out.println(new KeptFile(file).describe());
+        }
+        if (parsed.hasMatchedOption(RECORDS)) {
+            throw new ParameterException(
+                    parsed.commandSpec().commandLine(), "print the records first, and give " + DELETE + " afterwards");
+        }
+        return this::delete;
+    }
+
+    private void salvage(Path given, Consumer<Path> action) {
         if (!Files.isDirectory(given) && !isKeptFile(given)) {
             exitCode = fail(
                     ExitCode.WRONG_USE,
@@ -72,12 +92,19 @@ final class SalvageProgram extends Command {
         if (files.isEmpty()) {
             err.println("Found no records that were cut off in " + given);
         }
-        for (Path file : files) {
-            if (withRecords) {
-                printRecords(file);
-            } else {
-                out.println(new KeptFile(file).describe());
-            }
+        files.forEach(action);
+    }
+
+    private void delete(Path file) {
+        if (new KeptFile(file).isOfRepair()) {
+            complain("kept " + file + ", which the broker deletes after its repair");
+            return;
+        }
+        try {
+            Files.deleteIfExists(file);
+            out.println("Deleted " + file);
+        } catch (IOException refused) {
+            exitCode = fail(ExitCode.FAILED, "cannot delete " + file + ": " + RefusalReason.of(refused));
         }
     }
 

@@ -78,7 +78,7 @@ final class DataFolderOpening {
                             + String.join(", ", topics)
                             + ". Tiered storage is off, so their remote records cannot be served."
                             + " Nothing was changed. Set remote.log.storage.system.enable=true and the rsm.config settings of"
-                            + " their bucket. To start without their replicas, move their partitions' folders out of the data folders");
+                            + " their bucket. To start without their replicas, give their partitions' folders to 'ottla repair set-aside'");
         }
     }
 

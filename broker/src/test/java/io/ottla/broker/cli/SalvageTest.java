@@ -92,6 +92,19 @@ class SalvageTest {
     }
 
     @Test
+    void aDeletionSparesSegmentsAndTheFilesOfARepair() throws IOException {
+        Path segment = Files.createFile(file.resolveSibling("00000000000000000000.log"));
+        Path ofRepair =
+                Files.createFile(file.resolveSibling(new CutFile(7, 1_000, 10, 8, 0, CutFile.Reason.REPAIR).name()));
+        assertThat(run("salvage", "--delete", "--records", data.toString())).isEqualTo(ExitCode.WRONG_USE);
+        assertThat(file).exists();
+
+        assertThat(run("salvage", "--delete", data.toString())).isZero();
+        assertThat(file).doesNotExist();
+        assertThat(List.of(segment, ofRepair)).allMatch(Files::exists);
+    }
+
+    @Test
     void aMissingPathIsAWrongUse() {
         assertThat(run("salvage")).isEqualTo(ExitCode.WRONG_USE);
         assertThat(run("salvage", data.resolve("none").toString())).isEqualTo(ExitCode.WRONG_USE);

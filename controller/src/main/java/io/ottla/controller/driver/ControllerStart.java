@@ -237,8 +237,8 @@ public final class ControllerStart {
     private IOException irreplaceable(CheckpointFiles.DamagedException damage) {
         String fromOthers = network == NoNetwork.INSTANCE
                 ? ""
-                : ". If other controllers have the metadata, move " + folder.log()
-                        + " out of the data folder instead: this node then copies it from them";
+                : ". If other controllers have the metadata, run 'ottla repair set-aside " + folder.log()
+                        + "' instead: this node then copies it from them";
         return new IOException(
                 damage.getMessage() + ", and the log does not hold all of its records. Put the file back from a copy"
                         + fromOthers,

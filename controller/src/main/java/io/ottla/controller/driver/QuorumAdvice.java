@@ -85,14 +85,14 @@ final class QuorumAdvice {
     static IOException stop(OtherHistoryException cause, boolean isVoter, Path logFolder) {
         String steps = isVoter
                 ? "To keep this node's metadata, stop the other controllers, replace their metadata folders with"
-                        + " newly formatted ones, and start all. To keep theirs, move "
+                        + " newly formatted ones, and start all. To keep theirs, "
                 : "Start it again: it then gives up the last records, if it can. If it stops again, restore the"
-                        + " controllers' folders. To take their metadata as it is, move ";
+                        + " controllers' folders. To take their metadata as it is, ";
         return new IOException(
                 "This node and the active controller have different histories: " + cause.getMessage()
                         + ". Most controllers have lost their folders, or got old copies. This node stops, and keeps its logs"
-                        + " as they are. " + steps + logFolder
-                        + " out of the data folder, and start this node again. The"
+                        + " as they are. " + steps + "run 'ottla repair set-aside " + logFolder
+                        + "', and start this node again. The"
                         + " logs of topics that they lack then get names that end in -stray",
                 cause);
     }

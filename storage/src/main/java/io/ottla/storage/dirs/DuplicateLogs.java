@@ -25,7 +25,7 @@ final class DuplicateLogs {
         partitionsByFolders.forEach((folders, partitions) -> findings.add("Both " + folders + " hold the "
                 + (partitions.size() == 1 ? "partition " : "partitions ") + String.join(", ", partitions)));
         throw new DataFolderException(String.join(". ", findings)
-                + ". Of each partition, keep the log with the records that you need, and move any other out of its"
-                + " data folder");
+                + ". Of each partition, keep the log with the records that you need, and give any other to"
+                + " 'ottla repair set-aside'");
     }
 }

@@ -105,7 +105,7 @@ record FolderContent(
         if (!strays.isEmpty()) {
             LOG.warn(
                     "Ignoring {} folders in {} whose names end in -stray, such as {}. They hold logs that the broker"
-                            + " has set aside. Delete the folders if you do not need these records",
+                            + " has set aside. If you do not need these records, delete them by 'ottla repair discard'",
                     strays.size(),
                     dir,
                     strays.getFirst());

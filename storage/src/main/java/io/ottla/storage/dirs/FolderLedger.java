@@ -10,6 +10,7 @@ import io.ottla.storage.log.StorageFailure;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,8 +62,12 @@ public record FolderLedger(Uuid previousRun, Uuid run, boolean isClosed, Map<Key
 
     /** Reads a folder's ledger. A damaged or unreadable one is logged, and counts as missing. */
     public static Optional<FolderLedger> read(Disk disk, LogDir dir) {
+        return read(disk, dir.path());
+    }
+
+    static Optional<FolderLedger> read(Disk disk, Path dir) {
         try {
-            Optional<ByteBuffer> content = AtomicFile.read(disk, dir.path().resolve(FILE_NAME));
+            Optional<ByteBuffer> content = AtomicFile.read(disk, dir.resolve(FILE_NAME));
             if (content.isPresent()) {
                 return Optional.of(
                         decode(SealedText.parse(content.get()).orElseThrow(() -> new IOException("it is damaged"))));
@@ -95,6 +100,10 @@ public record FolderLedger(Uuid previousRun, Uuid run, boolean isClosed, Map<Key
      * @throws StorageFailure when the disk refuses
      */
     public void write(Disk disk, LogDir dir) {
+        write(disk, dir.path());
+    }
+
+    void write(Disk disk, Path dir) {
         List<String> lines = new ArrayList<>();
         lines.add(previousRun + " " + run + " " + (isClosed ? CLOSED : "running"));
         logs.forEach((key, condition) -> {
@@ -105,9 +114,9 @@ public record FolderLedger(Uuid previousRun, Uuid run, boolean isClosed, Map<Key
             lines.add(line.toString());
         });
         try {
-            AtomicFile.replace(disk, dir.path().resolve(FILE_NAME), SealedText.format(lines));
+            AtomicFile.replace(disk, dir.resolve(FILE_NAME), SealedText.format(lines));
         } catch (IOException refused) {
-            throw StorageFailure.of(dir.path(), "writing " + FILE_NAME, refused);
+            throw StorageFailure.of(dir, "writing " + FILE_NAME, refused);
         }
     }
 }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FoundFolders implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FoundFolders.class);
-    private static final String LOCK = ".lock";
+    static final String LOCK = ".lock";
     /** A folder with only these files counts as empty. For example, {@code rm -rf folder/*} leaves {@code .lock}. */
     private static final Set<String> NO_DATA =
             Set.of(LOCK, CleanShutdownMarker.FILE_NAME, "lost+found", MetaProperties.FILE_NAME + ".tmp");

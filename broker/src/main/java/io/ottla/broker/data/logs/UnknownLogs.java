@@ -78,10 +78,9 @@ final class UnknownLogs {
             LOG.warn(
                     "Found {} logs of partitions that this broker does not have in the cluster's metadata. They are"
                             + " kept in folders whose names end in -stray, the first of them {}. If their topics were"
-                            + " deleted, or the partitions moved to other brokers, delete these folders. To get the"
-                            + " records of a lost topic back, create it again, stop the broker, move the new"
-                            + " partition's folder away, give its name to the old folder, and delete the file"
-                            + " partition.metadata in the old folder",
+                            + " deleted, or the partitions moved to other brokers, delete these folders by 'ottla repair"
+                            + " discard'. To get the records of a lost topic with one replica back, create it again,"
+                            + " stop the broker, and give its folders to 'ottla repair adopt'",
                     folders.size(),
                     folders.getFirst());
         }

@@ -2,11 +2,16 @@ package io.ottla.broker.data.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.OffsetCheckpoint;
+import io.ottla.storage.dirs.StoppedFolder;
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.storage.log.OffsetRange;
+import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,6 +31,24 @@ class LostSegmentsTest {
 
         replica.losePower().start();
         assertDamageAt(offset);
+    }
+
+    @Test
+    void aSegmentThatWasPutBackIsDamageUntilTheOperatorSaysSo() throws IOException {
+        Path segment = replica.log().folder().resolve(SegmentFileName.of(1, SegmentFileName.Kind.LOG));
+        ByteBuffer backup = AtomicFile.read(replica.stop().disk, segment).orElseThrow();
+        replica.deleteSegment(1).start().stop();
+        AtomicFile.replace(replica.disk, segment, backup);
+        replica.start();
+        assertDamageAt(1);
+
+        try (StoppedFolder folder = StoppedFolder.lock(
+                        replica.stop().disk, replica.ledger().getParent())
+                .orElseThrow()) {
+            assertThat(folder.forgetDamage(new TopicPartition(RestartedReplica.TOPIC, 0)))
+                    .isTrue();
+        }
+        assertThat(replica.start().log().health().condition()).isEqualTo(new LogCondition(LogTrust.UNSURE, List.of()));
     }
 
     @ParameterizedTest

@@ -125,9 +125,7 @@ class HinderedRepairTest {
 
         partition.restart(3, () -> {
             partition.flip(3, 1);
-            partition
-                    .files(3)
-                    .delete(partition.segments(3).getFirst().getParent().resolveSibling("ottla-ledger"));
+            partition.files(3).forgetDamage(partition.segments(3).getFirst().getParent());
         });
 
         partition.awaitSound();

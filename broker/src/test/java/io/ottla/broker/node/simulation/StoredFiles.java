@@ -1,5 +1,7 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.storage.dirs.PartitionFolder;
+import io.ottla.storage.dirs.StoppedFolder;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.disk.sim.SimulatedDisk;
@@ -102,6 +104,18 @@ record StoredFiles(SimulatedDisk disk) {
         unchecked(() -> {
             disk.flipBit(file, bit);
             return file;
+        });
+    }
+
+    /** Does what {@code ottla repair restored} does. */
+    void forgetDamage(Path log) {
+        PartitionFolder name =
+                PartitionFolder.parse(log.getFileName().toString()).orElseThrow();
+        unchecked(() -> {
+            try (StoppedFolder folder =
+                    StoppedFolder.lock(disk, log.getParent()).orElseThrow()) {
+                return folder.forgetDamage(name.partition());
+            }
         });
     }
 

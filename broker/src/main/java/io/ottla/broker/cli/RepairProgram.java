@@ -1,0 +1,226 @@
+package io.ottla.broker.cli;
+
+import io.ottla.controller.driver.RolledBackVoter;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.dirs.PartitionFolder;
+import io.ottla.storage.dirs.StoppedFolder;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileDisk;
+import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.log.StorageFailure;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** The command {@code ottla repair}: the steps of a recovery that change the files of a stopped node. */
+final class RepairProgram extends Command {
+
+    private static final String ALL_NODES = "--all-nodes";
+    private static final int NAME_LENGTH_MAX = 255;
+
+    private final Disk disk = new FileDisk();
+
+    /** The kinds of folders that a step works on. */
+    private enum Target {
+        DATA_FOLDER("a data folder"),
+        LOG("a partition's folder in a data folder"),
+        STRAY("a folder named *-stray in a data folder");
+
+        private final String description;
+
+        Target(String description) {
+            this.description = description;
+        }
+    }
+
+    private enum Step {
+        ROLLED_BACK(Target.DATA_FOLDER, "Marks data folders as a snapshot or a backup."),
+        RESTORED(Target.LOG, "Forgets the damage of partitions whose segments you put back."),
+        REINDEX(Target.LOG, "Has the next start rebuild the indexes of partitions."),
+        SET_ASIDE(Target.LOG, "Renames the folders of partitions to *-stray."),
+        ADOPT(Target.STRAY, "Puts *-stray folders back. Only for a single replica."),
+        DISCARD(Target.STRAY, "Deletes *-stray folders with their records. The node may run.");
+
+        private final Target target;
+        private final String description;
+
+        Step(Target target, String description) {
+            this.target = target;
+            this.description = description;
+        }
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    private interface Change {
+        /** Returns a line about the change. */
+        String make(StoppedFolder stopped) throws IOException;
+    }
+
+    RepairProgram(PrintStream out, PrintStream err) {
+        super(out, err);
+    }
+
+    @Override
+    CommandSpec spec(String name) {
+        CommandSpec repair = CommandSpec.create();
+        repair.usageMessage()
+                .description("Changes the files of a stopped node for a recovery. Run it as the node's user.")
+                .footerHeading("%nSteps:%n")
+                .footer(Arrays.stream(Step.values())
+                        .map(step -> "  %-13s%s".formatted(step.word(), step.description))
+                        .toArray(String[]::new));
+        repair.addPositional(PositionalParamSpec.builder()
+                .index("0")
+                .paramLabel("STEP")
+                .required(true)
+                .type(String.class)
+                .description("One of the steps below.")
+                .build());
+        repair.addPositional(PositionalParamSpec.builder()
+                .index("1..*")
+                .paramLabel("FOLDER")
+                .arity("1..*")
+                .required(true)
+                .type(List.class)
+                .auxiliaryTypes(Path.class)
+                .description("The folders to change.")
+                .build());
+        repair.addOption(OptionSpec.builder(ALL_NODES)
+                .description("For rolled-back: all nodes of the cluster are rolled back together.")
+                .build());
+        return repair;
+    }
+
+    @Override
+    int execute(ParseResult parsed) throws IOException {
+        Step step = step(parsed);
+        List<Path> given = parsed.commandSpec().positionalParameters().getLast().getValue();
+        List<Path> folders = given.stream()
+                .map(path -> path.toAbsolutePath().normalize())
+                .distinct()
+                .toList();
+        for (Path folder : folders) {
+            if (!is(step.target, folder)) {
+                return fail(
+                        ExitCode.WRONG_USE, folder + " is not " + step.target.description + "; nothing was changed");
+            }
+        }
+        for (Path folder : folders) {
+            try {
+                out.println(take(step, folder, parsed.hasMatchedOption(ALL_NODES)));
+            } catch (IOException refused) {
+                return fail(ExitCode.FAILED, "cannot change " + folder + ": " + RefusalReason.of(refused));
+            } catch (StorageFailure refused) {
+                return fail(ExitCode.FAILED, refused.getMessage());
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private static Step step(ParseResult parsed) {
+        String word = parsed.commandSpec().positionalParameters().getFirst().getValue();
+        Step step = Arrays.stream(Step.values())
+                .filter(one -> one.word().equals(word))
+                .findFirst()
+                .orElseThrow(() ->
+                        new ParameterException(parsed.commandSpec().commandLine(), "there is no step '" + word + "'"));
+        if (step != Step.ROLLED_BACK && parsed.hasMatchedOption(ALL_NODES)) {
+            throw new ParameterException(parsed.commandSpec().commandLine(), ALL_NODES + " is only for rolled-back");
+        }
+        return step;
+    }
+
+    private boolean is(Target target, Path folder) throws IOException {
+        return switch (target) {
+            case DATA_FOLDER -> StoppedFolder.isDataFolder(disk, folder);
+            case LOG -> isLog(folder, PartitionFolder.State.CURRENT);
+            case STRAY -> isLog(folder, PartitionFolder.State.STRAY);
+        };
+    }
+
+    private boolean isLog(Path folder, PartitionFolder.State state) throws IOException {
+        return named(folder).filter(name -> name.state() == state).isPresent()
+                && disk.stat(folder).kind() == Disk.Kind.FOLDER
+                && StoppedFolder.isDataFolder(disk, folder.getParent());
+    }
+
+    /** Leaves out names such as {@code orders-01}, which stand for another folder's partition. */
+    private static Optional<PartitionFolder> named(Path folder) {
+        String name = String.valueOf(folder.getFileName());
+        return PartitionFolder.parse(name).filter(one -> name.startsWith(PartitionFolder.nameOf(one.partition())));
+    }
+
+    private static TopicPartition partitionOf(Path folder) {
+        return named(folder).orElseThrow().partition();
+    }
+
+    /** Takes a step, and returns a line about it. */
+    private String take(Step step, Path folder, boolean isOfAllNodes) throws IOException {
+        Path data = folder.getParent();
+        return switch (step) {
+            case ROLLED_BACK ->
+                whileStopped(folder, stopped -> {
+                    stopped.distrust();
+                    boolean waits = !isOfAllNodes && RolledBackVoter.forgetElection(disk, folder);
+                    return "Marked " + folder + " as an old copy"
+                            + (waits ? ". A controller there hears the others before it votes" : "");
+                });
+            case RESTORED ->
+                whileStopped(
+                        data,
+                        stopped -> stopped.forgetDamage(partitionOf(folder))
+                                ? "Forgot the damage of " + folder
+                                : "No damage is noted for " + folder);
+            case REINDEX ->
+                whileStopped(data, stopped -> {
+                    stopped.dropIndexes(partitionOf(folder));
+                    return "The next start rebuilds the indexes of " + folder;
+                });
+            case SET_ASIDE -> whileStopped(data, stopped -> setAside(stopped, partitionOf(folder)));
+            case ADOPT -> whileStopped(data, stopped -> adopt(stopped, folder));
+            case DISCARD -> {
+                StoppedFolder.discard(disk, folder);
+                yield "Deleted " + folder;
+            }
+        };
+    }
+
+    private String whileStopped(Path data, Change change) throws IOException {
+        try (StoppedFolder stopped = StoppedFolder.lock(disk, data)
+                .orElseThrow(() -> new IOException("a node uses " + data + "; stop it first"))) {
+            return change.make(stopped);
+        }
+    }
+
+    private String setAside(StoppedFolder stopped, TopicPartition partition) throws IOException {
+        UUID id = UUID.randomUUID();
+        Path stray = stopped.setAside(partition, new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()));
+        return "Renamed " + stopped.folderOf(partition) + " to " + stray;
+    }
+
+    private String adopt(StoppedFolder stopped, Path stray) throws IOException {
+        if (stray.getFileName().toString().length() >= NAME_LENGTH_MAX) {
+            throw new IOException("its name may lack the end of the topic's; rename it to TOPIC-PARTITION.0-stray");
+        }
+        TopicPartition partition = partitionOf(stray);
+        if (disk.exists(stopped.folderOf(partition))) {
+            out.println(setAside(stopped, partition));
+        }
+        stopped.adopt(stray, partition);
+        return "Renamed " + stray + " to " + stopped.folderOf(partition);
+    }
+}

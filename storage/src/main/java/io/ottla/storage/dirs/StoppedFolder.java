@@ -1,0 +1,115 @@
+package io.ottla.storage.dirs;
+
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.log.LogCondition;
+import io.ottla.storage.log.LogTrust;
+import io.ottla.wire.io.Uuid;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An operator's changes to the data folder of a stopped node. The folder is locked until {@link #close}. Each change is
+ * durable when its method returns, and can be repeated after an interruption.
+ */
+public final class StoppedFolder implements AutoCloseable {
+
+    private final Disk disk;
+    private final Path path;
+    private final AutoCloseable lock;
+
+    private StoppedFolder(Disk disk, Path path, AutoCloseable lock) {
+        this.disk = disk;
+        this.path = path;
+        this.lock = lock;
+    }
+
+    public static boolean isDataFolder(Disk disk, Path path) throws IOException {
+        return disk.stat(path).kind() == Disk.Kind.FOLDER && disk.exists(path.resolve(MetaProperties.FILE_NAME));
+    }
+
+    /** Empty if a node uses the folder. */
+    public static Optional<StoppedFolder> lock(Disk disk, Path path) throws IOException {
+        return disk.lock(path.resolve(FoundFolders.LOCK)).map(lock -> new StoppedFolder(disk, path, lock));
+    }
+
+    /** Makes the next start count a kill as a power failure, since the folder may lack records of that run. */
+    public void distrust() throws IOException {
+        disk.delete(path.resolve(CacheWitness.FILE_NAME));
+        disk.forceDirectory(path);
+    }
+
+    /** Takes the damage of one log out of the ledger, and marks the log as unsure. False if no damage was noted. */
+    public boolean forgetDamage(TopicPartition partition) throws IOException {
+        Optional<FolderLedger> ledger = FolderLedger.read(disk, path);
+        Optional<FolderLedger.Key> key = PartitionMetadata.read(disk, folderOf(partition))
+                .map(topicId -> new FolderLedger.Key(topicId, partition.partition()));
+        if (ledger.isEmpty() || key.isEmpty()) {
+            return false;
+        }
+        Map<FolderLedger.Key, LogCondition> logs =
+                new LinkedHashMap<>(ledger.get().logs());
+        LogCondition before = logs.getOrDefault(key.get(), LogCondition.SOUND);
+        logs.put(key.get(), new LogCondition(before.trust(), List.of()).atMost(LogTrust.UNSURE));
+        new FolderLedger(
+                        ledger.get().previousRun(),
+                        ledger.get().run(),
+                        ledger.get().isClosed(),
+                        logs)
+                .write(disk, path);
+        return !before.damage().isEmpty();
+    }
+
+    /** Makes the next start rebuild all indexes of a log. It does that for each segment without a time index. */
+    public void dropIndexes(TopicPartition partition) throws IOException {
+        Path log = folderOf(partition);
+        for (String name : disk.list(log)) {
+            if (name.endsWith(".timeindex")) {
+                disk.delete(log.resolve(name));
+            }
+        }
+        disk.forceDirectory(log);
+    }
+
+    /**
+     * Gives a log a name that ends in {@code -stray}, and returns its new path.
+     *
+     * @param id makes the name unique
+     */
+    public Path setAside(TopicPartition partition, Uuid id) throws IOException {
+        Path stray = path.resolve(PartitionFolder.strayNameOf(partition, id));
+        disk.rename(folderOf(partition), stray);
+        disk.forceDirectory(path);
+        return stray;
+    }
+
+    /** Makes a stray log that of a partition without one. The next start gives it the present id of the topic. */
+    public void adopt(Path stray, TopicPartition partition) throws IOException {
+        disk.delete(stray.resolve(PartitionMetadata.FILE_NAME));
+        disk.forceDirectory(stray);
+        disk.rename(stray, folderOf(partition));
+        disk.forceDirectory(path);
+    }
+
+    /** Deletes a stray log. That needs no lock, since a node never opens one. */
+    public static void discard(Disk disk, Path stray) throws IOException {
+        for (String name : disk.list(stray)) {
+            disk.delete(stray.resolve(name));
+        }
+        disk.delete(stray);
+        disk.forceDirectory(stray.getParent());
+    }
+
+    public Path folderOf(TopicPartition partition) {
+        return path.resolve(PartitionFolder.nameOf(partition));
+    }
+
+    @Override
+    public void close() {
+        FoundFolders.release(List.of(lock));
+    }
+}
