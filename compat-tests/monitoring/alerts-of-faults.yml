@@ -49,6 +49,20 @@ tests:
       - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
         eval_time: 62m
 
+  - name: a broker that stays out of reach, and one that returns
+    interval: 1m
+    input_series:
+      - series: ottla_unreachable_brokers{job="blocked", instance="a"}
+        values: 0 1x5
+      - series: ottla_unreachable_brokers{job="returned", instance="a"}
+        values: 0 0 0 1 1 0
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - labels: '{alertname="OttlaBrokerOutOfReach", job="blocked"}'
+            value: 1
+
   - name: a clock that stays wrong, and one that is corrected
     interval: 1m
     input_series:

@@ -204,6 +204,17 @@ groups:
             Partitions without a replica on another broker stand still. The page /readyz names the file. Check the device
             and the kernel's log. See "A disk that hangs" in docs/recovery.md.
 
+      - alert: OttlaBrokerOutOfReach
+        expr: ottla_unreachable_brokers > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach a broker that is active"
+          description: >-
+            Its log names the broker and the address. Check the firewall, advertised.listeners, and the certificates and
+            logins between brokers. See "A broker is out of reach" in docs/recovery.md.
+
       - alert: OttlaClockDoubted
         expr: ottla_clock_doubted > 0
         for: 2m

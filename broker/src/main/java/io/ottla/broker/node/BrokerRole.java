@@ -85,6 +85,7 @@ final class BrokerRole {
                 tierReads,
                 shares,
                 replication,
+                new ReachWiring(node, network, membership, replication),
                 repair,
                 scrub,
                 new BalanceWiring(node, network, replication.others()),

@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.control.link.InSyncCommands;
+import io.ottla.broker.control.reach.Answers;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.follow.CopiedPartitions;
 import io.ottla.broker.data.follow.CopyThrottle;
@@ -25,6 +26,7 @@ final class ReplicationWiring implements BrokerPart {
     private final LongSupplier brokerEpoch;
     private final List<CallsUntilFenced> calls = new ArrayList<>();
     private final Optional<OtherBrokers> others;
+    private final Answers answers = new Answers();
     private Optional<CopiedPartitions> copying = Optional.empty();
     private Optional<RemoteRecords> remote = Optional.empty();
 
@@ -60,6 +62,11 @@ final class ReplicationWiring implements BrokerPart {
     /** Empty if no other node can join this one. */
     Optional<OtherBrokers> others() {
         return others;
+    }
+
+    /** The leaders that answer this broker's fetches. */
+    Answers answers() {
+        return answers;
     }
 
     /** Lets followers skip the records in tiered storage. Called before {@link #beforeJoin}. */
@@ -98,7 +105,7 @@ final class ReplicationWiring implements BrokerPart {
         ConfigValues values = node.settings().configs().values();
         PeerSettings peers = network.toBrokers().withResponseBytes(FollowSettings.answerBytesMax(values));
         CopiedPartitions copied = new CopiedPartitions(
-                () -> network.connections(peers),
+                () -> answers.noting(network.connections(peers)),
                 brokers::addressOf,
                 FollowSettings.of(node.id(), values),
                 brokerEpoch,

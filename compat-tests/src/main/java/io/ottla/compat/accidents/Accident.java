@@ -14,6 +14,10 @@ public enum Accident {
     FULL_DISK("a disk has 0 bytes left", nodes -> Stalls.fullDisk(nodes, 0, Duration.ofSeconds(30))),
     HUNG_DISK("a disk hangs", nodes -> Stalls.hungDisk(nodes, nodes.activeController() % 3 + 1)),
     HUNG_CONTROLLER("the active controller's disk hangs", nodes -> Stalls.hungDisk(nodes, nodes.activeController())),
+    BLOCKED_PORT(
+            "a firewall drops a leader's broker port",
+            Firewall::prepare,
+            nodes -> Firewall.blockedPort(nodes, nodes.activeController() % 3 + 1)),
     SLOW_DISK("a write beside a disk that takes 200 ms", Slowness::prepareTwoDisks, Slowness::besideSlowDisk),
     BUSY_FAILOVER(
             "a leader dies while 2,000 partitions are created",

@@ -53,6 +53,7 @@ public final class ThreeNodes implements AutoCloseable {
     private final Founders founders;
     private final List<Target> nodes = new ArrayList<>();
     private final List<SmallDisk> disks = new ArrayList<>();
+    private final List<Firewall> firewalls = new ArrayList<>();
 
     /** The nodes that were started, and not stopped or killed since. */
     private final Set<Integer> started = new TreeSet<>();
@@ -253,6 +254,15 @@ public final class ThreeNodes implements AutoCloseable {
         return disks.get(id - 1);
     }
 
+    /** Takes the firewall of the next node, and closes it with the cluster. */
+    void add(Firewall firewall) {
+        firewalls.add(firewall);
+    }
+
+    Firewall firewall(int id) {
+        return firewalls.get(id - 1);
+    }
+
     Admin admin() {
         return admin;
     }
@@ -271,5 +281,6 @@ public final class ThreeNodes implements AutoCloseable {
         admin.close(Duration.ZERO);
         nodes.forEach(Target::close);
         disks.forEach(SmallDisk::close);
+        firewalls.forEach(Firewall::close);
     }
 }

@@ -7,10 +7,15 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Controller command: processes a broker's heartbeat, and decides on the broker's next state. A fenced broker leads no
@@ -30,6 +35,7 @@ import java.util.OptionalLong;
  * @param offlineLogDirs the ids of data folders that failed
  * @param cordonedLogDirs the ids of data folders that must get no new replicas. A broker may leave them out until it
  *     has read the metadata log
+ * @param unreached the epochs of the brokers that this one cannot reach, by their ids
  */
 public record BrokerHeartbeat(
         int brokerId,
@@ -38,7 +44,8 @@ public record BrokerHeartbeat(
         boolean wantFence,
         boolean wantShutDown,
         List<Uuid> offlineLogDirs,
-        Optional<List<Uuid>> cordonedLogDirs)
+        Optional<List<Uuid>> cordonedLogDirs,
+        Map<Integer, Long> unreached)
         implements Command<BrokerHeartbeat.Reply> {
 
     /**
@@ -57,6 +64,7 @@ public record BrokerHeartbeat(
     public BrokerHeartbeat {
         offlineLogDirs = List.copyOf(offlineLogDirs);
         cordonedLogDirs = cordonedLogDirs.map(List::copyOf);
+        unreached = Collections.unmodifiableMap(new TreeMap<>(unreached));
     }
 
     @Override
@@ -89,8 +97,23 @@ public record BrokerHeartbeat(
             sessions.add(new SessionChange.ShuttingDown(brokerId));
         }
         records.addAll(directories(broker, input));
+        Set<Integer> missed =
+                next == State.UNFENCED ? activeUnreached(input.image().nodes()) : Set.of();
+        sessions.add(new SessionChange.Missed(brokerId, missed));
+        if (records.isEmpty()) {
+            // Other records may change the same partitions. The next heartbeat repeats the report.
+            records.addAll(Detours.around(brokerId, missed, input));
+        }
         Reply reply = new Reply(caughtUp, fenced, next == State.SHUTTING_DOWN, next == State.SHUTDOWN_NOW);
         return new Decision.Accepted<>(records, false, reply, sessions, Optional.empty());
+    }
+
+    /** Leaves out brokers that have stopped or restarted since the sender has tried them. */
+    private Set<Integer> activeUnreached(NodesImage nodes) {
+        Set<Integer> active = new TreeSet<>(unreached.keySet());
+        active.removeIf(
+                id -> id == brokerId || !nodes.isActive(id) || nodes.broker(id).epoch() != unreached.get(id));
+        return active;
     }
 
     private State current(BrokerRegistration broker, DecisionInput input) {

@@ -1,6 +1,7 @@
 package io.ottla.controller.decide;
 
 import io.ottla.controller.decide.election.Ballot;
+import io.ottla.controller.decide.election.BrokenLinks;
 import io.ottla.controller.decide.election.Elected;
 import io.ottla.controller.decide.election.Election;
 import io.ottla.controller.decide.election.LeaderChoice;
@@ -117,6 +118,24 @@ public final class PartitionUpdates {
         return add(topic, partitionId, target, ReplicaList.EMPTY, choice).isPresent();
     }
 
+    /**
+     * Passes the lead to one of {@code successors}. The leader leaves the in-sync replicas, since it may be unable to
+     * follow. Changes nothing and returns false unless a successor has all committed records.
+     */
+    boolean handOver(TopicImage topic, int partitionId, ReplicaList successors) {
+        PartitionRegistration partition = topic.partition(partitionId);
+        PartitionChange.Target target =
+                PartitionChange.Target.of(partition).with(partition.isr().without(partition.leader()));
+        LeaderChoice choice = new LeaderChoice(
+                Election.CLEAN,
+                usable(successors::contains, partition, target),
+                new LeaderChoice.ByLogs(Elected.NOBODY));
+        Optional<PartitionChangeRecord> record = change(topic, partitionId, target, ReplicaList.EMPTY, choice)
+                .filter(changed -> partition.merge(changed).hasLeader());
+        record.ifPresent(changed -> add(topic, partitionId, changed));
+        return record.isPresent();
+    }
+
     /** Lets the winner of a {@link Ballot} lead. */
     public void install(TopicImage topic, int partitionId, Elected winner) {
         PartitionChange.Target target = PartitionChange.Target.of(topic.partition(partitionId));
@@ -156,9 +175,7 @@ public final class PartitionUpdates {
 
     /** Raises only the partition epoch. The controller then refuses proposals with the old epoch. */
     public void raiseEpoch(TopicImage topic, int partitionId) {
-        PartitionChangeRecord record =
-                new PartitionChangeRecord().topicId(topic.id()).partitionId(partitionId);
-        records.add(new VersionedRecord(record, version.partitionRecordVersion()));
+        add(topic, partitionId, new PartitionChangeRecord());
     }
 
     /** Tells if a replica that lacks records may lead when no other can ({@code unclean.leader.election.enable}). */
@@ -181,13 +198,14 @@ public final class PartitionUpdates {
             Election election, IntPredicate active, PartitionRegistration partition, PartitionChange.Target target) {
         boolean hasElr = image.features().hasEligibleLeaderReplicas();
         IntPredicate acceptable = usable(active, partition, target);
+        BrokenLinks links = input.sessions().links();
         if (target.replicas().replicas().size() == 1 || !Ballot.isPossible(partition, image.nodes())) {
             ReplicaList leaders = hasElr ? partition.lastKnownElr() : ReplicaList.EMPTY;
-            return new LeaderChoice(election, acceptable, lastKnown(leaders, target));
+            return new LeaderChoice(election, acceptable, lastKnown(leaders, target), links);
         }
         // Without eligible leader replicas, the last leader stays in the ISR even if it loses its log.
         return hasElr || partition.hasLeader()
-                ? new LeaderChoice(election, acceptable, new LeaderChoice.ByLogs(Elected.NOBODY))
+                ? new LeaderChoice(election, acceptable, new LeaderChoice.ByLogs(Elected.NOBODY), links)
                 : LeaderChoice.byLogs(Elected.NOBODY);
     }
 
@@ -223,13 +241,25 @@ public final class PartitionUpdates {
             PartitionChange.Target target,
             ReplicaList doubted,
             LeaderChoice choice) {
+        Optional<PartitionChangeRecord> record = change(topic, partitionId, target, doubted, choice);
+        record.ifPresent(changed -> add(topic, partitionId, changed));
+        return record;
+    }
+
+    private void add(TopicImage topic, int partitionId, PartitionChangeRecord record) {
+        records.add(new VersionedRecord(
+                record.topicId(topic.id()).partitionId(partitionId), version.partitionRecordVersion()));
+    }
+
+    private Optional<PartitionChangeRecord> change(
+            TopicImage topic,
+            int partitionId,
+            PartitionChange.Target target,
+            ReplicaList doubted,
+            LeaderChoice choice) {
         PartitionChange.Rules rules =
                 new PartitionChange.Rules(version, image.features().hasEligibleLeaderReplicas(), minIsr(topic));
-        Optional<PartitionChangeRecord> record =
-                new PartitionChange(topic.partition(partitionId), target, doubted, choice, rules).record();
-        record.ifPresent(changed -> records.add(new VersionedRecord(
-                changed.topicId(topic.id()).partitionId(partitionId), version.partitionRecordVersion())));
-        return record;
+        return new PartitionChange(topic.partition(partitionId), target, doubted, choice, rules).record();
     }
 
     private String topicValue(String key, TopicImage topic) {

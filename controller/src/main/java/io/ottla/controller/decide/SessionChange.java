@@ -3,6 +3,7 @@ package io.ottla.controller.decide;
 import io.ottla.controller.decide.election.LogReport;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
+import java.util.Set;
 
 /** A change to the broker sessions that the controller keeps in memory, outside of the log. */
 public sealed interface SessionChange {
@@ -22,6 +23,8 @@ public sealed interface SessionChange {
         void take(Removed removed);
 
         void take(Reported reported, long nowMs);
+
+        void take(Missed missed, long nowMs);
     }
 
     void passTo(Receiver sessions, long endOffset, long nowMs);
@@ -85,6 +88,14 @@ public sealed interface SessionChange {
 
     /** A broker has described its logs of partitions without a leader. */
     record Reported(long brokerEpoch, List<LogReport> reports) implements SessionChange {
+        @Override
+        public void passTo(Receiver sessions, long endOffset, long nowMs) {
+            sessions.take(this, nowMs);
+        }
+    }
+
+    /** A heartbeat has named the active brokers that its sender cannot reach; usually none. */
+    record Missed(int brokerId, Set<Integer> unreached) implements SessionChange {
         @Override
         public void passTo(Receiver sessions, long endOffset, long nowMs) {
             sessions.take(this, nowMs);

@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.decide.election.BrokenLinks;
 import io.ottla.controller.decide.election.ReportedLogs;
 import io.ottla.wire.io.Uuid;
 import java.util.OptionalLong;
@@ -55,4 +56,7 @@ public interface SessionView {
 
     /** The logs that brokers have reported to this controller. */
     ReportedLogs logs();
+
+    /** The brokers that other brokers cannot reach. */
+    BrokenLinks links();
 }

@@ -3,6 +3,7 @@ package io.ottla.controller.driver;
 import io.ottla.controller.ControllerSettings;
 import io.ottla.controller.decide.SessionChange;
 import io.ottla.controller.decide.SessionView;
+import io.ottla.controller.decide.election.BrokenLinks;
 import io.ottla.controller.decide.election.ReportedLogs;
 import io.ottla.controller.image.BrokerRegistration;
 import io.ottla.controller.image.ClusterImage;
@@ -35,6 +36,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     private final Fetchers fetchers;
     private final ShortSessions shortSessions = new ShortSessions();
     private final ReportedLogs logs = new ReportedLogs();
+    private final BrokenLinks links;
     private final Map<Integer, Session> sessions = new TreeMap<>();
     /** The metadata offset that each broker must reach before it is unfenced. The keys are broker ids. */
     private final Map<Integer, Long> registeredAt = new HashMap<>();
@@ -97,6 +99,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
         this.ownId = ownId;
         this.settings = settings;
         this.fetchers = fetchers;
+        this.links = new BrokenLinks(settings.timeoutMs());
     }
 
     /**
@@ -178,7 +181,13 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     @Override
+    public void take(SessionChange.Missed missed, long nowMs) {
+        links.report(missed.brokerId(), missed.unreached(), nowMs);
+    }
+
+    @Override
     public void take(SessionChange.Registered registered) {
+        links.forget(registered.brokerId());
         registeredAt.put(registered.brokerId(), registered.registeredAt());
         if (!registered.sameIncarnation() || !sessions.containsKey(registered.brokerId())) {
             Session session = new Session(registered.brokerEpoch());
@@ -200,6 +209,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     @Override
     public void take(SessionChange.Fenced fenced) {
+        links.forget(fenced.brokerId());
         Session session = sessions.get(fenced.brokerId());
         if (session != null) {
             session.fenced = true;
@@ -218,6 +228,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
 
     @Override
     public void take(SessionChange.Removed removed) {
+        links.forget(removed.brokerId());
         sessions.remove(removed.brokerId());
         registeredAt.remove(removed.brokerId());
     }
@@ -289,6 +300,11 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     }
 
     @Override
+    public BrokenLinks links() {
+        return links;
+    }
+
+    @Override
     public long lowestActiveOffset() {
         return sessions.values().stream()
                 .filter(Session::isActive)
@@ -335,6 +351,7 @@ public final class BrokerSessions implements SessionView, SessionChange.Receiver
     void clockWasSet(long byMs) {
         shortSessions.clockWasSet(byMs);
         logs.clockWasSet(byMs);
+        links.clockWasSet(byMs);
         replaced.clear();
         for (Session session : sessions.values()) {
             session.activeSinceMs += byMs;

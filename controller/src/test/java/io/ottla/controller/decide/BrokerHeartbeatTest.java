@@ -6,6 +6,7 @@ import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,8 @@ final class BrokerHeartbeatTest {
                 false,
                 false,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
     }
 
     @Test
@@ -49,7 +51,7 @@ final class BrokerHeartbeatTest {
 
     @Test
     void anUnregisteredBrokerIsRefused() {
-        BrokerHeartbeat stranger = new BrokerHeartbeat(5, 0, 0, false, false, List.of(), Optional.empty());
+        BrokerHeartbeat stranger = new BrokerHeartbeat(5, 0, 0, false, false, List.of(), Optional.empty(), Map.of());
 
         assertThat(cluster.refuse(stranger))
                 .isEqualTo(new ApiError(
@@ -61,7 +63,8 @@ final class BrokerHeartbeatTest {
         cluster.register(1);
         long epoch = cluster.image().nodes().broker(1).epoch();
 
-        assertThat(cluster.refusalCode(new BrokerHeartbeat(1, epoch - 1, 0, false, false, List.of(), Optional.empty())))
+        assertThat(cluster.refusalCode(
+                        new BrokerHeartbeat(1, epoch - 1, 0, false, false, List.of(), Optional.empty(), Map.of())))
                 .isEqualTo(ErrorCode.STALE_BROKER_EPOCH);
     }
 
@@ -134,7 +137,14 @@ final class BrokerHeartbeatTest {
     void cordonedDirectoriesAreWrittenOnce() {
         cluster.register(1);
         BrokerHeartbeat heartbeat = new BrokerHeartbeat(
-                1, cluster.image().nodes().broker(1).epoch(), -1, false, false, List.of(), Optional.of(List.of()));
+                1,
+                cluster.image().nodes().broker(1).epoch(),
+                -1,
+                false,
+                false,
+                List.of(),
+                Optional.of(List.of()),
+                Map.of());
 
         cluster.accept(heartbeat);
         assertThat(cluster.lastRecords())
@@ -156,7 +166,8 @@ final class BrokerHeartbeatTest {
                 false,
                 false,
                 List.of(DecidingCluster.directory(1)),
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
 
         cluster.accept(heartbeat);
 
@@ -177,7 +188,8 @@ final class BrokerHeartbeatTest {
                 false,
                 false,
                 List.of(DecidingCluster.directory(1)),
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
 
         assertThat(cluster.accept(heartbeat).fenced()).isTrue();
 

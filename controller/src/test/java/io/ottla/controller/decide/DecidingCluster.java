@@ -140,7 +140,8 @@ public final class DecidingCluster {
                 wantFence,
                 wantShutDown,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
     }
 
     public static Uuid directory(int brokerId) {

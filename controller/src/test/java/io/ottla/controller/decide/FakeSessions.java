@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.decide.election.BrokenLinks;
 import io.ottla.controller.decide.election.ReportedLogs;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
@@ -17,6 +18,7 @@ public final class FakeSessions implements SessionView {
     private final Map<Integer, Long> validEpochs = new TreeMap<>();
     private final Map<Integer, List<Uuid>> failedDirs = new TreeMap<>();
     private ReportedLogs logs = new ReportedLogs();
+    private final BrokenLinks links = new BrokenLinks(9_000);
     private final Set<Integer> inherited = new TreeSet<>();
     /** The time of the next decision. Tests may change it. */
     public long nowMs = 1_000_000;
@@ -49,6 +51,7 @@ public final class FakeSessions implements SessionView {
             }
             case SessionChange.Doubted doubted -> expire(doubted.brokerId());
             case SessionChange.Reported reported -> logs.add(reported.reports(), reported.brokerEpoch(), nowMs);
+            case SessionChange.Missed missed -> links.report(missed.brokerId(), missed.unreached(), nowMs);
             case SessionChange.Removed removed -> registeredAt.remove(removed.brokerId());
         }
     }
@@ -125,6 +128,11 @@ public final class FakeSessions implements SessionView {
     @Override
     public ReportedLogs logs() {
         return logs;
+    }
+
+    @Override
+    public BrokenLinks links() {
+        return links;
     }
 
     private static OptionalLong optional(Long offset) {

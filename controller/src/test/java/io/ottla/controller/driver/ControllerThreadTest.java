@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -142,7 +143,10 @@ final class ControllerThreadTest {
             long epoch = submit(controller, new Harness(1).registration(2, new Uuid(8, 8)))
                     .get(30, TimeUnit.SECONDS);
             long offset = controller.image().applied().offset();
-            submit(controller, new BrokerHeartbeat(2, epoch, offset, false, false, List.of(), Optional.of(List.of())))
+            submit(
+                            controller,
+                            new BrokerHeartbeat(
+                                    2, epoch, offset, false, false, List.of(), Optional.of(List.of()), Map.of()))
                     .get(30, TimeUnit.SECONDS);
             assertThat(controller.image().nodes().broker(2).fenced()).isFalse();
 

@@ -165,7 +165,7 @@ final class Harness {
 
     BrokerHeartbeat heartbeat(int id, long epoch, boolean wantShutDown) {
         long offset = image().applied().offset();
-        return new BrokerHeartbeat(id, epoch, offset, false, wantShutDown, List.of(), Optional.of(List.of()));
+        return new BrokerHeartbeat(id, epoch, offset, false, wantShutDown, List.of(), Optional.of(List.of()), Map.of());
     }
 
     static CreateTopics topic(String name, int partitions) {

@@ -147,7 +147,8 @@ final class RandomCommands {
                 random.nextInt(6) == 0,
                 random.nextInt(8) == 0,
                 random.nextInt(8) == 0 ? List.of(new Uuid(50, id)) : List.of(),
-                Optional.of(List.of()));
+                Optional.of(List.of()),
+                Map.of());
     }
 
     private long epoch(ClusterImage image) {

@@ -180,7 +180,8 @@ final class ReferenceFolderTest {
                 false,
                 wantShutDown,
                 List.of(),
-                Optional.of(List.of()));
+                Optional.of(List.of()),
+                Map.of());
     }
 
     private static void checkReference(Admin admin, Map<String, TopicDescription> before) throws Exception {

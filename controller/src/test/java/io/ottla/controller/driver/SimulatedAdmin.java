@@ -15,6 +15,7 @@ import io.ottla.controller.raft.Scenario;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -49,7 +50,14 @@ final class SimulatedAdmin {
             node.loop()
                     .submit(
                             new BrokerHeartbeat(
-                                    BROKER, broker.epoch(), offset, false, false, List.of(), Optional.of(List.of())),
+                                    BROKER,
+                                    broker.epoch(),
+                                    offset,
+                                    false,
+                                    false,
+                                    List.of(),
+                                    Optional.of(List.of()),
+                                    Map.of()),
                             new Ignored<>());
         } else {
             lastTopic++;

@@ -1,6 +1,7 @@
 package io.ottla.broker.api.control;
 
 import io.ottla.broker.api.CommandHandler;
+import io.ottla.broker.control.link.UnreachedField;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.controller.ActiveController;
@@ -39,7 +40,8 @@ public record BrokerHeartbeatHandler(ActiveController controller)
                 request.wantFence(),
                 request.wantShutDown(),
                 request.offlineLogDirs(),
-                Optional.ofNullable(request.cordonedLogDirs()));
+                Optional.ofNullable(request.cordonedLogDirs()),
+                UnreachedField.in(request.unknownTaggedFields()));
     }
 
     @Override

@@ -101,7 +101,8 @@ final class CommandMessages {
                 .brokerEpoch(beat.brokerEpoch())
                 .currentMetadataOffset(beat.metadataOffset())
                 .wantFence(beat.wantFence())
-                .wantShutDown(beat.wantShutDown());
+                .wantShutDown(beat.wantShutDown())
+                .unknownTaggedFields(UnreachedField.of(beat.unreached()));
         if (version >= FIRST_HEARTBEAT_WITH_OFFLINE_DIRS) {
             request.offlineLogDirs(beat.offlineLogDirs());
         }

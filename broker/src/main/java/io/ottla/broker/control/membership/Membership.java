@@ -17,6 +17,7 @@ import io.ottla.wire.io.Uuid;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -90,6 +91,7 @@ public final class Membership {
     private boolean isBeatOpen;
     private boolean isBeatDue;
     private boolean isWithdrawn;
+    private Map<Integer, Long> unreached = Map.of();
     private volatile boolean fenced = true;
     private volatile long heardMs;
 
@@ -250,6 +252,12 @@ public final class Membership {
         }
     }
 
+    /** Reports the epochs of the brokers that this one cannot reach, by their ids. Called on the owner. */
+    public void cannotReach(Map<Integer, Long> brokers) {
+        unreached = brokers;
+        beatNow();
+    }
+
     private boolean wantsFence() {
         return isWithdrawn || !ready.isDone();
     }
@@ -292,7 +300,8 @@ public final class Membership {
                 wantsFence(),
                 leaving,
                 List.copyOf(offlineLogDirs),
-                Optional.of(cordonedLogDirs.get()));
+                Optional.of(cordonedLogDirs.get()),
+                unreached);
         controller.heartbeat(
                 heartbeat,
                 onOwner(

@@ -114,7 +114,8 @@ class ControllerLinkTest {
         long epoch = registered.get();
         Result<BrokerHeartbeat.Reply> heard = new Result<>();
         through.link.heartbeat(
-                new BrokerHeartbeat(BROKER, epoch, Long.MAX_VALUE, false, false, List.of(), Optional.of(List.of())),
+                new BrokerHeartbeat(
+                        BROKER, epoch, Long.MAX_VALUE, false, false, List.of(), Optional.of(List.of()), Map.of()),
                 heard);
         assertThat(heard.get()).isEqualTo(new BrokerHeartbeat.Reply(true, false, false, false));
         return epoch;

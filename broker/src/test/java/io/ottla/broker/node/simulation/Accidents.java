@@ -42,6 +42,7 @@ final class Accidents {
     enum Kind {
         LOAD(1),
         SILENCE(1),
+        BLOCKED_PORT(2),
         FULL_DISK(1),
         HUNG_SHARD(1),
         CRAWLING_DISKS(1),
@@ -89,6 +90,7 @@ final class Accidents {
         int withinMs = switch (kind) {
             case LOAD -> load();
             case SILENCE -> silence();
+            case BLOCKED_PORT -> new LinkFaults(cluster).accident(victim.id);
             case FULL_DISK -> fillDisk();
             case HUNG_SHARD -> hangShard();
             case CRAWLING_DISKS -> crawl();

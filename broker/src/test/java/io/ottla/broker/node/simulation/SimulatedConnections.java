@@ -97,7 +97,7 @@ final class SimulatedConnections implements PeerCalls {
                     () -> back(this::broken));
             Optional<SimulatedListener> connected = port.accepting();
             network.later(call.timeoutMs(), () -> end(new Outcome.TimedOut<>()));
-            network.send(
+            network.request(
                     loop.address(),
                     port.address,
                     () -> port.connect(listener -> {

@@ -18,6 +18,7 @@ final class SimulatedNetwork {
     private final RandomGenerator random;
     private final TaskQueue events = new TaskQueue(this::nowMs);
     private final Set<Link> cuts = new HashSet<>();
+    private final Set<Link> blocks = new HashSet<>();
 
     /** What becomes of the messages that wait at a cut. */
     private final List<Runnable> whenMended = new ArrayList<>();
@@ -50,9 +51,30 @@ final class SimulatedNetwork {
             if (isOpen(from, to)) {
                 delivery.run();
             } else {
-                whenMended.add(random.nextInt(4) == 0 ? delivery : broken);
+                hold(delivery, broken);
             }
         });
+    }
+
+    /** Sends a request to a node's port. Unlike an answer, it does not pass a {@link #block}. */
+    void request(int from, int port, Runnable delivery, Runnable broken) {
+        Runnable arrival = () -> {
+            if (blocks.contains(new Link(from, port))) {
+                hold(delivery, broken);
+            } else {
+                delivery.run();
+            }
+        };
+        send(from, port, arrival, broken);
+    }
+
+    private void hold(Runnable delivery, Runnable broken) {
+        whenMended.add(random.nextInt(4) == 0 ? delivery : broken);
+    }
+
+    /** Drops one node's requests to a port, as a firewall does. Calls in the other direction still get their answers. */
+    void block(int from, int port) {
+        blocks.add(new Link(from, port));
     }
 
     /** True if messages pass from one address to another. */
@@ -77,6 +99,7 @@ final class SimulatedNetwork {
 
     void mend() {
         cuts.clear();
+        blocks.clear();
         whenMended.forEach(events::execute);
         whenMended.clear();
     }

@@ -7,17 +7,24 @@ import java.util.function.IntPredicate;
  * Chooses a partition's leader. The first rule that finds an acceptable replica decides:
  *
  * <ol>
- *   <li>The first replica, if it is complete and the election is {@link Election#PREFERRED}.
+ *   <li>The first replica, if it is complete and reachable, and the election is {@link Election#PREFERRED}.
  *   <li>The present leader, if it is complete.
+ *   <li>The first complete and reachable replica.
  *   <li>The first complete replica.
  *   <li>The {@link Fallback}.
  * </ol>
  *
- * The complete replicas are those in sync, or the eligible ones if none is in sync.
+ * The complete replicas are those in sync, or the eligible ones if none is in sync. A replica is reachable if the
+ * other complete ones have had no trouble to reach it lately.
  *
  * @param acceptable true for the broker id of a replica that may lead
  */
-public record LeaderChoice(Election election, IntPredicate acceptable, Fallback fallback) {
+public record LeaderChoice(Election election, IntPredicate acceptable, Fallback fallback, BrokenLinks links) {
+
+    /** A choice among replicas that all count as reachable. */
+    public LeaderChoice(Election election, IntPredicate acceptable, Fallback fallback) {
+        this(election, acceptable, fallback, new BrokenLinks(0));
+    }
 
     /** The way to a leader if no complete replica can lead. */
     public sealed interface Fallback {
@@ -59,13 +66,14 @@ public record LeaderChoice(Election election, IntPredicate acceptable, Fallback 
     public Elected elect(ReplicaList replicas, int leader, ReplicaList isr, ReplicaList elr) {
         ReplicaList complete = isr.isEmpty() ? elr : isr;
         ReplicaList able = complete.filter(acceptable);
-        if (election == Election.PREFERRED && able.contains(replicas.get(0))) {
+        ReplicaList reachable = able.filter(id -> links.canFollow(able, id));
+        if (election == Election.PREFERRED && reachable.contains(replicas.get(0))) {
             return new Elected(replicas.get(0), Elected.Proof.METADATA);
         }
         if (able.contains(leader)) {
             return new Elected(leader, Elected.Proof.METADATA);
         }
-        ReplicaList ordered = replicas.filter(able::contains);
+        ReplicaList ordered = replicas.filter((reachable.isEmpty() ? able : reachable)::contains);
         return ordered.isEmpty()
                 ? fallback.elect(this, replicas, complete)
                 : new Elected(ordered.get(0), Elected.Proof.METADATA);

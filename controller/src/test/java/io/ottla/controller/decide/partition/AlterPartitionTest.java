@@ -17,6 +17,7 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,7 +77,7 @@ final class AlterPartitionTest {
         propose(isr(1, 2));
         Proposal delayed = isr(1, 2, 3);
         List<Uuid> failed = List.of(DecidingCluster.directory(3));
-        cluster.accept(new BrokerHeartbeat(3, epoch(3), 0, false, false, failed, Optional.empty()));
+        cluster.accept(new BrokerHeartbeat(3, epoch(3), 0, false, false, failed, Optional.empty(), Map.of()));
 
         assertThat(propose(delayed)).isEqualTo(new Refused(ErrorCode.INVALID_UPDATE_VERSION));
         assertThat(cluster.partition("t", 0).isr()).isEqualTo(ReplicaList.of(1, 2));

@@ -13,6 +13,7 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.record.metadata.BrokerRegistrationChangeRecord;
 import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -84,7 +85,7 @@ final class AssignReplicasToDirsTest {
     void aDelayedReportOfTheFormerFolderElectsNoReplicaThatLacksRecords() {
         cluster.apply(new PartitionChangeRecord().topicId(topic).partitionId(0).isr(List.of(1)));
         assign(SECOND, topic, 0);
-        cluster.accept(new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(SECOND), Optional.empty()));
+        cluster.accept(new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(SECOND), Optional.empty(), Map.of()));
 
         assign(FIRST, topic, 0);
 
@@ -96,7 +97,8 @@ final class AssignReplicasToDirsTest {
     void aNewControllerWaitsForAHeartbeatBeforeAReplicaLeavesAnOfflineFolder() {
         cluster.apply(new PartitionChangeRecord().topicId(topic).partitionId(0).isr(List.of(1)));
         assign(SECOND, topic, 0);
-        BrokerHeartbeat failure = new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(SECOND), Optional.empty());
+        BrokerHeartbeat failure =
+                new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(SECOND), Optional.empty(), Map.of());
         cluster.accept(failure);
         cluster.sessions().changeController();
 
@@ -113,7 +115,7 @@ final class AssignReplicasToDirsTest {
         cluster.withTopic("single", List.of(List.of(1)));
         Uuid single = cluster.image().topics().topic("single").id();
         assign(FIRST, single, 0);
-        cluster.accept(new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(FIRST), Optional.empty()));
+        cluster.accept(new BrokerHeartbeat(1, epoch(), 0, false, false, List.of(FIRST), Optional.empty(), Map.of()));
 
         assign(SECOND, single, 0);
 

@@ -1,0 +1,50 @@
+package io.ottla.controller.decide.election;
+
+import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.controller.image.ReplicaList;
+import java.util.Set;
+
+/**
+ * Judges a partition with followers that cannot reach its leader. Either the leader is at fault, and has {@link
+ * #successors}, or these followers are, and stop being {@link #inSync}.
+ *
+ * @param active the ids of the cluster's active brokers
+ */
+public record LeaderReach(PartitionRegistration partition, BrokenLinks links, Set<Integer> active, long nowMs) {
+
+    /**
+     * The followers that would be better leaders; empty unless most running followers miss the leader. Fewer brokers
+     * miss a successor than the leader, so the lead never moves in a circle.
+     */
+    public ReplicaList successors() {
+        int leader = partition.leader();
+        ReplicaList followers = partition.replicas().without(leader).filter(active::contains);
+        ReplicaList missing = followers.filter(id -> links.isBroken(id, leader));
+        if (2 * missing.size() <= followers.size() || !isConfirmed(missing.get(0))) {
+            return ReplicaList.EMPTY;
+        }
+        return followers.filter(next -> links.countBrokenTo(next) < links.countBrokenTo(leader)
+                && missing.filter(id -> links.isBroken(id, next)).isEmpty());
+    }
+
+    /**
+     * A follower may miss the leader by its own fault, so a second broker must agree. Without a third broker, the leader
+     * gets time to report the other direction.
+     */
+    private boolean isConfirmed(int follower) {
+        return active.size() > 2
+                ? links.countBrokenTo(partition.leader()) >= 2
+                : links.isLasting(follower, partition.leader(), nowMs);
+    }
+
+    /**
+     * The in-sync replicas without the followers that have missed the leader for a while. They stay if too few replicas
+     * for a write are connected, or the leader alone: it may be the one at fault.
+     */
+    public ReplicaList inSync(int minIsr) {
+        ReplicaList connected = partition.isr().filter(id -> !links.isBroken(id, partition.leader()));
+        return connected.size() < Math.max(2, minIsr)
+                ? partition.isr()
+                : partition.isr().filter(id -> !links.isLasting(id, partition.leader(), nowMs));
+    }
+}
