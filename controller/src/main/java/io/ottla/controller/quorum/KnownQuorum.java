@@ -20,6 +20,11 @@ import java.util.stream.Stream;
  *     leader's address is the one for this listener
  */
 public record KnownQuorum(String clusterId, ReplicaKey self, VoterSet voters, String listener, LeaderAndEpoch leader) {
+    /**
+     * The highest epoch to which a request can make this node leap. The epochs above it are left for elections. A node
+     * that falls behind there learns the epoch from the answers to its own requests.
+     */
+    static final int LEAP_EPOCH_MAX = Integer.MAX_VALUE / 4 * 3;
 
     /** The quorum as the controller describes it. */
     public static KnownQuorum of(String clusterId, ReplicaKey self, String listener, QuorumInfo info) {
@@ -71,7 +76,7 @@ public record KnownQuorum(String clusterId, ReplicaKey self, VoterSet voters, St
         if (epoch < leader.epoch()) {
             return ErrorCode.FENCED_LEADER_EPOCH;
         }
-        if (senderId < 0) {
+        if (senderId < 0 || (epoch > LEAP_EPOCH_MAX && epoch - 1 > leader.epoch())) {
             return ErrorCode.INVALID_REQUEST;
         }
         return receiver.id() < 0 || isSelf(receiver) ? ErrorCode.NONE : ErrorCode.INVALID_VOTER_KEY;
