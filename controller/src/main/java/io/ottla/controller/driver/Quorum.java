@@ -315,6 +315,11 @@ final class Quorum {
         return core.role() instanceof Role.Leader leader && highWatermark() > leader.epochStartOffset();
     }
 
+    /** Tells if most of the other voters are running and have caught up. */
+    boolean canSpare(int voterId, long nowMs) {
+        return core.canSpare(voterId, clock.at(nowMs));
+    }
+
     /** Tells if a node without a vote has once reached the end of the leader's log, and has fetched recently. */
     boolean isCaughtUp(ReplicaKey observer, long nowMs) {
         return core.isCaughtUp(observer, clock.at(nowMs));

@@ -14,12 +14,12 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * Adds, removes and updates voters, one at a time. Only the leader does this. The checks and their order are Kafka's.
- * Owned by the controller's thread.
+ * Adds, removes and updates voters, one at a time. Only the leader does this. The checks and their order are Kafka's,
+ * but Kafka also removes a voter that the others need. Owned by the controller's thread.
  *
  * <pre>
  *   Add: reachable, supports kraft.version, caught up ─► record in the log ─► committed: answer
- *   Remove: record in the log ─► committed: answer
+ *   Remove: most others have caught up ─► record in the log ─► committed: answer
  *   Update: record in the log, answer. For a static voter, a note in memory replaces the record
  * </pre>
  *
@@ -116,7 +116,7 @@ final class VoterChanges {
     }
 
     private void begin(VoterChange change, Consumer<ApiError> reply, long nowMs) throws IOException {
-        Optional<ApiError> refusal = refusal(change);
+        Optional<ApiError> refusal = refusal(change, nowMs);
         if (refusal.isPresent()) {
             reply.accept(refusal.get());
             return;
@@ -139,7 +139,7 @@ final class VoterChanges {
         }
     }
 
-    private Optional<ApiError> refusal(VoterChange change) {
+    private Optional<ApiError> refusal(VoterChange change, long nowMs) {
         if (!quorum.isLeader()) {
             return Optional.of(NOT_LEADING);
         }
@@ -159,7 +159,7 @@ final class VoterChanges {
         }
         return switch (change) {
             case VoterChange.Add add -> refusalToAdd(add.voter().key());
-            case VoterChange.Remove remove -> refusalToRemove(remove.voter());
+            case VoterChange.Remove remove -> refusalToRemove(remove.voter(), nowMs);
             case VoterChange.Update update -> refusalToUpdate(update.voter());
         };
     }
@@ -174,15 +174,19 @@ final class VoterChanges {
                 : Optional.empty();
     }
 
-    private Optional<ApiError> refusalToRemove(ReplicaKey voter) {
+    private Optional<ApiError> refusalToRemove(ReplicaKey voter, long nowMs) {
         if (!quorum.voters().isVoter(voter)) {
             return Optional.of(new ApiError(
                     ErrorCode.VOTER_NOT_FOUND,
                     "Node " + voter.id() + " with directory id " + voter.directoryId() + " is no voter."));
         }
-        return quorum.voters().size() == 1
-                ? Optional.of(new ApiError(ErrorCode.INVALID_REQUEST, "The only voter cannot be removed."))
-                : Optional.empty();
+        if (quorum.voters().size() == 1) {
+            return Optional.of(new ApiError(ErrorCode.INVALID_REQUEST, "The only voter cannot be removed."));
+        }
+        return quorum.canSpare(voter.id(), nowMs)
+                ? Optional.empty()
+                : Optional.of(
+                        tryLater("Without node " + voter.id() + ", too few voters are running and have caught up."));
     }
 
     private Optional<ApiError> refusalToUpdate(Voter voter) {

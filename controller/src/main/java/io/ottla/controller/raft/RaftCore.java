@@ -97,6 +97,11 @@ public final class RaftCore {
         return member.role instanceof Role.Leader && member.followers.isCaughtUp(observer, nowMs);
     }
 
+    /** True if this member leads, and the other voters could go on without this one. */
+    public boolean canSpare(int voterId, long nowMs) {
+        return replication.couldGoOn(member.voters().without(voterId), nowMs);
+    }
+
     /** The nodes that fetch from this one, if it leads. */
     public List<Follower> followers() {
         return member.role instanceof Role.Leader ? member.followers.all() : List.of();

@@ -195,7 +195,8 @@ final class Replication {
         if (member.role instanceof Role.Leader leader
                 && committed > leader.epochStartOffset()
                 && member.voterHistory.isSettled(committed)
-                && member.voters().isOneChangeFrom(voters)) {
+                && member.voters().isOneChangeFrom(voters)
+                && (voters.size() >= member.voters().size() || couldGoOn(voters, nowMs))) {
             VoterSet before = member.voters();
             // The record is part of the log from now on, even if the leader resigns in this same step.
             long offset = member.log.endOffset();
@@ -212,6 +213,23 @@ final class Replication {
             }
             member.role = new Role.Leader(leader.epoch(), leader.epochStartOffset(), leader.progress(), contacts);
         }
+    }
+
+    /**
+     * Tells if this member leads, and a majority of {@code remaining} is running and knows the present voters. A voter
+     * that still catches up would wait for the voters of its own, older log, and a removed one never answers it.
+     */
+    boolean couldGoOn(VoterSet remaining, long nowMs) {
+        if (!(member.role instanceof Role.Leader leader)) {
+            return false;
+        }
+        long votersOffset = member.voterHistory.sets().lastKey();
+        long able = remaining.ids().stream()
+                .filter(id -> leader.progress().endOffsets().getOrDefault(id, 0L) > Math.max(0, votersOffset))
+                .filter(id ->
+                        id == member.self.id() || nowMs - leader.contacts().lastOf(id) <= member.timeouts.fetchMs())
+                .count();
+        return able >= remaining.majority();
     }
 
     void durable(long endOffset) {

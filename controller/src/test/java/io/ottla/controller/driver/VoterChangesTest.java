@@ -136,6 +136,22 @@ final class VoterChangesTest {
     }
 
     @Test
+    void aVoterThatTheOthersNeedIsNotRemoved() throws IOException {
+        cluster = new ControllerSimulation(1, 3, 0, 1);
+        cluster.heal();
+        int down = cluster.leader().id() % 3 + 1;
+        cluster.node(down).kill(false);
+        cluster.runFor(5_000);
+
+        ApiError error =
+                cluster.change(new VoterChange.Remove(voter(down % 3 + 1).key()));
+
+        assertThat(error.code()).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
+        assertThat(error.message()).contains("too few voters");
+        assertThat(change(new VoterChange.Remove(voter(down).key()))).isEqualTo(ErrorCode.NONE);
+    }
+
+    @Test
     void theOnlyVoterCannotBeRemoved() throws IOException {
         cluster = new ControllerSimulation(1, 1, 1, 1);
         cluster.heal();

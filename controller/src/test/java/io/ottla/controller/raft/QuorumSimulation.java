@@ -159,17 +159,7 @@ final class QuorumSimulation {
             cut.clear();
             splitOff(new HashSet<>(List.of(leader.id(), any().id())));
         }
-        return haveAllCaughtUpOnce(leader, id) ? leader.changeVoter(id, nowMs) : List.of();
-    }
-
-    /**
-     * Tells if each voter after the change has caught up since its folder was empty. One that has not would wait for
-     * the voters of its own, older log. A real leader refuses to add such a node. Before a removal, the operator checks.
-     */
-    private boolean haveAllCaughtUpOnce(SimulatedMember leader, int changedId) {
-        return members.stream()
-                .filter(member -> leader.currentVoters().ids().contains(member.id()) != (member.id() == changedId))
-                .allMatch(SimulatedMember::remembers);
+        return leader.changeVoter(id, nowMs);
     }
 
     /** Gives empty disks to any set of voters. Most of them are formatted with their old directory ids. */

@@ -230,11 +230,14 @@ final class SimulatedMember {
         return step(new RaftInput.Appended(log.size()), nowMs);
     }
 
-    /** Asks the leader to add {@code id} to the voters, or to remove it if it is one of them. */
+    /** Asks the leader to add {@code id} to the voters if it has caught up, or to remove it if it is one of them. */
     List<Envelope> changeVoter(int id, long nowMs) {
         VoterSet now = core.orElseThrow().voters();
         Set<Integer> ids = new TreeSet<>(now.ids());
         if (!ids.remove(id)) {
+            if (!core.orElseThrow().isCaughtUp(new ReplicaKey(id, new Uuid(id, id)), nowMs)) {
+                return List.of();
+            }
             ids.add(id);
         }
         return step(new RaftInput.ChangeVoters(Entry.voterSet(ids)), nowMs);
