@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -33,8 +34,8 @@ record FolderContent(
         Map<TopicPartition, Optional<Uuid>> topicIds,
         Map<OffsetCheckpoint, SortedMap<TopicPartition, Long>> offsets) {
     private static final Logger LOG = LoggerFactory.getLogger(FolderContent.class);
-    /** Kafka keeps this folder beside partitions when it uses remote storage. */
-    private static final String REMOTE_INDEX_CACHE = "remote-log-index-cache";
+    /** Folders that lie beside partitions: Kafka's cache for remote storage, ours, and one of the file system. */
+    private static final Set<String> EXPECTED = Set.of("remote-log-index-cache", KafkaBarrier.NAME, "lost+found");
 
     private static final int LOGS_PER_TASK = 256;
 
@@ -96,7 +97,7 @@ record FolderContent(
             Optional<PartitionFolder> folder = PartitionFolder.parse(name);
             if (folder.isPresent() && folder.get().state() == PartitionFolder.State.CURRENT) {
                 found.add(folder.get());
-            } else if (folder.isEmpty() && !name.equals(REMOTE_INDEX_CACHE) && !name.equals(KafkaBarrier.NAME)) {
+            } else if (folder.isEmpty() && !EXPECTED.contains(name)) {
                 LOG.warn("Ignoring {} in {}: it is not the folder of a partition", name, dir);
             } else if (folder.isPresent() && folder.get().state() == PartitionFolder.State.STRAY) {
                 strays.add(name);
