@@ -14,6 +14,8 @@ tests:
         values: 1x2 0x18
       - series: ottla_replicas_aside{job="full", instance="a", reason="full"}
         values: 3x20
+      - series: ottla_replicas_aside{job="stale", instance="a", reason="stale"}
+        values: 1x20
       - series: ottla_replicas_aside{job="repaired", instance="a", reason="damage"}
         values: 1x8 0x12
     promql_expr_test:
@@ -25,6 +27,8 @@ tests:
           - labels: '{alertname="OttlaDamageWaits", job="waits"}'
             value: 1
           - labels: '{alertname="OttlaReplicasAside", job="full"}'
+            value: 1
+          - labels: '{alertname="OttlaReplicasAside", job="stale"}'
             value: 1
 
   - name: a disk that hangs, and one that has hung between two scrapes

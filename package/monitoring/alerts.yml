@@ -297,8 +297,9 @@ groups:
           summary: "{{ $value }} replicas on {{ $labels.instance }} have stepped aside, for the reason: {{ $labels.reason }}"
           description: >-
             Other replicas serve their partitions. After damage, they return when they are copied again. On a full disk,
-            they return when you make room, and on a slow one when it recovers. See "Damaged records", "A full disk" and
-            "A slow disk" in docs/recovery.md.
+            they return when you make room, and on a slow one when it recovers. A stale one needs a sound leader, and room
+            for a second copy of its log. See "Damaged records", "A full disk", "A slow disk" and "A stale replica" in
+            docs/recovery.md.
 
       # A series begins with its first errors. They are new if the node was scraped without them, or has just started.
       # A few errors are usual before a repair, so the alert pauses after one that has left no damage.

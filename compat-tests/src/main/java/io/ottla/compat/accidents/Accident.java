@@ -31,6 +31,10 @@ public enum Accident {
     ELECTION_BY_HAND("one log is cut, one node is gone; an unclean election", Restarts::electionByHand),
     EMPTIED_DISK("all are killed, and one is formatted again", Restarts::emptiedDisk),
     OLD_BACKUP("all are killed, and one gets an old backup", Restarts::oldBackup),
+    LONG_ABSENCE(
+            "a node returns after tombstones and a marker are gone",
+            LongAbsence::prepare,
+            LongAbsence::fromCompactedTopic),
     LOSS_AFTER_CLEAN_STOP("all stop, and the last leader loses logs", Restarts::lossAfterCleanStop),
     TWO_LOST("two nodes are formatted again", Restarts::twoLostBesideSurvivor),
     TWO_LOST_START_FIRST("two are formatted again, and start before the third", Restarts::twoLostBeforeSurvivor),

@@ -46,10 +46,17 @@ final class BatchFilter {
      *     The map also lacks the keys of the part that earlier compactions have cleaned
      * @param highWatermark the end of the committed records. The batch that ends there stays, even without records. It
      *     may be the log's last batch, which shows where the log ends
+     * @param awaitedOffset a follower still has to copy the tombstones and markers from this offset on
      * @param horizonMs the delete horizon that this compaction gives to batches; {@link Moment#NEVER} to give none
      * @param unpackedBytesMax the largest unpacked size of a compressed batch. Larger batches stay unchanged
      */
-    record Limits(long mappedOffset, long highWatermark, long nowMs, long horizonMs, int unpackedBytesMax) {}
+    record Limits(
+            long mappedOffset,
+            long highWatermark,
+            long nowMs,
+            long awaitedOffset,
+            long horizonMs,
+            int unpackedBytesMax) {}
 
     /** The decision about a batch. */
     sealed interface Verdict {
@@ -91,7 +98,7 @@ final class BatchFilter {
         CleanedTransactions.Marker marker = transactions.marker(batch, typeOf(batch));
         marker.stillAborted().ifPresent(stillAborted::add);
         OptionalLong horizonMs = batch.deleteHorizonMs();
-        boolean discard = marker.mayGo() && horizonMs.isPresent() && horizonMs.getAsLong() <= limits.nowMs();
+        boolean discard = marker.mayGo() && isExpired(batch);
         count.read(batch.recordCount());
         if (discard || batch.recordCount() == 0) {
             return withoutRecords(batch);
@@ -184,8 +191,15 @@ final class BatchFilter {
         if (record.offset() < keys.get(record.key())) {
             return false;
         }
+        return record.hasValue() || keepsOldRecords || !isExpired(batch);
+    }
+
+    /** True if the tombstones or the marker of a batch have been kept for long enough. */
+    private boolean isExpired(RecordBatch batch) {
         OptionalLong horizonMs = batch.deleteHorizonMs();
-        return record.hasValue() || keepsOldRecords || horizonMs.isEmpty() || limits.nowMs() < horizonMs.getAsLong();
+        return horizonMs.isPresent()
+                && horizonMs.getAsLong() <= limits.nowMs()
+                && batch.nextOffset() <= limits.awaitedOffset();
     }
 
     /**

@@ -50,6 +50,7 @@ public final class Compaction {
      * @param aborted the aborted transactions that have records in these segments
      * @param nowMs the time from which new delete horizons count
      * @param expiryMs tombstones and markers go if their horizon is no later than this
+     * @param awaitedOffset tombstones and markers from this offset on stay, whatever their horizon
      */
     public record Plan(
             Path folder,
@@ -60,7 +61,8 @@ public final class Compaction {
             LastRecords lastRecords,
             Rules rules,
             long nowMs,
-            long expiryMs) {}
+            long expiryMs,
+            long awaitedOffset) {}
 
     /** The settings of the log that compaction depends on. */
     public record Rules(long deleteRetentionMs, int segmentBytes, int segmentIndexBytes, int indexIntervalBytes) {}
@@ -173,6 +175,7 @@ public final class Compaction {
                         mappedOffset,
                         plan.highWatermark(),
                         plan.expiryMs(),
+                        plan.awaitedOffset(),
                         Moment.later(plan.nowMs(), plan.rules().deleteRetentionMs()),
                         tools.unpackedBytesMax()),
                 count);

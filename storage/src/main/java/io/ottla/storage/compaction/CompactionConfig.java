@@ -9,4 +9,11 @@ package io.ottla.storage.compaction;
  * @param maxLagMs {@code max.compaction.lag.ms}: older records are compacted whatever the ratio is
  * @param deleteRetentionMs {@code delete.retention.ms}: how long a tombstone stays after its first compaction
  */
-public record CompactionConfig(double minCleanableRatio, long minLagMs, long maxLagMs, long deleteRetentionMs) {}
+public record CompactionConfig(double minCleanableRatio, long minLagMs, long maxLagMs, long deleteRetentionMs) {
+    private static final long SHORTEST_HOLD_MS = 30_000;
+
+    /** How long a leader keeps the tombstones and markers that a follower lacks, after a fetch that was out of sync. */
+    public long holdMs() {
+        return Math.max(deleteRetentionMs, SHORTEST_HOLD_MS);
+    }
+}

@@ -31,7 +31,7 @@ public record CutFile(
     public enum Reason {
         /** The leader does not have the records. */
         DIVERGED,
-        /** The log is damaged, and the records are copied from the leader again. */
+        /** The log is damaged or stale, and the records are copied from the leader again. */
         REPAIR
     }
 
@@ -70,13 +70,16 @@ public record CutFile(
         return Math.clamp(highWatermark - firstOffset, 0, Math.max(0, offsets()));
     }
 
-    /** True after a week, or sooner if the topic promises that old or deleted records are gone by then. */
+    /**
+     * True after a week, or sooner if the topic promises that old or deleted records are gone by then. The files of a
+     * repair outlast tombstones, since they may be the last copy of their records until it ends.
+     */
     boolean isExpired(LogConfig config, long logStartOffset, long nowMs) {
         long keptMs = WEEK_MS;
         if (config.cleanup().deletes() && config.retention().retentionMs() >= 0) {
             keptMs = Math.min(keptMs, config.retention().retentionMs());
         }
-        if (config.cleanup().compacts()) {
+        if (config.cleanup().compacts() && reason != Reason.REPAIR) {
             keptMs = Math.min(keptMs, config.compaction().deleteRetentionMs());
         }
         return endOffset <= logStartOffset || nowMs - cutMs > keptMs;

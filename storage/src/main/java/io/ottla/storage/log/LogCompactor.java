@@ -3,6 +3,7 @@ package io.ottla.storage.log;
 import io.ottla.storage.compaction.Compaction;
 import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.compaction.LastRecords;
+import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFacts;
 import io.ottla.storage.segment.SegmentFileName;
@@ -43,6 +44,7 @@ public final class LogCompactor {
     private final LogReader reader;
     private final LogGuard guard;
     private OptionalLong cleanedOffset;
+    private long awaitedOffset = Long.MAX_VALUE;
     private CompactionTask running;
     private boolean uncleanable;
     private boolean paused;
@@ -117,6 +119,11 @@ public final class LogCompactor {
         return paused;
     }
 
+    /** Makes the next compactions keep the tombstones and markers from {@code offset} on, which a follower lacks. */
+    public void keepForFollowersFrom(long offset) {
+        awaitedOffset = offset;
+    }
+
     /** Begins to compact a range. The task runs step by step on another thread. {@link #take} applies each result. */
     public CompactionTask begin(DirtyRange range, Compaction.Tools tools, long nowMs) {
         return guard.runRepeatable(
@@ -147,7 +154,8 @@ public final class LogCompactor {
                         log.config.segments().indexBytes(),
                         log.config.segments().indexIntervalBytes()),
                 nowMs,
-                expiryMs);
+                expiryMs,
+                awaitedOffset);
         Compaction compaction = new Compaction(plan, tools, log.environment.random());
         running = new CompactionTask(log.logDir(), log.partition.toString(), compaction, segments);
         return running;
@@ -191,9 +199,10 @@ public final class LogCompactor {
             case CompactionTask.Step.Damaged damaged -> {
                 uncleanable = true;
                 LOG.error(
-                        "{} is damaged and will not be compacted until it is repaired, or until a restart",
+                        "{} is damaged and will not be compacted until it is repaired, or until a restart: {}",
                         log.partition,
-                        damaged.damage());
+                        damaged.damage().getMessage(),
+                        damaged.damage() instanceof CorruptLogException ? null : damaged.damage());
             }
         }
         running = running == task ? null : running;

@@ -47,11 +47,14 @@ public final class LogCuts {
     }
 
     /**
-     * The offset from which a damaged log must be copied again: the start of the first damaged segment. A compacted log
-     * is copied whole. Otherwise it could keep a record whose tombstone the leader has already removed.
+     * The offset from which a repair copies the log again: the start of the first damaged segment. A compacted log is
+     * copied whole, and so is a stale one, which has no damage. Otherwise it could keep a record whose tombstone the
+     * leader has already removed.
      */
     public long repairOffset() {
-        int index = log.segments.floor(log.health.damage().getFirst().fromOffset());
+        int index = log.health.isDamaged()
+                ? log.segments.floor(log.health.damage().getFirst().fromOffset())
+                : 0;
         return index <= 0 || isCompacted()
                 ? log.localStartOffset()
                 : Math.max(log.logStartOffset, log.segments.get(index).baseOffset());

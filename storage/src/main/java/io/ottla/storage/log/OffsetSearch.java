@@ -107,6 +107,18 @@ public final class OffsetSearch {
         return Optional.empty();
     }
 
+    /** The largest timestamp in the last segment that has batches; -1 when there is none. */
+    public long lastTimestamp() {
+        return guard.runRepeatable("searching", () -> {
+            for (LogSegment segment : log.segments.all().reversed()) {
+                if (segment.sizeBytes() > 0) {
+                    return segment.maxTimestamp();
+                }
+            }
+            return -1L;
+        });
+    }
+
     /** Finds the first record with the largest timestamp; empty when no record has a timestamp. */
     public Optional<FoundOffset> maxTimestamp() {
         return guard.runRepeatable("searching", this::findMaxTimestamp);

@@ -3,6 +3,7 @@ package io.ottla.broker.data.cleaner;
 import io.ottla.broker.cleaner.CleanerSettings;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.ReplicatedPartitions;
 import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardTurn;
@@ -144,6 +145,10 @@ final class ShardCleaner {
             return;
         }
         Partition partition = choice.get().partition();
+        partition
+                .log()
+                .compactor()
+                .keepForFollowersFrom(ReplicatedPartitions.awaitedOffset(partition, turn.steadyMs()));
         Optional<CompactionTask> task = table.failures()
                 .guarded(
                         partition,

@@ -9,6 +9,7 @@ final class CopiedPartition {
     private static final Backoff BACKOFF = new Backoff(10, 655_360);
 
     private final Partition partition;
+    private final GapPermit permit = new GapPermit();
 
     /** The position in the last request, or null if the leader was not asked yet. */
     private FetchPosition asked;
@@ -31,6 +32,10 @@ final class CopiedPartition {
 
     Partition partition() {
         return partition;
+    }
+
+    GapPermit permit() {
+        return permit;
     }
 
     /** The leader epoch in the last request. */

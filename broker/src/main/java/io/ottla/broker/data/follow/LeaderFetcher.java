@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +33,10 @@ final class LeaderFetcher {
     private static final int RECONNECT_PAUSE_MS = 50;
     private static final int SLOW_DISK_PAUSE_MS = 100;
     private static final int WRITE_PAUSE_MS = 10;
+
+    /** A stale log may wait long for its turn, and each try fetches records in vain. */
+    private static final int STALE_PAUSE_MAX_MS = 10_000;
+
     private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
     private static final Optional<String> LOG_FAILED = Optional.of("its log failed");
     private static final Optional<String> DISK_REFUSED = Optional.of("the disk refused its records");
@@ -62,6 +67,8 @@ final class LeaderFetcher {
     private boolean isAnswerKept;
 
     private boolean isWaiting;
+    /** The time of day at which the last request was sent. */
+    private long sentMs;
     /** True if the leader was asked to answer the open request without waiting for records. */
     private boolean isHurried;
 
@@ -160,6 +167,7 @@ final class LeaderFetcher {
             hurry();
         } else if (!isPaused && !session.isEmpty()) {
             isWaiting = true;
+            sentMs = turn.nowMs();
             if (hasRecords && !isAnswerKept) {
                 leaders.freeRecords(leader);
             }
@@ -338,11 +346,12 @@ final class LeaderFetcher {
         ByteBuffer records = data.records() instanceof BufferRecords inMemory ? inMemory.buffer() : NO_RECORDS;
         int copiedBytes = records.remaining();
         hasRecords |= copiedBytes > 0;
+        BooleanSupplier mayPassGap = repair.gaps().answered(one, data.highWatermark(), sentMs, turn);
         LogCopier.Staged batches = table.failures()
                 .guarded(
                         partition,
                         turn,
-                        () -> LogCopier.stage(partition, records, one.askedEpoch(), turn.nowMs()),
+                        () -> LogCopier.stage(partition, records, one.askedEpoch(), mayPassGap, turn.nowMs()),
                         () -> new LogCopier.Staged(partition.log().logEndOffset(), DISK_REFUSED));
         one.staged(batches, data.highWatermark(), data.logStartOffset());
         one.copied(copiedBytes);
@@ -376,7 +385,8 @@ final class LeaderFetcher {
         }
         leaders.lookAgain(leader);
         session.exclude(one.partition().id());
-        turn.timers().at(turn.nowMs() + one.pauseMs(settings.backoffMs()), nowMs -> {
+        int longestMs = why.equals(LogCopier.AT_GAP) ? STALE_PAUSE_MAX_MS : settings.backoffMs();
+        turn.timers().at(turn.nowMs() + one.pauseMs(longestMs), nowMs -> {
             if (isCurrent(one)) {
                 begin(one, turn);
             }

@@ -12,9 +12,11 @@ import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.io.MalformedMessage;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Appends a leader's batches to a follower's log. Used on the shard that owns the partition. */
 final class LogCopier {
+    static final String AT_GAP = "the leader may have removed tombstones that it lacks, so it waits to be copied anew";
 
     private LogCopier() {}
 
@@ -32,8 +34,10 @@ final class LogCopier {
      * <p>Batches of an epoch after {@code leaderEpoch} are refused. Either they are damaged, or a newer leader has appended them, with whose log this log was not compared yet.
      *
      * @param leaderEpoch the leader epoch in the fetch request
+     * @param mayPassGap asked at each batch before which, or in which, offsets have no records
      */
-    static Staged stage(Partition partition, ByteBuffer records, int leaderEpoch, long nowMs) {
+    static Staged stage(
+            Partition partition, ByteBuffer records, int leaderEpoch, BooleanSupplier mayPassGap, long nowMs) {
         PartitionLog log = partition.log();
         long end = log.logEndOffset();
         BatchCursor batches = new BatchCursor(records);
@@ -48,6 +52,9 @@ final class LogCopier {
                 }
                 // The first batch may begin before the offset that was asked for.
                 if (batch.nextOffset() > end) {
+                    if (batch.nextOffset() - end > batch.recordCount() && !mayPassGap.getAsBoolean()) {
+                        return new Staged(end, Optional.of(AT_GAP));
+                    }
                     if (!hasRoom(partition, batch, nowMs)) {
                         return new Staged(end, Optional.of("this broker's data folder has too little room"));
                     }

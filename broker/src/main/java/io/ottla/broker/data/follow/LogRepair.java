@@ -23,14 +23,26 @@ final class LogRepair {
     private final PartitionTable table;
     private final Leaders leaders;
     private final FollowerCuts cuts;
+    private final GapGate gaps;
     private final Optional<RemoteRecords> remote;
 
-    LogRepair(int leader, PartitionTable table, Leaders leaders, FollowerCuts cuts, Optional<RemoteRecords> remote) {
+    LogRepair(
+            int leader,
+            PartitionTable table,
+            Leaders leaders,
+            FollowerCuts cuts,
+            GapGate gaps,
+            Optional<RemoteRecords> remote) {
         this.leader = leader;
         this.table = table;
         this.leaders = leaders;
         this.cuts = cuts;
+        this.gaps = gaps;
         this.remote = remote;
+    }
+
+    GapGate gaps() {
+        return gaps;
     }
 
     /** True until an earlier truncation of the log has ended. */

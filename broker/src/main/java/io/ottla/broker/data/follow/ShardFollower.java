@@ -24,6 +24,7 @@ public final class ShardFollower implements PartitionWatcher {
     private final CopyThrottle throttle;
     private final Optional<RemoteRecords> remote;
 
+    private final GapGate gaps = new GapGate();
     private final Map<Integer, LeaderFetcher> fetchers = new HashMap<>();
     private final Map<TopicPartition, Followed> followed = new HashMap<>();
     private final Set<TopicPartition> held = new HashSet<>();
@@ -73,7 +74,7 @@ public final class ShardFollower implements PartitionWatcher {
 
     private LeaderFetcher newFetcher(int leader) {
         return new LeaderFetcher(
-                leader, table, leaders, settings, new LogRepair(leader, table, leaders, cuts, remote), throttle);
+                leader, table, leaders, settings, new LogRepair(leader, table, leaders, cuts, gaps, remote), throttle);
     }
 
     @Override
@@ -105,6 +106,11 @@ public final class ShardFollower implements PartitionWatcher {
         }
     }
 
+    /** Names the listener for logs that stop at a gap in their leader's log. It is called in the middle of a copy. */
+    public void onStale(StaleLogs listener) {
+        gaps.reportTo(listener);
+    }
+
     /** Copies a partition again after {@link #hold}. */
     public void release(Partition partition, ShardTurn turn) {
         if (table.online(partition.name()) == partition && held.remove(partition.name())) {
@@ -113,14 +119,12 @@ public final class ShardFollower implements PartitionWatcher {
     }
 
     /**
-     * Cuts the log of a held partition before its damage, and keeps the removed records in files.
+     * Cuts the log of a held partition before its damage, or whole if it is stale. The removed records stay in files.
      *
      * @param then gets false if the log was not cut. For example, the replica is still in sync, its leader has changed meanwhile, or the disk is full
      */
-    public void cutDamage(Partition partition, ShardTurn turn, Consumer<Boolean> then) {
-        if (!held.contains(partition.name())
-                || partition.leadership().inSync()
-                || !partition.log().health().isDamaged()) {
+    public void cutForRepair(Partition partition, ShardTurn turn, Consumer<Boolean> then) {
+        if (!held.contains(partition.name()) || partition.leadership().inSync()) {
             then.accept(false);
             return;
         }

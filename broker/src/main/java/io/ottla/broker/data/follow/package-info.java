@@ -14,5 +14,8 @@
  * <p>Each {@link io.ottla.broker.shard.Shard} copies its own partitions. It appends all batches of an answer before it
  * sends the next request, because that request tells the leader that this broker has the batches. {@code FollowerCuts}
  * keeps the records that are cut off, if they may be committed.
+ *
+ * <p>A compacted log stops at a gap that may have held a tombstone or a marker ({@code GapPermit}). It is then stale, and
+ * {@code data.repair} copies it anew.
  */
 package io.ottla.broker.data.follow;

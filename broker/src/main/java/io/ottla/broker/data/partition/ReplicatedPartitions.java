@@ -200,6 +200,13 @@ public final class ReplicatedPartitions {
         return lags;
     }
 
+    /** The offset from which compaction must keep tombstones and markers, for followers that are catching up. */
+    public static long awaitedOffset(Partition partition, long steadyMs) {
+        Replication replication = partition.replication();
+        long holdMs = partition.settings().log().compaction().holdMs();
+        return replication == null ? Long.MAX_VALUE : replication.awaitedOffset(holdMs, steadyMs);
+    }
+
     /** True if the follower is in sync, or the controller has been asked to add it. */
     public static boolean countsAsInSync(Partition partition, FollowerId follower) {
         Replication replication = partition.replication();

@@ -3,6 +3,7 @@ package io.ottla.broker.data.repair;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionWrites;
 import io.ottla.broker.data.repair.Absence.Stage;
+import io.ottla.broker.data.repair.Situation.Damage;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.shard.LineLimit;
 import io.ottla.broker.shard.ShardTurn;
@@ -36,10 +37,10 @@ final class RepairNews {
     }
 
     /** @param checkedOffset the first offset that no leader has delivered */
-    void moved(Partition partition, Stage before, Absence absence, long checkedOffset, ShardTurn turn) {
+    void moved(Partition partition, Stage before, Absence absence, Damage damage, long checkedOffset, ShardTurn turn) {
         Stage after = absence.stage();
         if (after == Stage.LEAVING && warnings.admits(turn)) {
-            String reason = absence.isForRoom() ? whyUnwritable(partition) : whyUnreadable(partition);
+            String reason = absence.isForRoom() ? whyUnwritable(partition) : reasonOf(damage);
             LOG.warn(
                     "The replica of {} in {} steps aside for the others: {}",
                     partition,
@@ -70,10 +71,12 @@ final class RepairNews {
                 : "its disk takes no more records";
     }
 
-    private static String whyUnreadable(Partition partition) {
-        return partition.log().health().isDamaged()
-                ? "its log is damaged"
-                : "it cannot read its records in tiered storage";
+    private static String reasonOf(Damage damage) {
+        return switch (damage) {
+            case NONE, REPAIRABLE, DEFERRED -> "its log is damaged";
+            case STALE -> "its log is stale, since the leader may have removed tombstones or markers that it lacks";
+            case REMOTE -> "it cannot read its records in tiered storage";
+        };
     }
 
     void cut(Partition partition, ShardTurn turn) {

@@ -49,6 +49,7 @@ public final class Repairs {
                 MetricName.of("replicas_aside", "reason", "damage"), count(one -> one.state() == State.REPAIRING));
         metrics.gauge(MetricName.of("replicas_aside", "reason", "full"), count(one -> one.state() == State.FULL));
         metrics.gauge(MetricName.of("replicas_aside", "reason", "slow"), count(one -> one.state() == State.SLOW));
+        metrics.gauge(MetricName.of("replicas_aside", "reason", "stale"), count(one -> one.state() == State.STALE));
     }
 
     private LongSupplier count(Predicate<ReplicaStatus> counts) {

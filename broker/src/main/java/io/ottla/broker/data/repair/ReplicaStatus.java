@@ -14,6 +14,8 @@ public record ReplicaStatus(TopicPartition partition, State state, long sinceMs,
     public enum State {
         /** Leads or follows with its damage, until other replicas allow a repair. */
         DAMAGED,
+        /** May have missed tombstones, and follows no further until its log is cut for a new copy. */
+        STALE,
         /** Is out of sync while its log is checked against the leader, cut or copied. */
         REPAIRING,
         /** Is out of sync because its disk takes no records. */

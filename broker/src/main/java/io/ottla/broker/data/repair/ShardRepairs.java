@@ -40,7 +40,17 @@ final class ShardRepairs implements PartitionWatcher {
         table.failures()
                 .onLackOfRemoteRecords((partition, now) -> watch(partition, now).lacksRemoteRecords());
         table.writes().onTooSlow((partition, now) -> watch(partition, now).waitsForDisk());
+        tools.follower().onStale(this::copyAnew);
         table.watch(this, turn);
+    }
+
+    private boolean copyAnew(Partition partition, ShardTurn turn) {
+        boolean canStepAside =
+                TroubledReplica.takesReports(tools.service().views().current());
+        if (canStepAside) {
+            watch(partition, turn).stoppedAtGap();
+        }
+        return canStepAside;
     }
 
     /** Safe from any thread. */

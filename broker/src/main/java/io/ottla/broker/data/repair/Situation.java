@@ -15,6 +15,8 @@ record Situation(int self, PartitionRegistration partition, int minInSync, Damag
         NONE,
         /** This broker could copy the log now. */
         REPAIRABLE,
+        /** The log may have missed tombstones, and follows no further. This broker could copy it now. */
+        STALE,
         /** A copy has to wait for room, or for other repairs. */
         DEFERRED,
         /** The log is sound, but this broker cannot read its records in tiered storage. A copy would not help. */
@@ -70,9 +72,13 @@ record Situation(int self, PartitionRegistration partition, int minInSync, Damag
 
     /**
      * True if the log may be cut. Two other replicas must be in sync where there are two, whatever the topic demands.
-     * So of three replicas only one is repaired at a time, and the other two can fill each other's gaps.
+     * So of three replicas only one is repaired at a time, and the other two can fill each other's gaps. A stale
+     * replica cannot get in sync without the cut, so it waits for nobody but a leader.
      */
     boolean allowsRepair() {
+        if (damage == Damage.STALE) {
+            return partition.hasLeader() && !isInSync();
+        }
         return damage == Damage.REPAIRABLE
                 && canBeSpared()
                 && othersInSync() >= Math.min(2, partition.replicas().size() - 1);

@@ -47,7 +47,7 @@ final class SourceCheck {
     /** Reads on until the check has passed, or until the leader delivers nothing. */
     void resume(ShardTurn turn) {
         PartitionLog log = partition.log();
-        if (isReading || !log.health().isDamaged()) {
+        if (isReading) {
             return;
         }
         if (!coversCut()) {

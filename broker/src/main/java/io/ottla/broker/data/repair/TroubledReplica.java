@@ -36,6 +36,8 @@ final class TroubledReplica {
     private long waitsForDiskUntilMs = Long.MIN_VALUE;
     private long refusedMs;
     private long refusedAtOffset = -1;
+    private long staleAtOffset = -1;
+    private int staleInEpoch;
     private Optional<ReplicaStatus> status = Optional.empty();
 
     TroubledReplica(Partition partition, RepairTools tools, ShardTurn turn) {
@@ -66,7 +68,7 @@ final class TroubledReplica {
                 && !isRefusing()
                 && !isWaitingForDisk()
                 && !isLackingRemote()
-                && !log.health().isDamaged()
+                && !needsCopy()
                 && !log.cuts().awaitsRepair();
     }
 
@@ -77,6 +79,21 @@ final class TroubledReplica {
 
     void lacksRemoteRecords() {
         lacksRemoteUntilMs = turn.steadyMs() + LACK_COUNTS_MS;
+    }
+
+    void stoppedAtGap() {
+        staleAtOffset = partition.log().logEndOffset();
+        staleInEpoch = partition.leadership().epoch();
+    }
+
+    /** Another leader may have no gap there. */
+    private boolean isStale() {
+        return staleAtOffset == partition.log().logEndOffset()
+                && staleInEpoch == partition.leadership().epoch();
+    }
+
+    private boolean needsCopy() {
+        return isStale() || partition.log().health().isDamaged();
     }
 
     private boolean isLackingRemote() {
@@ -108,14 +125,18 @@ final class TroubledReplica {
         Situation now = new Situation(view.nodeId(), known, minInSync(), damage(mayRepair), room());
         Stage before = absence.stage();
         if (takesReports(view) && absence.step(now, turn.steadyMs())) {
-            tools.news().moved(partition, before, absence, check.nextOffset(), turn);
+            tools.news().moved(partition, before, absence, now.damage(), check.nextOffset(), turn);
             workOf(absence.stage(), now).run();
-            if (before == Stage.CHECKING && absence.stage() == Stage.RETURNING && now.isOut() && known.hasLeader()) {
+            if (before == Stage.CHECKING
+                    && absence.stage() == Stage.RETURNING
+                    && now.isOut()
+                    && known.hasLeader()
+                    && needsCopy()) {
                 // A damaged leader calls this replica back by leaving. The next check may meet that leader again, so
                 // this one asks its successor.
                 check.resume(turn);
             }
-        } else if (before == Stage.CHECKING) {
+        } else if (before == Stage.CHECKING && needsCopy()) {
             check.resume(turn);
         } else if (before == Stage.SERVING && now.isInSync() && known.hasLeader()) {
             end.inSync(turn);
@@ -131,7 +152,7 @@ final class TroubledReplica {
         return Math.max(partition.settings().minInSyncReplicas(), lacksProof ? 2 : 1);
     }
 
-    private static boolean takesReports(ClusterView view) {
+    static boolean takesReports(ClusterView view) {
         return view.image()
                 .features()
                 .metadataVersion()
@@ -141,14 +162,17 @@ final class TroubledReplica {
 
     private Damage damage(boolean mayRepair) {
         PartitionLog log = partition.log();
-        if (!log.health().isDamaged()) {
+        if (!needsCopy()) {
             return isLackingRemote() ? Damage.REMOTE : Damage.NONE;
         }
         // The cut files stay until the copy is complete.
         double share = (log.logEndOffset() - log.cuts().repairOffset())
                 / (double) Math.max(1, log.logEndOffset() - log.tier().localStartOffset());
         boolean hasRoom = log.space().hasRoomFor((long) (share * log.sizeBytes()), turn.nowMs());
-        return mayRepair && hasRoom ? Damage.REPAIRABLE : Damage.DEFERRED;
+        if (!mayRepair || !hasRoom) {
+            return Damage.DEFERRED;
+        }
+        return isStale() ? Damage.STALE : Damage.REPAIRABLE;
     }
 
     private Room room() {
@@ -200,14 +224,15 @@ final class TroubledReplica {
     }
 
     private void cut(Runnable done) {
-        if (!check.coversCut()) {
+        if (!needsCopy() || !check.coversCut()) {
             done.run();
             return;
         }
         end.beforeCut();
-        tools.follower().cutDamage(partition, turn, isCut -> {
+        tools.follower().cutForRepair(partition, turn, isCut -> {
             if (isCut) {
                 check.forget();
+                staleAtOffset = -1;
                 tools.news().cut(partition, turn);
             }
             done.run();
@@ -221,6 +246,9 @@ final class TroubledReplica {
         boolean isFull = now.room() == Room.REFUSING || (absence.isForRoom() && now.room() == Room.SHORT);
         if (!now.isInSync() && isFull) {
             return Optional.of(State.FULL);
+        }
+        if (isStale()) {
+            return Optional.of(State.STALE);
         }
         if (!now.isInSync() && (isRepairing || partition.log().cuts().awaitsRepair())) {
             return Optional.of(State.REPAIRING);

@@ -17,6 +17,8 @@ final class Follower {
     private long caughtUpMs;
 
     private long fetchedMs = NEVER_MS;
+    /** The time of the follower's last fetch while it was out of sync. */
+    private long catchingUpMs = NEVER_MS;
     /** The leader's end at the time of the follower's last fetch. */
     private long leaderEndAtFetch = Long.MAX_VALUE;
 
@@ -70,6 +72,14 @@ final class Follower {
         brokerEpoch = ofBrokerEpoch;
         leaderEndAtFetch = leaderLogEndOffset;
         fetchedMs = nowMs;
+    }
+
+    void fetchedOutOfSync(long nowMs) {
+        catchingUpMs = nowMs;
+    }
+
+    boolean hasFetchedOutOfSync(long withinMs, long nowMs) {
+        return catchingUpMs != NEVER_MS && nowMs - catchingUpMs <= withinMs;
     }
 
     Uuid directory() {

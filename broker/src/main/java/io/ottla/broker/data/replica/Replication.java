@@ -127,6 +127,23 @@ public final class Replication {
         Follower follower = find(id.brokerId());
         follower.fetched(offset, id.brokerEpoch(), logEndOffset, nowMs);
         follower.countFetch(brokers.isOnline(follower.id(), follower.directory()));
+        if (!inSync.contains(follower.id())) {
+            follower.fetchedOutOfSync(nowMs);
+        }
+    }
+
+    /**
+     * The lowest end of the followers that are catching up; {@link Long#MAX_VALUE} if there is none. They rely on the
+     * tombstones and markers from there on.
+     *
+     * @param holdMs a follower counts for this long after its last fetch out of sync
+     */
+    public long awaitedOffset(long holdMs, long nowMs) {
+        return followers.stream()
+                .filter(follower -> follower.hasFetchedOutOfSync(holdMs, nowMs))
+                .mapToLong(Follower::logEndOffset)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /**

@@ -77,6 +77,8 @@ public record Condition(Level level, String sentence, String cause) {
                         .map(warning(null)),
                 ifAny(findings.count(State.SLOW), "replica", "of this broker set aside: the disk is too slow")
                         .map(warning(null)),
+                ifAny(findings.count(State.STALE), "stale replica", "on this broker, not copied anew yet")
+                        .map(warning(null)),
                 ifAny(findings.count(State.REPAIRING), "replica", "of this broker under repair")
                         .map(warning(null)),
                 ifAny(behind, "partition", "with a replica that is missing or behind")

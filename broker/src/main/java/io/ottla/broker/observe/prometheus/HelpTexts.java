@@ -86,7 +86,7 @@ final class HelpTexts {
             entry("replicas_damaged", "Replicas on this broker with records that they cannot read"),
             entry(
                     "replicas_aside",
-                    "Replicas on this broker that are out of sync for a repair, or because their disk is full or too slow"),
+                    "Replicas on this broker that are out of sync: under repair, stale, or on a full or too slow disk"),
             entry("replica_repairs_total", "Damaged replicas that were copied again, and are back in sync"),
             entry("scrub_bytes_total", "Bytes of logs that were checked for damage in the background"),
             entry("scrub_rounds_total", "Completed checks of all logs in the background"),

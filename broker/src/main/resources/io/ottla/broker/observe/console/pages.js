@@ -50,6 +50,7 @@ const now = () => ({
 /** The words for each state of a replica, and their class. */
 const REPLICA_STATES = {
   damaged: ['damaged, not repaired yet', 'bad'],
+  stale: ['stale, not copied yet', 'warning'],
   repairing: ['under repair', 'warning'],
   full: ['set aside: the disk is full', 'warning'],
   slow: ['set aside: the disk is too slow', 'warning'],

@@ -53,6 +53,7 @@ final class Accidents {
         ALL_DOWN_AND_DAMAGED(4),
         ONE_NEVER_RETURNS(1),
         ONE_SURVIVOR(1),
+        LONG_ABSENCE(2),
         SERIES(4);
 
         private final int weight;
@@ -101,6 +102,7 @@ final class Accidents {
             case ALL_DOWN_AND_DAMAGED -> damageWhileAllAreDown();
             case ONE_NEVER_RETURNS -> loseOne();
             case ONE_SURVIVOR -> loseTwo();
+            case LONG_ABSENCE -> stayAway();
             case SERIES -> series();
         };
         cluster.runUntil(
@@ -262,6 +264,11 @@ final class Accidents {
         // The command is refused until the two have reported their logs.
         cluster.run(500);
         new ElectionFaults(cluster).electByHand(List.of(victim));
+        return AFTER_LOSS_MS;
+    }
+
+    private int stayAway() {
+        LongAbsence.strike(cluster, victim);
         return AFTER_LOSS_MS;
     }
 

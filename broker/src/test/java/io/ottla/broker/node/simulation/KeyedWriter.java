@@ -1,5 +1,7 @@
 package io.ottla.broker.node.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.partition.Partition;
@@ -8,24 +10,31 @@ import io.ottla.storage.log.PartitionLog;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.BatchRecord;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.batch.RecordReader;
 import io.ottla.wire.message.ProduceRequest;
 import io.ottla.wire.message.ProduceResponse;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Writes new values for a few keys, to a topic that compaction or retention keeps short. Such a log has gaps and a
  * moving start, which no node may take for damage. It has no {@link CommittedRecords}.
+ *
+ * <p>Every other record is for a passing key, which is written once and deleted a little later. A replica that misses
+ * the tombstone keeps such a key for good.
  */
 final class KeyedWriter extends SimulatedClient {
     static final String TOPIC = "short";
-    static final List<Map<String, String>> CONFIGS = List.of(
-            Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.1"), Map.of("retention.bytes", "2000"));
+    static final Map<String, String> COMPACTED = new TreeMap<>(
+            Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.1", "delete.retention.ms", "200"));
+    static final List<Map<String, String>> CONFIGS = List.of(COMPACTED, Map.of("retention.bytes", "2000"));
     private static final int KEYS = 3;
     private static final int VALUE_BYTES = 300;
 
@@ -45,8 +54,10 @@ final class KeyedWriter extends SimulatedClient {
     @Override
     void send(SimulatedProcess to, long request) {
         written++;
-        BatchBuilder batch =
-                new BatchBuilder().append(written, new byte[] {(byte) (written % KEYS)}, new byte[VALUE_BYTES]);
+        boolean deletes = written % 4 == 3;
+        String key = written % 2 == 0 ? "lasting " + written % KEYS : "passing " + (written / 4 - (deletes ? 2 : 0));
+        BatchBuilder batch = new BatchBuilder()
+                .append(cluster.network().nowMs(), Records.bytes(key), deletes ? null : new byte[VALUE_BYTES]);
         ProduceRequest produce = Requests.produceRequest(-1, "", partition.partition(), Records.records(batch));
         produce.topicData().getFirst().topicId(partition.topicId());
         to.<ProduceResponse>handle(
@@ -67,7 +78,7 @@ final class KeyedWriter extends SimulatedClient {
                 }));
     }
 
-    /** True if all replicas are in sync and undamaged, and agree on the last value of each key. */
+    /** True if all replicas are in sync and undamaged, and agree on the value of each key and on open transactions. */
     boolean areReplicasEqual() {
         PartitionRegistration now = cluster.metadata().of(partition);
         Map<SimulatedHost, PartitionLog> logs = new LinkedHashMap<>();
@@ -86,19 +97,34 @@ final class KeyedWriter extends SimulatedClient {
                 .max()
                 .orElseThrow();
         return logs.keySet().stream()
-                        .map(host -> lastBatches(host.files(), logs.get(host).folder(), start))
+                        .map(host -> List.of(
+                                values(host.files(), logs.get(host).folder(), start),
+                                logs.get(host).lastStableOffset()))
                         .distinct()
                         .count()
                 == 1;
     }
 
-    /** The last batch of each key. A batch's timestamp tells its key. */
-    private static Map<Long, ByteBuffer> lastBatches(StoredFiles files, Path folder, long fromOffset) {
-        Map<Long, ByteBuffer> last = new HashMap<>();
+    /** The offset of each key's value in a log. Records of transactions do not count. */
+    static Map<String, Long> values(StoredFiles files, Path folder, long fromOffset) {
+        Map<String, Long> values = new TreeMap<>();
         files.segmentsIn(folder).stream()
                 .flatMap(segment -> files.batches(segment).stream())
-                .filter(batch -> batch.baseOffset() >= fromOffset && batch.recordCount() > 0)
-                .forEach(batch -> last.put(batch.maxTimestamp() % KEYS, batch.bytes()));
-        return last;
+                .filter(batch ->
+                        batch.baseOffset() >= fromOffset && batch.recordCount() > 0 && !batch.isTransactional())
+                .forEach(batch -> values.compute(
+                        keyOf(batch),
+                        (key, before) -> ofRecord(batch, only -> only.value() == null) ? null : batch.baseOffset()));
+        return values;
+    }
+
+    static String keyOf(RecordBatch batch) {
+        return ofRecord(batch, only -> UTF_8.decode(only.key()).toString());
+    }
+
+    private static <T> T ofRecord(RecordBatch batch, Function<BatchRecord, T> part) {
+        try (RecordReader records = RecordReader.open(batch, Integer.MAX_VALUE)) {
+            return part.apply(records.next());
+        }
     }
 }

@@ -11,6 +11,7 @@ import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.batch.TransactionMarker;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import java.nio.ByteBuffer;
@@ -49,6 +50,11 @@ final class ScriptedPartition implements AutoCloseable {
         create(ALL);
     }
 
+    /** Takes the topic of a cluster that runs already, and must not be closed. */
+    ScriptedPartition(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
     /** Creates the topic, in the place of an earlier one. */
     void create(List<Integer> replicas) {
         cluster.operator().deleteTopic(KeyedWriter.TOPIC);
@@ -57,7 +63,10 @@ final class ScriptedPartition implements AutoCloseable {
     }
 
     PartitionId id() {
-        return cluster.metadata().partitions().getFirst();
+        return cluster.metadata().partitions().stream()
+                .filter(id -> id.topic().equals(KeyedWriter.TOPIC))
+                .findFirst()
+                .orElseThrow();
     }
 
     PartitionRegistration state() {
@@ -129,6 +138,25 @@ final class ScriptedPartition implements AutoCloseable {
 
     BatchBuilder batch(String key) {
         return new BatchBuilder().append(nowMs(), Records.bytes(key), new byte[VALUE_BYTES]);
+    }
+
+    BatchBuilder tombstone(String key) {
+        return new BatchBuilder().append(nowMs(), Records.bytes(key), null);
+    }
+
+    /** The marker has the next epoch. Otherwise, it would stay for as long as the log knows the producer. */
+    BatchBuilder abort(long producerId) {
+        TransactionMarker abort = new TransactionMarker(false, 0);
+        return new BatchBuilder()
+                .producer(producerId, (short) 1, -1)
+                .transactional()
+                .control()
+                .append(nowMs(), abort.key(), abort.value());
+    }
+
+    /** The keys that have a value in a node's log. */
+    Set<String> keys(int node) {
+        return KeyedWriter.values(files(node), log(node).folder(), 0).keySet();
     }
 
     /** Appends batches whose keys all differ. */

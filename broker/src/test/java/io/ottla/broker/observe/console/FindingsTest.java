@@ -44,6 +44,7 @@ class FindingsTest {
     @CsvSource(delimiter = '|', textBlock = """
             DAMAGED   | 3 | BAD     | 1 damaged replica on this broker, not repaired yet
             FULL      | 3 | WARNING | 1 replica of this broker set aside: the disk is full
+            STALE     | 3 | WARNING | 1 stale replica on this broker, not copied anew yet
             REPAIRING | 3 | WARNING | 1 replica of this broker under repair
             REPAIRED  | 3 | WARNING | 3 committed records cut off, and kept on this broker
             REPAIRED  | 0 | GOOD    | All is well: 0 brokers, 0 topics, 0 groups; 1 repair on this broker

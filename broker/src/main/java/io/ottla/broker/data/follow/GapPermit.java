@@ -1,0 +1,47 @@
+package io.ottla.broker.data.follow;
+
+import io.ottla.storage.compaction.CompactionConfig;
+
+/**
+ * Decides whether a follower may copy past offsets that its leader's compaction has emptied. Such a gap may have held
+ * the tombstone or the marker for a record that the follower has. It cannot have, in these cases:
+ *
+ * <ul>
+ *   <li>The follower's log is empty.
+ *   <li>Its last records are younger than {@code delete.retention.ms}. All later tombstones are younger still.
+ *   <li>One of these was true earlier, and it has fetched from the same leader ever since. The leader keeps what such a
+ *       follower lacks.
+ * </ul>
+ *
+ * <p>Each time counts only half, which leaves room for clocks that differ. All are times of day, since a steady clock
+ * stands still while the process is frozen. Pure; an instance serves one leader epoch.
+ */
+final class GapPermit {
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    /** The clocks of producers and brokers may differ by this much, however short the topic's retention is. */
+    private static final long CLOCK_ERROR_MS = 5_000;
+
+    /** The time at which the last fetch was sent that makes the leader keep tombstones for this log. */
+    private long renewedMs = NEVER;
+
+    /** Notes the answer to a fetch that the follower sent at {@code sentMs}, while it was out of sync. */
+    void answered(boolean isLogEmpty, CompactionConfig config, long sentMs, long nowMs) {
+        if (isLogEmpty || isValid(config, nowMs)) {
+            grant(sentMs);
+        }
+    }
+
+    void grant(long sentMs) {
+        renewedMs = sentMs;
+    }
+
+    boolean isValid(CompactionConfig config, long nowMs) {
+        return renewedMs != NEVER && Math.abs(nowMs - renewedMs) < config.holdMs() / 2;
+    }
+
+    /** True if no tombstone after a record with this timestamp can have expired. One far in the future proves nothing. */
+    static boolean isRecent(long timestampMs, CompactionConfig config, long nowMs) {
+        return timestampMs >= 0 && Math.abs(nowMs - timestampMs) < config.deleteRetentionMs() / 2 - CLOCK_ERROR_MS;
+    }
+}

@@ -1,0 +1,99 @@
+package io.ottla.broker.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+
+/**
+ * Keeps a node away from a compacted topic until the others have removed a tombstone and the marker of a transaction.
+ * The node must then agree with them.
+ */
+final class LongAbsence {
+    private static final String DELETED = "deleted";
+    private static final long PRODUCER = 1L << 40;
+
+    private final SimulatedCluster cluster;
+    private final ScriptedPartition partition;
+    private final SimulatedHost absent;
+
+    LongAbsence(ScriptedPartition partition, int node) {
+        this.cluster = partition.cluster;
+        this.partition = partition;
+        this.absent = cluster.host(node);
+    }
+
+    /** Ends, freezes or restores the node, and may kill any node during its return. */
+    static void strike(SimulatedCluster cluster, SimulatedHost host) {
+        if (!cluster.plan().has(ClusterPlan.Trait.SHORT_TOPIC)) {
+            cluster.clients().writeKeys(cluster.create(KeyedWriter.TOPIC, 1).getFirst());
+        }
+        ScriptedPartition partition = new ScriptedPartition(cluster);
+        LongAbsence absence = new LongAbsence(partition, host.id);
+        absence.prepare();
+        DiskFaults disks = new DiskFaults(cluster);
+        disks.backUp(host);
+        cluster.anyOf(List.<Runnable>of(
+                        host::kill,
+                        host::losePower,
+                        () -> host.process().orElseThrow().pause(Integer.MAX_VALUE)))
+                .run();
+        absence.compactWithoutIt();
+        if (cluster.random().nextInt(4) == 0) {
+            disks.restore(host);
+        }
+        host.heal();
+        host.start();
+        if (cluster.random().nextBoolean()) {
+            cluster.run(cluster.random().nextInt(3_000));
+            SimulatedHost killed = cluster.anyOf(cluster.hosts());
+            killed.kill();
+            killed.start();
+        }
+        absence.check();
+    }
+
+    /** Gives all replicas a key and an open transaction. */
+    void prepare() {
+        KeyedWriter.COMPACTED.forEach(partition::configure);
+        partition.configure("retention.bytes", "-1");
+        partition.awaitSound();
+        partition.append(partition.batch(DELETED));
+        partition.append(
+                partition.batch("aborted").producer(PRODUCER, (short) 0, 0).transactional());
+        cluster.run(1_000);
+    }
+
+    /** Deletes the key and aborts the transaction, and waits until the other nodes have no trace of that. */
+    void compactWithoutIt() {
+        partition.await(
+                "the node is out of sync", () -> !partition.state().isr().contains(absent.id));
+        partition.append(partition.tombstone(DELETED));
+        partition.append(partition.abort(PRODUCER));
+        partition.await("the tombstone and the marker are gone", () -> {
+            for (int i = 0; i < 4; i++) {
+                partition.append(partition.batch("filler"));
+            }
+            cluster.run(1_000);
+            return cluster.hosts().stream().filter(host -> host != absent).noneMatch(this::hasTraces);
+        });
+    }
+
+    private boolean hasTraces(SimulatedHost host) {
+        return partition.segments(host.id).stream()
+                .flatMap(segment -> host.files().batches(segment).stream())
+                .filter(batch -> batch.recordCount() > 0)
+                .anyMatch(batch -> batch.producerId() == PRODUCER
+                        || KeyedWriter.keyOf(batch).equals(DELETED));
+    }
+
+    /** Waits until the node is back in sync, and checks all replicas. */
+    void check() {
+        partition.awaitSound();
+        for (int node : ScriptedPartition.ALL) {
+            assertThat(partition.keys(node)).as("the keys of node " + node).doesNotContain(DELETED);
+            assertThat(partition.log(node).lastStableOffset())
+                    .as("the last stable offset of node " + node)
+                    .isEqualTo(partition.log(node).highWatermark());
+        }
+    }
+}
