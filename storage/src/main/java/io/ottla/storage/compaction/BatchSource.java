@@ -13,16 +13,19 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.LongConsumer;
 
 /**
  * Reads the batches of a closed segment, one after the other, and checks their CRCs. Without the check, the new CRCs
- * that compaction writes would hide older damage. Owned by a {@link Compaction}.
+ * that compaction writes would hide older damage. Damage below the log's start is skipped, since no repair covers it.
+ * Owned by a {@link Compaction}.
  */
 final class BatchSource {
     private final DiskFile file;
     private final Path path;
     private final int sizeBytes;
+    private final long logStartOffset;
     private final long endOffset;
     private final LongConsumer onRead;
     private final RecordBatch stored = new RecordBatch();
@@ -32,18 +35,20 @@ final class BatchSource {
     private int blockStart;
     private int next;
     private long nextOffset;
+    private boolean hasSkipped;
 
-    /**
-     * @param endOffset where the next segment begins
-     * @param block the buffer to read into; replaced by a larger one if a batch does not fit
-     */
+    /** @param endOffset where the next segment begins */
+    record Bounds(long logStartOffset, long endOffset) {}
+
+    /** @param block the buffer to read into; replaced by a larger one if a batch does not fit */
     BatchSource(
-            DiskFile file, Path path, SegmentFacts segment, long endOffset, ByteBuffer block, Compaction.Tools tools) {
+            DiskFile file, Path path, SegmentFacts segment, Bounds bounds, ByteBuffer block, Compaction.Tools tools) {
         this.file = file;
         this.path = path;
         this.sizeBytes = segment.sizeBytes();
         this.nextOffset = segment.baseOffset();
-        this.endOffset = endOffset;
+        this.logStartOffset = bounds.logStartOffset();
+        this.endOffset = bounds.endOffset();
         this.block = block.clear().limit(0);
         this.onRead = tools.throttle();
         this.unpackedBytesMax = tools.unpackedBytesMax();
@@ -51,9 +56,48 @@ final class BatchSource {
 
     /** Moves to the next batch; returns false at the end. */
     boolean advance() throws IOException {
-        if (next >= sizeBytes) {
-            return false;
+        while (next < sizeBytes) {
+            try {
+                read();
+                return true;
+            } catch (CorruptLogException damage) {
+                next = positionAfterDeleted().orElseThrow(() -> damage);
+                hasSkipped = true;
+                block.limit(0);
+                blockStart = next;
+            }
         }
+        return false;
+    }
+
+    /** True if the segment has damage below the log's start, so that it must be replaced. */
+    boolean hasSkipped() {
+        return hasSkipped;
+    }
+
+    /** Where to go on, if the damaged batch surely lies below the log's start. Its own header cannot tell that. */
+    private OptionalInt positionAfterDeleted() throws IOException {
+        if (endOffset <= logStartOffset) {
+            return OptionalInt.of(sizeBytes);
+        }
+        long after =
+                (long) next + RecordBatch.LENGTH_PREFIX_SIZE + prefixAt(next).length();
+        if (after <= next || after + RecordBatch.HEADER_SIZE > sizeBytes) {
+            return OptionalInt.empty();
+        }
+        long baseOffset = prefixAt(after).baseOffset();
+        return baseOffset > nextOffset && baseOffset <= logStartOffset
+                ? OptionalInt.of((int) after)
+                : OptionalInt.empty();
+    }
+
+    private RecordBatch prefixAt(long position) throws IOException {
+        ByteBuffer prefix = ByteBuffer.allocate(RecordBatch.HEADER_SIZE);
+        file.read(position, prefix);
+        return RecordBatch.at(prefix.clear(), 0);
+    }
+
+    private void read() throws IOException {
         loadStored();
         batch = upgraded();
         RecordBatch header = batch.orElseGet(() -> LegacyMessage.headerOf(stored));
@@ -64,7 +108,6 @@ final class BatchSource {
         }
         nextOffset = header.nextOffset();
         next += stored.sizeInBytes();
-        return true;
     }
 
     private void loadStored() throws IOException {
@@ -128,7 +171,9 @@ final class BatchSource {
     }
 
     private CorruptLogException damaged(String found) {
-        return new CorruptLogException(
-                Damage.at(nextOffset, "No good batch at position " + next + " of " + path + ": " + found));
+        // Only damage within the log leads to a repair.
+        return new CorruptLogException(Damage.at(
+                Math.max(nextOffset, logStartOffset),
+                "No good batch at position " + next + " of " + path + ": " + found));
     }
 }

@@ -32,6 +32,11 @@ final class CleanedTransactions {
         Aborted(AbortedTransaction transaction) {
             this.transaction = transaction;
         }
+
+        /** True if the marker has passed unseen, in damage below the log's start. */
+        boolean endsBefore(long offset) {
+            return transaction.lastOffset() < offset;
+        }
     }
 
     /**
@@ -60,7 +65,7 @@ final class CleanedTransactions {
             return false;
         }
         Aborted known = aborted.get(batch.producerId());
-        if (known == null) {
+        if (known == null || known.endsBefore(batch.baseOffset())) {
             committed.add(batch.producerId());
             return false;
         }
@@ -93,7 +98,10 @@ final class CleanedTransactions {
     private void beginUpTo(long offset) {
         while (!upcoming.isEmpty() && upcoming.peek().firstOffset() <= offset) {
             AbortedTransaction begun = upcoming.remove();
-            aborted.putIfAbsent(begun.producerId(), new Aborted(begun));
+            aborted.merge(
+                    begun.producerId(),
+                    new Aborted(begun),
+                    (known, next) -> known.endsBefore(begun.firstOffset()) ? next : known);
         }
     }
 }

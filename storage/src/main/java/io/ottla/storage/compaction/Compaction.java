@@ -56,6 +56,7 @@ public final class Compaction {
             Path folder,
             List<SegmentFacts> segments,
             DirtyRange range,
+            long logStartOffset,
             long highWatermark,
             List<AbortedTransaction> aborted,
             LastRecords lastRecords,
@@ -315,12 +316,18 @@ public final class Compaction {
                 stillAborted.clear();
             }
             block = source.block();
+            return changed || source.hasSkipped();
         }
-        return changed;
     }
 
     private BatchSource source(DiskFile file, SegmentFacts segment) {
-        return new BatchSource(file, pathOf(segment), segment, endOf(segment), block, tools);
+        return new BatchSource(
+                file,
+                pathOf(segment),
+                segment,
+                new BatchSource.Bounds(plan.logStartOffset(), endOf(segment)),
+                block,
+                tools);
     }
 
     /** The base offset of the next segment. */

@@ -145,6 +145,7 @@ public final class LogCompactor {
                 log.folder,
                 facts,
                 range,
+                log.logStartOffset,
                 log.highWatermark,
                 reader.aborted(segments.getFirst().baseOffset(), range.firstUncleanableOffset()),
                 new LastRecords(log.producers.snapshot()),
