@@ -31,7 +31,8 @@ final class RepairEnd {
     /** Called while the replica is in sync. */
     void inSync(ShardTurn turn) {
         PartitionLog log = partition.log();
-        if (!isCopying || log.health().isDamaged()) {
+        // A move to another data folder brings back the files that it had copied before the repair ended.
+        if (!(isCopying || log.cuts().awaitsRepair()) || log.health().isDamaged()) {
             return;
         }
         failures.guarded(
@@ -43,6 +44,9 @@ final class RepairEnd {
     }
 
     private void ended(boolean isComplete, ShardTurn turn) {
+        if (!isCopying) {
+            return;
+        }
         isCopying = false;
         if (isComplete) {
             news.repaired(partition, turn);
