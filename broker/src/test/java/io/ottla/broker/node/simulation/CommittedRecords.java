@@ -131,10 +131,6 @@ final class CommittedRecords {
         }
     }
 
-    boolean isSpoiledOn(SimulatedHost host) {
-        return spoiled.contains(host.id);
-    }
-
     long bytesOn(SimulatedHost host) {
         return filesOn(host, StoredFiles::isSegment).stream()
                 .mapToLong(ByteBuffer::limit)

@@ -4,13 +4,14 @@ import io.ottla.wire.batch.RecordBatch;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 
 /** Damages the files of a node whose process has ended. An instance serves one run. */
 final class DiskFaults {
@@ -23,6 +24,9 @@ final class DiskFaults {
     private final RandomGenerator random;
     private final int favourite;
     private final Map<SimulatedHost, Map<Path, byte[]>> backups = new HashMap<>();
+
+    /** The nodes that have lost a segment. After their next start, only their ledger knows of the hole. */
+    private final Set<SimulatedHost> withHoles = new HashSet<>();
 
     DiskFaults(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -73,6 +77,7 @@ final class DiskFaults {
 
     private void deleteSegment(SimulatedHost host, CommittedRecords records, Path segment) {
         records.spoil(host);
+        withHoles.add(host);
         delete(host, segment);
     }
 
@@ -86,7 +91,7 @@ final class DiskFaults {
                 .toList();
         if (!files.isEmpty()) {
             Path file = cluster.anyOf(files);
-            if (file.endsWith("ottla-ledger") ? !hasHadHoles(host) : !isIdOfReplaceableTopic(file)) {
+            if (file.endsWith("ottla-ledger") ? !withHoles.contains(host) : !isIdOfReplaceableTopic(file)) {
                 delete(host, file);
             }
         }
@@ -97,11 +102,6 @@ final class DiskFaults {
         return file.endsWith("partition.metadata")
                 && cluster.plan().pace() == Pace.HURRIED
                 && file.getParent().getFileName().toString().startsWith(ClusterClients.PLAIN);
-    }
-
-    /** Deleting the ledger is the operator's way to make a node forget damage. Only the ledger knows of a hole. */
-    private boolean hasHadHoles(SimulatedHost host) {
-        return cluster.checks().all().stream().anyMatch(records -> records.isSpoiledOn(host));
     }
 
     /** Cuts a log as a disk does that has only claimed to have forced its end. */
@@ -126,9 +126,13 @@ final class DiskFaults {
             if (!batches.isEmpty()) {
                 RecordBatch batch = cluster.anyOf(batches);
                 int bit = random.nextInt(Byte.SIZE * (random.nextBoolean() ? BEFORE_CRC_BYTES : batch.sizeInBytes()));
-                if (givesPossibleEpoch(records, batch, bit)
-                        || (bit < Byte.SIZE * BEFORE_CRC_BYTES
-                                && hasFlippedHeader(host.files().batches(segment)))) {
+                if (!canBeNoticed(
+                        records,
+                        segments.stream()
+                                .flatMap(one -> host.files().batches(one).stream())
+                                .toList(),
+                        batch,
+                        bit)) {
                     return;
                 }
                 records.spoil(host);
@@ -142,21 +146,24 @@ final class DiskFaults {
     }
 
     /**
-     * True if the flip gives the batch a leader epoch that it could have had. No checksum covers the epoch, so a broker
-     * cannot notice that in an unflushed batch.
+     * False if the log could have been written as it is after the flip. Kafka's format has no checksum for a batch's
+     * offset and leader epoch, so only its neighbours can contradict them.
      */
-    private boolean givesPossibleEpoch(CommittedRecords records, RecordBatch batch, int bit) {
+    private boolean canBeNoticed(CommittedRecords records, List<RecordBatch> log, RecordBatch batch, int bit) {
+        if (bit >= Byte.SIZE * BEFORE_CRC_BYTES) {
+            return true;
+        }
+        int at = log.stream().map(RecordBatch::bytes).toList().indexOf(batch.bytes());
+        List<RecordBatch> near = log.subList(Math.max(0, at - 1), Math.min(log.size(), at + 2));
+        if (near.stream().anyMatch(one -> !one.bytes().equals(records.batches().get(one.baseOffset())))) {
+            return false;
+        }
         int epoch = batch.partitionLeaderEpoch() ^ (1 << (bit % Byte.SIZE));
-        return bit / Byte.SIZE == EPOCH_LOW_BYTE
-                && epoch <= cluster.metadata().of(records.id).leaderEpoch() + 1;
-    }
-
-    /** True if an offset or an epoch has flipped already. Two of them in a row can confirm each other. */
-    private static boolean hasFlippedHeader(List<RecordBatch> batches) {
-        return IntStream.range(1, batches.size())
-                .anyMatch(i -> batches.get(i).baseOffset() != batches.get(i - 1).nextOffset()
-                        || batches.get(i).partitionLeaderEpoch()
-                                < batches.get(i - 1).partitionLeaderEpoch());
+        int lowest = at == 0 ? 0 : near.getFirst().partitionLeaderEpoch();
+        int highest = at == log.size() - 1
+                ? cluster.metadata().of(records.id).leaderEpoch() + 1
+                : near.getLast().partitionLeaderEpoch();
+        return bit / Byte.SIZE != EPOCH_LOW_BYTE || epoch < lowest || epoch > highest;
     }
 
     /** The number of other voters that have all committed metadata. */
