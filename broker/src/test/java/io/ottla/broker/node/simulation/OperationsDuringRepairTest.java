@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 /** An operator changes a partition at any moment of a repair, or while it is healthy. */
 @Tag("long")
 class OperationsDuringRepairTest {
-    /** Ten minutes back, or a month forward. */
-    private static final List<Long> SET_BACK_MS = List.of(600_000L, -30 * 24 * 3_600_000L);
+    /** Four minutes back, or a month forward. The simulated time is too close to 1970 for more. */
+    private static final List<Long> SET_BACK_MS = List.of(240_000L, -30 * 24 * 3_600_000L);
 
     private ScriptedPartition partition;
 
