@@ -47,7 +47,7 @@ public final class Accidents implements Callable<Integer> {
         Path folder = Files.createTempDirectory("ottla-bench");
         String cells;
         try (ThreeNodes nodes = new ThreeNodes(kind, folder, Duration.ofSeconds(patienceSeconds))) {
-            cells = accident.happenTo(nodes).map(this::cells).orElse("no right to mount | ");
+            cells = accident.happenTo(nodes).map(this::cells).orElse("not possible here | ");
         } catch (IllegalStateException | AssertionError stuck) {
             System.err.println(accident + " in " + folder + ": " + stuck.getMessage());
             return "a step failed | ";

@@ -40,6 +40,12 @@ public enum Accident {
     TWO_LOST_START_FIRST("two are formatted again, and start before the third", Restarts::twoLostBeforeSurvivor),
     CLONE("a copy of a running node starts; controllers restart", Clones::atOwnAddress),
     CLONE_AT_SAME_ADDRESS("the same, and the copy advertises the original's address", Clones::atSameAddress),
+    CLOCK_AHEAD(
+            "the active controller's clock is a year ahead for 15 s",
+            WrongClocks::prepare,
+            nodes -> WrongClocks.jump(nodes, nodes.activeController())),
+    CLOCK_AHEAD_AT_START("a node starts with a clock that is a year ahead", WrongClocks::prepare, WrongClocks::atStart),
+    WRONG_MOUNT("a rebuilt node lacks the mount of the store", WrongMount::prepareStore, WrongMount::rebuiltWithout),
     OLDEST_SEGMENT("the next leader lacks its oldest segment", nodes -> Damage.deletedSegment(nodes, 0)),
     MIDDLE_SEGMENT("the next leader lacks a segment in the middle", nodes -> Damage.deletedSegment(nodes, 1)),
     FLIPPED_RECORD("a consumer meets a flipped bit", Damage::flippedRecord),
@@ -81,7 +87,7 @@ public enum Accident {
         return title;
     }
 
-    /** Founds the cluster and causes the accident. Returns empty if that needs a volume, and mounting is forbidden. */
+    /** Founds the cluster and causes the accident. Returns empty if it needs libfaketime or the right to mount, and lacks that. */
     public Optional<Outcome> happenTo(ThreeNodes nodes) throws Exception {
         if ((ON_VOLUMES.contains(this) && !nodes.mountDisks()) || !preparation.run(nodes)) {
             return Optional.empty();

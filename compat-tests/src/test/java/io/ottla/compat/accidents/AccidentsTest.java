@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.process.TargetKind;
-import io.ottla.testkit.SmallDisk;
 import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +42,7 @@ class AccidentsTest {
         try (ThreeNodes nodes = new ThreeNodes(TargetKind.OTTLA, folder, PATIENCE)) {
             reporter.publishEntry("folder", folder.toString());
             Optional<Outcome> outcome = accident.happenTo(nodes);
-            assumeTrue(outcome.isPresent(), SmallDisk.MISSING);
+            assumeTrue(outcome.isPresent(), accident + " needs the right to mount a disk, or libfaketime");
             reporter.publishEntry(accident.name(), outcome.get().toString());
 
             assertThat(outcome.get().pause())
