@@ -13,7 +13,7 @@ import java.util.Set;
  * <p>A part that starts something adds its stop to {@link Node#parts} at once. A failed start thus stops only what has
  * been started.
  */
-interface BrokerPart extends ConditionSource {
+interface BrokerPart {
     /** Adds the part's listeners for images of the cluster's metadata. */
     default void follow(ControllerAccess cluster) {}
 
@@ -31,8 +31,10 @@ interface BrokerPart extends ConditionSource {
     /** Clients are let in. Timeouts start only now, because clients could not send heartbeats before. */
     default void begin() {}
 
-    /** The problems of the part that the console shows. Unlike the steps above, it is called at any time. */
-    @Override
+    /**
+     * The part's {@link ConditionSource}. Unlike the steps above, it is called at any time. A part does not implement
+     * that interface, so that a start without the console loads none of its classes.
+     */
     default List<Condition> conditions(Set<String> topics, boolean seesCluster) {
         return List.of();
     }

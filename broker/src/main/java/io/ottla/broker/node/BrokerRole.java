@@ -8,6 +8,7 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.repair.Repairs;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.metrics.RequestErrors;
+import io.ottla.broker.observe.console.ConditionSource;
 import io.ottla.broker.observe.console.Findings;
 import io.ottla.broker.observe.console.Tiers;
 import io.ottla.broker.observe.lag.GroupLags;
@@ -151,7 +152,7 @@ final class BrokerRole {
                 () -> replication.copied().map(CopiedPartitions::kept).orElse(List.of()),
                 tier.tiering().isPresent() ? Optional.of(tiers()) : Optional.empty(),
                 node.budget(),
-                parts);
+                parts.stream().<ConditionSource>map(part -> part::conditions).toList());
     }
 
     private Tiers tiers() {
