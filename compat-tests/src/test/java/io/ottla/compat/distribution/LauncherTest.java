@@ -138,6 +138,22 @@ class LauncherTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"'--command-config,'", "--command-config="})
+    void aToolReadsTheFirstSettingAfterAByteOrderMark(String option, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("my client.properties"),
+                "\uFEFFsecurity.protocol=MISSPELT\r\nrequest.timeout.ms=100\r\ndefault.api.timeout.ms=100\r\n");
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String arguments =
+                    "topics,--list,--bootstrap-server,localhost:" + silent.getLocalPort() + "," + option + file;
+
+            ToolResult list = launch("OTTLA_OPTS=", arguments.split(","));
+
+            assertThat(list.toString()).contains("MISSPELT");
+        }
+    }
+
     @Test
     void imagesAreBuiltOnLinuxOnly(@TempDir Path folder) throws IOException {
         Path uname = Files.writeString(folder.resolve("uname"), "#!/bin/sh\necho Darwin\n");
