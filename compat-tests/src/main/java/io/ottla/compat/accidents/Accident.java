@@ -19,6 +19,7 @@ public enum Accident {
             Firewall::prepare,
             nodes -> Firewall.blockedPort(nodes, nodes.activeController() % 3 + 1)),
     SLOW_DISK("a write beside a disk that takes 200 ms", Slowness::prepareTwoDisks, Slowness::besideSlowDisk),
+    CRAWLING_DISK("a disk takes 3 s for each write", Slowness::prepareTwoDisks, Slowness::onCrawlingDisk),
     BUSY_FAILOVER(
             "a leader dies while 2,000 partitions are created",
             nodes -> Slowness.deathDuringCreation(nodes, nodes.activeController() % 3 + 1)),

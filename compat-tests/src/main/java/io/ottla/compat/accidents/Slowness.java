@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 
 /** Accidents in which a disk works, but takes long. */
 final class Slowness {
@@ -32,6 +34,8 @@ final class Slowness {
 
     private static final int SAMPLES = 200;
     private static final int LARGE_TOPIC_PARTITIONS = 2_000;
+    private static final Map<String, Object> HASTY =
+            Map.of("linger.ms", 0, "request.timeout.ms", 1_500, "delivery.timeout.ms", 1_500, "max.block.ms", 1_500);
 
     /** The frame of an ApiVersions request of version 0. */
     private static final byte[] GREETING = HexFormat.of().parseHex("0000000a0012000000000001ffff");
@@ -83,6 +87,31 @@ final class Slowness {
                 return Optional.of(beside.longest());
             }
         }
+    }
+
+    /** Returns the time until each partition on a very slow disk of node 1 has taken a record within 1.5 s. */
+    static Optional<Duration> onCrawlingDisk(ThreeNodes nodes) throws Exception {
+        TargetSettings node = nodes.node(1).settings();
+        createTopic(nodes);
+        List<Integer> slow = partitionsIn(secondDisk(node));
+        try (Producer<Long, byte[]> hasty = nodes.numbers().producer(HASTY)) {
+            nodes.patience().await("the first writes", () -> areTaken(slow, hasty));
+            try (SlowWrites unusedFault = SlowWrites.begin(node, secondDisk(node), Duration.ofSeconds(3))) {
+                return nodes.patience().time(() -> areTaken(slow, hasty));
+            }
+        }
+    }
+
+    private static boolean areTaken(List<Integer> partitions, Producer<Long, byte[]> producer)
+            throws ExecutionException, InterruptedException {
+        List<Future<RecordMetadata>> sent = partitions.stream()
+                .map(partition -> producer.send(record(partition)))
+                .toList();
+        producer.flush();
+        for (Future<RecordMetadata> one : sent) {
+            one.get();
+        }
+        return true;
     }
 
     private static void createTopic(ThreeNodes nodes) throws ExecutionException, InterruptedException {
