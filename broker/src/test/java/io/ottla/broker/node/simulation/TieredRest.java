@@ -96,8 +96,15 @@ record TieredRest(TieredCluster tiered, SimulatedCluster cluster) {
         long bytes = leader.bytesFrom(leader.log.logStartOffset());
         TieredPlan plan = tiered.plan;
         return plan.retentionMs() >= 0
-                ? bytes == 0
+                ? bytes == 0 || isHeldByFutureStamp(leader, bytes)
                 : plan.retentionBytes() < 0 || bytes <= 2 * (plan.retentionBytes() + TieredPlan.SEGMENT_BYTES);
+    }
+
+    /** Without a majority of clocks, a broker stamps its markers with the later time. The log stays from that segment on. */
+    private static boolean isHeldByFutureStamp(UntieredLog leader, long bytes) {
+        return leader.from(leader.log.logStartOffset()).stream()
+                .filter(batch -> batch.isControl() && batch.maxTimestamp() > leader.node.steadyMs())
+                .anyMatch(marker -> bytes - leader.bytesFrom(marker.baseOffset()) <= TieredPlan.SEGMENT_BYTES);
     }
 
     private Set<String> orphans() {
