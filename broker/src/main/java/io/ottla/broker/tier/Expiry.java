@@ -82,32 +82,20 @@ final class Expiry {
         }
     }
 
-    /** Gives up the remote records that were deleted while tiering was off, if this replica has missed that time. */
-    private void skipErased(RemoteListing listing, Lineage log) {
-        long offset =
-                Math.min(listing.erasedUntil(log), tier.partition.log().tier().localStartOffset());
-        if (offset > log.startOffset()) {
-            for (RemoteSpan span :
-                    listing.catalog().spansFrom(log.startOffset(), log).reversed()) {
-                if (span.toOffset() >= offset) {
-                    offset = Math.min(offset, span.fromOffset());
-                }
-            }
-            startAt(offset);
-        }
-    }
-
     private void startAt(long offset) {
         PartitionLog log = tier.partition.log();
         long committed = Math.min(offset, log.highWatermark());
         if (committed > log.logStartOffset()) {
             log.advanceLogStartOffset(committed);
             tier.table.touch(tier.partition, tier.turn);
+            // After a kill, the log would start at the first segment that is still on the disk.
+            tier.table.applyRetention(tier.partition, tier.turn);
         }
     }
 
     private void findGap(RemoteListing listing) {
-        skipErased(listing, Lineage.of(tier.partition.log()));
+        PartitionLog log = tier.partition.log();
+        startAt(listing.startAfterErasures(Lineage.of(log), log.tier().localStartOffset()));
         missing.findGap(listing);
     }
 

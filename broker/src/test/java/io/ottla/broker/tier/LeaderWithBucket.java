@@ -36,9 +36,10 @@ import java.util.stream.Collectors;
 /** A simulated broker with one tiered partition, which has a segment for each record. The test's thread runs the jobs. */
 final class LeaderWithBucket implements Pool {
     static final int ROOM_BYTES = 1 << 20;
+    static final Map<String, String> CONFIGS = Map.of("remote.log.storage.system.enable", "true");
 
     final StateBudget budget = StateBudget.unlimited();
-    final SimulatedBroker broker = SimulatedBroker.start(1, Map.of("remote.log.storage.system.enable", "true"));
+    final SimulatedBroker broker = SimulatedBroker.start(1, CONFIGS);
 
     /** The bucket without the hooks of {@link #store}. */
     final Bucket bucket =

@@ -50,6 +50,16 @@ class RemoteDeletionTest {
     }
 
     @Test
+    void aKillJustAfterRetentionKeepsTheStart() {
+        leader.set("retention.ms", 60_000);
+        leader.pass();
+
+        var next = leader.broker.startAgain(leader.broker.disk.afterKill(), LeaderWithBucket.CONFIGS);
+
+        assertThat(next.partition("t", 0).log().logStartOffset()).isEqualTo(2);
+    }
+
+    @Test
     void retentionStopsAtAnUnreadableManifest() throws IOException {
         leader.freeDisk();
         RemoteSegment second = leader.listing().catalog().segments().get(1);

@@ -40,8 +40,22 @@ public record RemoteListing(
                 .orElse(0);
     }
 
+    /** The start of a log without the records that were deleted while tiering was off. Its replica may have missed that. */
+    public long startAfterErasures(Lineage log, long localStartOffset) {
+        long offset = Math.min(erasedUntil(log), localStartOffset);
+        if (offset <= log.startOffset()) {
+            return log.startOffset();
+        }
+        for (RemoteSpan span : catalog.spansFrom(log.startOffset(), log).reversed()) {
+            if (span.toOffset() >= offset) {
+                offset = Math.min(offset, span.fromOffset());
+            }
+        }
+        return offset;
+    }
+
     /** The offset below which this log's missing records were deleted on purpose; 0 while a manifest is unreadable. */
-    public long erasedUntil(Lineage log) {
+    private long erasedUntil(Lineage log) {
         return faults.isEmpty()
                 ? erasures.stream()
                         .mapToLong(erasure -> erasure.endIn(log))

@@ -144,7 +144,9 @@ final class EmptyLeaders implements LeadGate, PartitionWatcher {
         }
 
         private void continueAfter(LogPast uploaded, RemoteListing listing) {
-            long start = Math.max(partition.log().logStartOffset(), startOf(uploaded, listing));
+            long noted = Math.max(partition.log().logStartOffset(), startOf(uploaded, listing));
+            long end = uploaded.endOffset();
+            long start = listing.startAfterErasures(new Lineage(uploaded.epochs(), noted, end), end);
             LogPast past = start < uploaded.endOffset() ? uploaded.startingAt(start) : nothingBefore(start);
             if (isCurrent()) {
                 bucket.ifOpen(partition, turn, () -> leadAfter(past));

@@ -207,6 +207,12 @@ public final class SimulatedBroker {
         return startAgain(left, Set.of());
     }
 
+    /** Starts the next broker with these broker configurations. */
+    public SimulatedBroker startAgain(SimulatedDisk left, Map<String, String> configs) {
+        Past past = new Past(published.topics(), Set.of());
+        return new SimulatedBroker(left, Setup.alone(shards.all().size(), configs, random), images, past);
+    }
+
     /** Starts the next broker, with a metadata log that records the deletion of {@code deletedTopics}. */
     SimulatedBroker startAgain(SimulatedDisk left, Set<Uuid> deletedTopics) {
         Past past = new Past(published.topics(), deletedTopics);

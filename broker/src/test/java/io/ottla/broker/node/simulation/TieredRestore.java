@@ -53,10 +53,6 @@ final class TieredRestore {
             bucket.put(TieredPlan.PREFIX + "ottla/owner", new SimulatedBucket.Content(Records.bytes("former"), 0));
             next.cluster.start();
             String problems = restore(next.cluster);
-            if (wasEverOff && problems.contains("the bucket lacks the offsets")) {
-                // The objects were half deleted, and the command says so.
-                return;
-            }
             assertThat(problems).as("the problems of the restore").isEqualTo("[]");
             newest.forEach((id, batch) -> checkEnd(next, next.historyOf(id), batch));
             next.checkService();
