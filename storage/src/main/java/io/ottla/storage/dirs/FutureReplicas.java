@@ -147,6 +147,7 @@ public final class FutureReplicas {
      *   <li>While a data folder is offline, a missing log may be in that folder. The copy then stays as it is.
      *   <li>If the log was lost with its data folder, the copy may be unfinished. It is set aside if other brokers have
      *       replicas. As the log, it could lead, and they would delete the records that it lacks.
+     *   <li>If the operator has set the log aside, the copy may be unfinished, and is set aside too.
      * </ul>
      *
      * <p>A cancelled move can leave another copy of the same log. This copy is unfinished, too.
@@ -173,6 +174,12 @@ public final class FutureReplicas {
                                 current.put(partitionOf(name), dir.path().resolve(name))));
         Set<String> replaced = new HashSet<>();
         onEach(onFailure, dir -> replaced.addAll(FolderContent.list(disk, dir, PartitionFolder.State.DELETED::isOf)));
+        Set<TopicPartition> strays = new HashSet<>();
+        onEach(
+                onFailure,
+                dir -> FolderContent.list(disk, dir, PartitionFolder.State.STRAY::isOf)
+                        .forEach(name -> strays.add(partitionOf(name))));
+        Predicate<TopicPartition> wasTakenAway = isLostReplica.or(strays::contains);
         List<FutureFolder> swapped =
                 futures.stream().filter(future -> hasReplaced(future, replaced)).toList();
         List<FutureFolder> unfinished = new ArrayList<>();
@@ -186,7 +193,7 @@ public final class FutureReplicas {
                 } else if (future.dir() == dir && (isCancelled || log != null)) {
                     unfinished.add(future);
                 } else if (future.dir() == dir && dirs.offline().isEmpty()) {
-                    if (!swapped.contains(future) && isLostReplica.test(future.partition())) {
+                    if (!swapped.contains(future) && wasTakenAway.test(future.partition())) {
                         setAside(future);
                     } else {
                         makeCurrent(future);

@@ -64,6 +64,29 @@ class InterruptedSwapTest {
     }
 
     @Test
+    void theUnfinishedCopyOfALogThatWasSetAsideDoesNotTakeItsPlace() throws Exception {
+        LogDirs dirs = bed.open();
+        Path source = dirs.online().get(0).path();
+        dirs.choose(PARTITION, dirs.online().get(0));
+        dirs.create(PARTITION, TOPIC, LogConfig.DEFAULTS, ProducerSettings.DEFAULTS, false, 0);
+        Path target = copy(dirs, new Uuid(1, 1)).dir().path();
+        bed.disk = bed.disk.afterKill();
+        try (StoppedFolder stopped = StoppedFolder.lock(bed.disk, source).orElseThrow()) {
+            stopped.setAside(PARTITION, new Uuid(2, 2));
+        }
+
+        bed.open().futures().settle(name -> false, failure -> {
+            throw failure;
+        });
+
+        assertThat(bed.disk.list(target))
+                .filteredOn(name -> name.startsWith("t-0"))
+                .singleElement()
+                .asString()
+                .endsWith("-stray");
+    }
+
+    @Test
     void aCopyWithRecordsThatTheLogHasLostIsSetAside() throws Exception {
         LogDirs dirs = bed.open();
         dirs.choose(PARTITION, dirs.online().get(0));
