@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -128,6 +130,28 @@ class RepairedNodeTest {
         repair("adopt", stray());
 
         try (Ottla node = start()) {
+            assertThat(read(node.bootstrapServers())).containsExactly("committed");
+        }
+    }
+
+    @Test
+    void anAdoptedLogDoesNotInheritTheStartOfTheLogThatItReplaces() throws Exception {
+        fill();
+        repair("set-aside", data.resolve(ORDERS.toString()));
+        Path stray = stray();
+        try (Ottla node = start();
+                Admin admin = admin(node.bootstrapServers())) {
+            write(node.bootstrapServers());
+            admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(-1)))
+                    .all()
+                    .get();
+        }
+        repair("adopt", stray);
+
+        try (Ottla node = start();
+                Admin admin = admin(node.bootstrapServers())) {
+            var start = admin.listOffsets(Map.of(ORDERS, OffsetSpec.earliest())).partitionResult(ORDERS);
+            assertThat(start.get().offset()).isZero();
             assertThat(read(node.bootstrapServers())).containsExactly("committed");
         }
     }

@@ -28,10 +28,14 @@ public enum OffsetCheckpoint {
     }
 
     static ByteBuffer encode(Map<TopicPartition, Long> offsets) {
+        return linesOf(offsets).content();
+    }
+
+    static CheckpointText.Lines linesOf(Map<TopicPartition, Long> offsets) {
         CheckpointText.Lines lines = new CheckpointText.Lines();
         new TreeMap<>(offsets)
                 .forEach((partition, offset) -> lines.add(partition.topic(), partition.partition(), offset));
-        return lines.content();
+        return lines;
     }
 
     static SortedMap<TopicPartition, Long> decode(ByteBuffer content) throws IOException {

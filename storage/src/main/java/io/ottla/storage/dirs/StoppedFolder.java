@@ -1,22 +1,33 @@
 package io.ottla.storage.dirs;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.checkpoint.CheckpointText;
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTrust;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * An operator's changes to the data folder of a stopped node. The folder is locked until {@link #close}. Each change is
  * durable when its method returns, and can be repeated after an interruption.
  */
 public final class StoppedFolder implements AutoCloseable {
+
+    /**
+     * An adopted log must not inherit these offsets: the start of another log would delete its records. The high
+     * watermark stays, since it tells a start that a replica lacks committed records.
+     */
+    private static final List<OffsetCheckpoint> OFFSETS_OF_ONE_LOG =
+            List.of(OffsetCheckpoint.LOG_START_OFFSET, OffsetCheckpoint.RECOVERY_POINT, OffsetCheckpoint.CLEANER);
 
     private final Disk disk;
     private final Path path;
@@ -89,10 +100,35 @@ public final class StoppedFolder implements AutoCloseable {
 
     /** Makes a stray log that of a partition without one. The next start gives it the present id of the topic. */
     public void adopt(Path stray, TopicPartition partition) throws IOException {
+        for (OffsetCheckpoint checkpoint : OFFSETS_OF_ONE_LOG) {
+            forget(checkpoint, partition);
+        }
         disk.delete(stray.resolve(PartitionMetadata.FILE_NAME));
         disk.forceDirectory(stray);
         disk.rename(stray, folderOf(partition));
         disk.forceDirectory(path);
+    }
+
+    private void forget(OffsetCheckpoint checkpoint, TopicPartition partition) throws IOException {
+        Path file = path.resolve(checkpoint.fileName());
+        Map<TopicPartition, Long> offsets =
+                AtomicFile.read(disk, file).flatMap(StoppedFolder::offsetsIn).orElseGet(TreeMap::new);
+        if (offsets.remove(partition) != null) {
+            CheckpointText.Lines lines = OffsetCheckpoint.linesOf(offsets);
+            if (checkpoint == OffsetCheckpoint.LOG_START_OFFSET) {
+                lines.seal();
+            }
+            AtomicFile.replace(disk, file, lines.content());
+        }
+    }
+
+    /** Empty for a damaged checkpoint, which a start ignores too. */
+    private static Optional<Map<TopicPartition, Long>> offsetsIn(ByteBuffer content) {
+        try {
+            return Optional.of(OffsetCheckpoint.decode(content));
+        } catch (IOException damaged) {
+            return Optional.empty();
+        }
     }
 
     /** Deletes a stray log. That needs no lock, since a node never opens one. */
