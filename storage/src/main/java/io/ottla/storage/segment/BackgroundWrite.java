@@ -1,8 +1,10 @@
 package io.ottla.storage.segment;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -35,10 +37,22 @@ public final class BackgroundWrite {
         notes.add(note);
     }
 
-    /** Keeps a file open until the steps have ended. */
-    PinnedFile pin(LogFile file) throws IOException {
-        pinned.add(file.opened().pin());
-        return pinned.getLast();
+    /** Adds a step that writes batches at {@code position}. The file stays open until the steps have ended. */
+    void addBatches(LogFile file, long position, ByteBuffer[] batches) throws IOException {
+        PinnedFile open = file.opened().pin();
+        pinned.add(open);
+        add(() -> open.file().write(position, joined(batches)), () -> {});
+    }
+
+    /** Java locks a file during a gathering write. An I/O loop that sends from the file would then wait for the disk. */
+    private static ByteBuffer joined(ByteBuffer[] batches) {
+        if (batches.length == 1) {
+            return batches[0];
+        }
+        ByteBuffer all = ByteBuffer.allocate(
+                Arrays.stream(batches).mapToInt(ByteBuffer::remaining).sum());
+        Arrays.stream(batches).forEach(all::put);
+        return all.flip();
     }
 
     public int steps() {

@@ -136,10 +136,8 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
     /** Leaves {@link #noteAborted} and {@link #write} to another thread. */
     public void writeLater(ByteBuffer[] batches, List<AbortedTransaction> aborted, BackgroundWrite write)
             throws IOException {
-        PinnedFile records = write.pin(log);
-        int position = sizeBytes;
         indexes.writeLater(aborted, write);
-        write.add(() -> records.file().write(position, batches, 0, batches.length), () -> {});
+        write.addBatches(log, sizeBytes, batches);
     }
 
     /** Counts and indexes a batch that {@link #write} has written. Called for each batch in order. */

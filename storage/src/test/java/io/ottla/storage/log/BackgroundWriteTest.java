@@ -142,6 +142,18 @@ class BackgroundWriteTest {
         }
     }
 
+    /** Java locks a file during a gathering write, and an I/O loop that sends from this file would wait for the disk. */
+    @Test
+    void severalBatchesNeedNoGatheringWrite() {
+        Writer writer = new Writer(200_000);
+
+        writer.appendInBackground(20);
+        writer.drain();
+
+        writer.assertSound(41);
+        assertThat(writer.bed.simulatedDisk().gatheringWrites()).isZero();
+    }
+
     @Test
     void theOwnerCanTakeOverAtAnyTime() throws IOException {
         for (int transactions = 1; transactions < 20; transactions++) {

@@ -56,6 +56,7 @@ public final class SimulatedDisk implements Disk {
     private long capacityBytes = Long.MAX_VALUE;
     private long volumeBytes = Long.MAX_VALUE;
     private long operations;
+    private long gatheringWrites;
     private long crashIn = Long.MAX_VALUE;
     private boolean dead;
     private int openFiles;
@@ -80,6 +81,15 @@ public final class SimulatedDisk implements Disk {
     /** The number of operations that have begun. Reads do not count. */
     public long operations() {
         return operations;
+    }
+
+    /** The number of writes from more than one buffer. */
+    public long gatheringWrites() {
+        return gatheringWrites;
+    }
+
+    void noteGatheringWrite() {
+        gatheringWrites++;
     }
 
     /** Lets the process die in operation number {@code operation}, as counted by {@link #operations}. */

@@ -23,6 +23,9 @@ final class SimulatedFile implements DiskFile {
     @Override
     public void write(long position, ByteBuffer[] buffers, int first, int count) throws IOException {
         checkOpen();
+        if (count > 1) {
+            disk.noteGatheringWrite();
+        }
         int total = 0;
         for (int i = first; i < first + count; i++) {
             total += buffers[i].remaining();
