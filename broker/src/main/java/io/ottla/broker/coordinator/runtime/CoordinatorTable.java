@@ -120,6 +120,10 @@ final class CoordinatorTable<C, E extends CoordinatorEvent, R> implements Partit
         table.shard().sendEvenIfFull(turn -> {
             Partition partition = coordinator.partition();
             if (table.online(partition.name()) == partition) {
+                // The new coordinator must also read the records that wait for a slow disk.
+                table.failures().guarded(partition, turn, () -> table.writes().writeNow(partition, turn));
+            }
+            if (table.online(partition.name()) == partition) {
                 led(partition, turn);
             }
         });
