@@ -40,7 +40,8 @@ class LicensesTest {
         ToolResult collected = collect(jars);
 
         assertThat(collected.exitCode()).isEqualTo(1);
-        assertThat(collected.errors()).contains("stranger-1.0.jar is unknown; add it to package/image/licenses/libraries");
+        assertThat(collected.errors())
+                .contains("stranger-1.0.jar is unknown; add it to package/image/licenses/libraries");
     }
 
     private ToolResult collect(Path... folders) {

@@ -38,7 +38,8 @@ public final class LicenseCollection {
         for (Path jar : librariesIn(List.of(args).subList(2, args.length))) {
             List<Work> works = table.stream().filter(work -> work.isIn(jar)).toList();
             if (works.isEmpty()) {
-                System.err.println("ottla: the license of " + jar + " is unknown; add it to package/image/licenses/libraries");
+                System.err.println(
+                        "ottla: the license of " + jar + " is unknown; add it to package/image/licenses/libraries");
                 System.exit(1);
             }
             try (OutputStream text = Files.newOutputStream(output.resolve(jar.getFileName() + ".txt"))) {
