@@ -6,6 +6,7 @@ import io.ottla.storage.segment.SegmentFileName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The slow part of a cut, which any thread may {@link #run}. See {@link LogCuts}. Immutable.
@@ -29,15 +30,28 @@ public record CutTask(Path folder, long offset, CutFile.Reason reason, List<Piec
      */
     public void run(Disk disk) {
         try {
-            // Even a new name takes room.
             CutRecords.requireRoom(disk, folder, 0);
             for (Piece piece : pieces) {
                 save(disk, piece);
             }
         } catch (IOException refused) {
-            throw StorageFailure.of(
-                    folder.toAbsolutePath().getParent(), "keeping records of " + folder.getFileName(), refused);
+            throw failure(refused);
         }
+    }
+
+    /** Tells why the cut cannot be finished now. Even a new name takes room, and the disk may have filled up. */
+    public Optional<StorageFailure> lackOfRoom(Disk disk) {
+        try {
+            CutRecords.requireRoom(disk, folder, 0);
+            return Optional.empty();
+        } catch (IOException refused) {
+            return Optional.of(failure(refused));
+        }
+    }
+
+    private StorageFailure failure(IOException refused) {
+        return StorageFailure.of(
+                folder.toAbsolutePath().getParent(), "keeping records of " + folder.getFileName(), refused);
     }
 
     private void save(Disk disk, Piece piece) throws IOException {

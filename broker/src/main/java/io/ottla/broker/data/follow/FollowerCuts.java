@@ -88,9 +88,12 @@ final class FollowerCuts {
                                     || !cuts.isCurrent(task)) {
                                 cuts.cancel(task, turn.nowMs());
                                 then.ended(OUTDATED);
-                            } else if (failure.isPresent()) {
+                                return;
+                            }
+                            Optional<Throwable> refusal = failure.or(() -> task.lackOfRoom(disk));
+                            if (refusal.isPresent()) {
                                 cuts.cancel(task, turn.nowMs());
-                                then.ended(faultOf(partition, failure.get(), turn));
+                                then.ended(faultOf(partition, refusal.get(), turn));
                             } else {
                                 change(partition, turn, () -> finish(partition, task, turn), then);
                             }

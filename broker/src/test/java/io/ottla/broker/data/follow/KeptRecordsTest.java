@@ -78,6 +78,19 @@ class KeptRecordsTest {
     }
 
     @Test
+    void aDiskThatFillsUpAfterTheCopyLeavesTheLogUsable() {
+        topic.decide(2);
+        divergeAt(1);
+        broker.turnShards();
+        // This task comes before the result of the copy.
+        shard.send(turn -> broker.disk.fillUp());
+        broker.settle();
+        broker.advance(100);
+        assertThat(log.hasFailed()).isFalse();
+        assertThat(leader.asked().fetchOffset()).isEqualTo(3);
+    }
+
+    @Test
     void aFollowerThatIsElectedMeanwhileCutsNothing() {
         divergeAt(0);
         broker.turnShards();
