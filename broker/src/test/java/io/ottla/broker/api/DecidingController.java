@@ -1,5 +1,7 @@
 package io.ottla.broker.api;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.Controller;
 import io.ottla.controller.ImageListener;
@@ -14,7 +16,9 @@ import io.ottla.controller.decide.DecisionInput;
 import io.ottla.controller.decide.DecisionRules;
 import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.decide.Policy;
+import io.ottla.controller.decide.SessionView;
 import io.ottla.controller.decide.VoterFacts;
+import io.ottla.controller.decide.election.BrokenLinks;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.ImageBuilder;
@@ -26,6 +30,8 @@ import io.ottla.wire.record.metadata.ConfigRecord;
 import io.ottla.wire.record.metadata.FeatureLevelRecord;
 import io.ottla.wire.record.metadata.RegisterBrokerRecord;
 import io.ottla.wire.record.metadata.TopicRecord;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -94,6 +100,16 @@ public final class DecidingController implements Controller {
         return builder.takeDelta(before);
     }
 
+    /** Knows only that all brokers reach each other. The commands of these tests ask for nothing else. */
+    private static SessionView sessions() {
+        InvocationHandler answers = (view, method, arguments) -> {
+            assertThat(method.getName()).as("the question about sessions").isEqualTo("links");
+            return new BrokenLinks(0);
+        };
+        return (SessionView)
+                Proxy.newProxyInstance(SessionView.class.getClassLoader(), new Class<?>[] {SessionView.class}, answers);
+    }
+
     @Override
     public <R> void submit(Command<R> command, CommandReply<R> reply) {
         if (refusal != null) {
@@ -102,7 +118,8 @@ public final class DecidingController implements Controller {
         }
         DecisionRules rules = new DecisionRules(
                 1, 1, (short) 1, new KnownConfigRules(file), FeaturePolicy.CURRENT, DelegationTokenKeys.rules(file));
-        DecisionInput input = new DecisionInput(image(), 0, 0, VoterFacts.DYNAMIC, random, null, rules, Policy.NONE);
+        DecisionInput input =
+                new DecisionInput(image(), 0, 0, VoterFacts.DYNAMIC, random, sessions(), rules, Policy.NONE);
         switch (command.decide(input)) {
             case Decision.Accepted<R> accepted -> {
                 accepted.records().forEach(record -> apply(record.message()));
