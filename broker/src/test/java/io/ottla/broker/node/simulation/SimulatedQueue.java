@@ -32,6 +32,8 @@ final class SimulatedQueue {
         this.member =
                 new QueueMember(cluster, cluster.create("__consumer_offsets", 1).getFirst(), sources);
         cluster.create(STATES, 2);
+        // A segment must hold a snapshot in which each locked record has a state of its own.
+        configure(new ConfigResource(ConfigResource.Type.TOPIC, STATES), Map.of("internal.segment.bytes", "3000"));
         configure(
                 new ConfigResource(ConfigResource.Type.TOPIC, DEAD_LETTERS),
                 Map.of("errors.deadletterqueue.group.enable", "true"));
