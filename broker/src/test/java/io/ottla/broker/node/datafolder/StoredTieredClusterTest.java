@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cli.SalvagedRecords;
 import io.ottla.broker.net.LogLines;
+import io.ottla.broker.tier.ClusterClaim;
 import io.ottla.testkit.Await;
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,7 +83,10 @@ class StoredTieredClusterTest {
             nodes.start(TieredSample.settings(folder));
             nodes.awaitAllInSync();
 
-            assertThat(TieredSample.read(nodes)).containsExactlyElementsOf(expected);
+            // Soon after the start, the cluster adds the note of its store to the settings of all brokers.
+            assertThat(TieredSample.read(nodes))
+                    .map(line -> line.replace(", " + ClusterClaim.KEY + "=null}", "}"))
+                    .containsExactlyElementsOf(expected);
             StoredClusterTest.assertUsersHaveTheirRights(nodes);
             StoredClusterTest.assertOpenTransactionIsAborted(nodes);
             assertGroupsGoOn(nodes);
