@@ -37,6 +37,9 @@ final class OrphanWiring implements BrokerPart {
                 new AllCoordinators(transactions.coordinators(), service.views()::current, asked),
                 transactions.markers(),
                 aborts));
+        transactions
+                .lostMarkers()
+                .searchWith((partition, producerId, turn) -> orphans.get().pursue(partition, producerId, turn));
         node.metrics()
                 .gauge(
                         MetricName.of("transactions_hanging"),

@@ -5,6 +5,7 @@ import io.ottla.broker.api.transaction.FreshProducerIds;
 import io.ottla.broker.api.transaction.TransactionHandlers;
 import io.ottla.broker.control.link.BrokerCommands;
 import io.ottla.broker.coordinator.guard.GuardedPartitions;
+import io.ottla.broker.coordinator.guard.LostMarkers;
 import io.ottla.broker.coordinator.guard.Markers;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
 import io.ottla.broker.coordinator.guard.TransactionParts;
@@ -38,7 +39,8 @@ final class TransactionWiring implements BrokerPart {
             LongSupplier brokerEpoch) {
         this.node = node;
         this.groups = groups;
-        Markers markers = new Markers(partitions.partitions(), groups.coordinators());
+        LostMarkers lostMarkers = new LostMarkers();
+        Markers markers = new Markers(partitions.partitions(), groups.coordinators(), lostMarkers);
         FreshProducerIds producerIds = new FreshProducerIds(
                 shards.all().getFirst(), new ControllerProducerIds(() -> commands, node.id(), brokerEpoch));
         TransactionCoordinators coordinators = new TransactionCoordinators(
@@ -50,10 +52,15 @@ final class TransactionWiring implements BrokerPart {
         TransactionGuards guards = new TransactionGuards(
                 partitions.partitions(),
                 others.isPresent() ? new RemoteTransactions(coordinators, others.get()) : coordinators,
+                lostMarkers,
                 node.settings().transactionGuards(),
                 node.metrics());
         transactions = new TransactionParts(
-                new GuardedPartitions(partitions.partitions(), guards), markers, coordinators, producerIds);
+                new GuardedPartitions(partitions.partitions(), guards),
+                markers,
+                lostMarkers,
+                coordinators,
+                producerIds);
         node.parts().addAwaited("The transaction coordinators", coordinators::stop);
     }
 

@@ -2,6 +2,7 @@ package io.ottla.broker.api;
 
 import io.ottla.broker.api.fetch.FetchHandler;
 import io.ottla.broker.api.produce.ProduceHandler;
+import io.ottla.broker.coordinator.guard.LostMarkers;
 import io.ottla.broker.coordinator.guard.ScriptedTransactions;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
 import io.ottla.broker.data.fetchsession.FetchSessionCache;
@@ -45,7 +46,11 @@ public final class Requests {
         this.broker = broker;
         this.transactions = new ScriptedTransactions();
         this.guards = new TransactionGuards(
-                broker.service.partitions(), transactions, GuardSettings.DEFAULTS, new MetricsRegistry());
+                broker.service.partitions(),
+                transactions,
+                new LostMarkers(),
+                GuardSettings.DEFAULTS,
+                new MetricsRegistry());
         this.quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited());
         broker.follow((image, delta) -> quotas.onImage(image, image, delta));
         this.produce = new ProduceHandler(broker.service.partitions(), broker.service.views(), guards, quotas, check);

@@ -67,7 +67,7 @@ class RefusedVersionsTest {
     private HandlerTable ofBroker() {
         SimulatedBroker broker = SimulatedBroker.start(1);
         TransactionParts transactions =
-                new TransactionParts(new GuardedPartitions(broker.service.partitions(), null), null, null, null);
+                new TransactionParts(new GuardedPartitions(broker.service.partitions(), null), null, null, null, null);
         Handlers handlers = new Handlers(
                 settings,
                 controller,

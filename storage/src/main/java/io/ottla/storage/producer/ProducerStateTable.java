@@ -289,6 +289,12 @@ public final class ProducerStateTable {
         return known != null && known.inTransaction() && known.epoch() == producerEpoch;
     }
 
+    /** True if the producer has a transaction open in a lower epoch than this. */
+    public boolean hasTransactionBefore(long producerId, int epoch) {
+        ProducerState known = producers.get(producerId);
+        return known != null && known.inTransaction() && known.epoch() < epoch;
+    }
+
     // Offsets.
 
     /** The table knows the log up to this offset (exclusive). */

@@ -3,6 +3,7 @@ package io.ottla.broker.coordinator.guard;
 import io.ottla.broker.coordinator.runtime.Coordinators;
 import io.ottla.broker.coordinator.runtime.TransactionEnd;
 import io.ottla.broker.coordinator.transaction.MarkerWriter;
+import io.ottla.broker.coordinator.transaction.state.TransactionVersion;
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReceiver;
@@ -30,10 +31,12 @@ import java.util.Set;
 public final class Markers implements MarkerWriter {
     private final Partitions partitions;
     private final Coordinators<?, ?, ?> groups;
+    private final LostMarkers lostMarkers;
 
-    public Markers(Partitions partitions, Coordinators<?, ?, ?> groups) {
+    public Markers(Partitions partitions, Coordinators<?, ?, ?> groups, LostMarkers lostMarkers) {
         this.partitions = partitions;
         this.groups = groups;
+        this.lostMarkers = lostMarkers;
     }
 
     @Override
@@ -45,12 +48,8 @@ public final class Markers implements MarkerWriter {
                 marker.transactionVersion());
         Map<Shard, List<TopicPartition>> byShard = new LinkedHashMap<>();
         for (TopicPartition target : targets) {
-            if (target.topic().equals(groups.topic())) {
-                writeToCoordinator(target, end, answer);
-            } else {
-                byShard.computeIfAbsent(partitions.ownerOf(target), any -> new ArrayList<>())
-                        .add(target);
-            }
+            byShard.computeIfAbsent(partitions.ownerOf(target), any -> new ArrayList<>())
+                    .add(target);
         }
         byShard.forEach((shard, ofShard) -> send(shard, new OnShard(partitions.tableOf(shard), ofShard, end, answer)));
     }
@@ -80,7 +79,7 @@ public final class Markers implements MarkerWriter {
     }
 
     /** Writes the markers for the partitions of one shard. */
-    private static final class OnShard implements ShardMessage {
+    private final class OnShard implements ShardMessage {
         private final PartitionTable table;
         private final List<TopicPartition> targets;
         private final TransactionEnd end;
@@ -94,25 +93,43 @@ public final class Markers implements MarkerWriter {
             this.answer = answer;
         }
 
+        @Override
+        public void deliver(ShardTurn turn) {
+            for (TopicPartition target : targets) {
+                if (followsLostMarker(target, turn)) {
+                    tell(target, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+                } else if (target.topic().equals(groups.topic())) {
+                    writeToCoordinator(target, end, this::tell);
+                } else {
+                    writeToLog(target, turn);
+                }
+            }
+        }
+
+        /** The marker's epoch is one higher than that of its transaction. */
+        private boolean followsLostMarker(TopicPartition target, ShardTurn turn) {
+            Partition partition = table.online(target);
+            return partition != null
+                    && TransactionVersion.hasEpochPerTransaction(end.transactionVersion())
+                    && lostMarkers.holdBack(partition, end.producerId(), end.producerEpoch() - 1, turn);
+        }
+
         /**
          * Answers with an error if a log is still being opened. The transaction coordinator then repeats its request.
          * If all these requests waited for the log, each would write the same marker.
          */
-        @Override
-        public void deliver(ShardTurn turn) {
-            for (TopicPartition target : targets) {
-                table.findOpen(target, new PartitionReceiver() {
-                    @Override
-                    public void found(Partition partition) {
-                        append(partition, turn);
-                    }
+        private void writeToLog(TopicPartition target, ShardTurn turn) {
+            table.findOpen(target, new PartitionReceiver() {
+                @Override
+                public void found(Partition partition) {
+                    append(partition, turn);
+                }
 
-                    @Override
-                    public void missing(ErrorCode error) {
-                        tell(target, error);
-                    }
-                });
-            }
+                @Override
+                public void missing(ErrorCode error) {
+                    tell(target, error);
+                }
+            });
         }
 
         private void append(Partition partition, ShardTurn turn) {

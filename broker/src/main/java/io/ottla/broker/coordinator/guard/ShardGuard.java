@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 final class ShardGuard {
     private final PartitionTable table;
     private final OngoingTransactions transactions;
+    private final LostMarkers lostMarkers;
     private final GuardMetrics metrics;
     private GuardSettings settings;
     /** The checks without a result. Each waits to be sent, to be answered or to be repeated. */
@@ -59,9 +60,15 @@ final class ShardGuard {
         }
     }
 
-    ShardGuard(PartitionTable table, OngoingTransactions transactions, GuardSettings settings, GuardMetrics metrics) {
+    ShardGuard(
+            PartitionTable table,
+            OngoingTransactions transactions,
+            LostMarkers lostMarkers,
+            GuardSettings settings,
+            GuardMetrics metrics) {
         this.table = table;
         this.transactions = transactions;
+        this.lostMarkers = lostMarkers;
         this.settings = settings;
         this.metrics = metrics;
     }
@@ -136,6 +143,8 @@ final class ShardGuard {
             ErrorCode code = codes.getOrDefault(one.key.partition(), ErrorCode.UNKNOWN_SERVER_ERROR);
             if (code != ErrorCode.NONE) {
                 metrics.failures().increment();
+            } else if (followsLostMarker(client, one, turn)) {
+                code = ErrorCode.CONCURRENT_TRANSACTIONS;
             }
             if (code == ErrorCode.CONCURRENT_TRANSACTIONS && isWorthWaiting(client, one, turn)) {
                 again.add(one);
@@ -149,6 +158,13 @@ final class ShardGuard {
                             turn.nowMs() + settings.retryBackoffMs(),
                             nowMs -> again.forEach(one -> ask(client, one, turn)));
         }
+    }
+
+    private boolean followsLostMarker(Client client, Check confirmed, ShardTurn turn) {
+        TransactionalProducer producer = client.producer();
+        return client.protocol().addsImplicitly()
+                && table.online(confirmed.key.partition()) == confirmed.partition
+                && lostMarkers.holdBack(confirmed.partition, producer.producerId(), producer.producerEpoch(), turn);
     }
 
     /**

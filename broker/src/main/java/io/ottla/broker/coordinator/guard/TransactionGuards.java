@@ -21,11 +21,15 @@ public final class TransactionGuards {
     private final List<ShardGuard> guards;
 
     public TransactionGuards(
-            Partitions partitions, OngoingTransactions transactions, GuardSettings settings, Metrics metrics) {
+            Partitions partitions,
+            OngoingTransactions transactions,
+            LostMarkers lostMarkers,
+            GuardSettings settings,
+            Metrics metrics) {
         GuardMetrics counts = GuardMetrics.of(metrics);
         this.partitions = partitions;
         this.guards = partitions.shards().stream()
-                .map(shard -> new ShardGuard(partitions.tableOf(shard), transactions, settings, counts))
+                .map(shard -> new ShardGuard(partitions.tableOf(shard), transactions, lostMarkers, settings, counts))
                 .toList();
     }
 

@@ -8,5 +8,6 @@ import io.ottla.broker.coordinator.transaction.TransactionCoordinators;
 public record TransactionParts(
         GuardedPartitions guarded,
         MarkerWriter markers,
+        LostMarkers lostMarkers,
         TransactionCoordinators coordinators,
         ProducerIdSource producerIds) {}

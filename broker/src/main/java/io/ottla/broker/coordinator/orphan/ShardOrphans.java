@@ -9,15 +9,17 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.producer.ProducerView;
 import io.ottla.wire.api.ErrorCode;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Looks for orphans in the partitions that one shard leads, in rounds, and ends them. Owned by the shard. */
 final class ShardOrphans {
 
     /** Most transactions end before anyone is asked about them. */
     private static final int ROUNDS_BEFORE_QUESTION = 2;
+
+    /** A coordinator on Kafka never answers. So a producer waits only this long for the end of its earlier transaction. */
+    private static final int ROUNDS_OF_PURSUIT = 6;
 
     private final PartitionTable table;
     private final TransactionSettings settings;
@@ -44,35 +46,61 @@ final class ShardOrphans {
     void round(ShardTurn turn) {
         long intervalMs = settings.overdueCheckIntervalMs();
         turn.timers().at(turn.nowMs() + intervalMs, nowMs -> round(turn));
-        Map<OpenTransaction, Long> open = findOpen();
-        suspects.see(open.keySet(), turn.steadyMs());
+        suspects.see(findOpen(), turn.steadyMs());
         long patienceMs = ROUNDS_BEFORE_QUESTION * intervalMs;
         report.update(suspects.unclaimedFor(patienceMs + settings.timeoutMaxMs(), turn.steadyMs()), turn.steadyMs());
-        List<OpenTransaction> due = suspects.unclaimedFor(patienceMs, turn.steadyMs()).stream()
+        ask(suspects.unclaimedFor(patienceMs, turn.steadyMs()), turn);
+    }
+
+    /** See {@link Orphans#pursue}. */
+    boolean pursue(Partition partition, long producerId, ShardTurn turn) {
+        if (!partition.leadership().leads()) {
+            return false;
+        }
+        OpenTransaction orphan = identify(
+                partition, partition.log().producers().producer(producerId).orElseThrow());
+        long pursuedMs = turn.steadyMs() - suspects.leftBehind(orphan, turn.steadyMs());
+        if (pursuedMs >= ROUNDS_OF_PURSUIT * settings.overdueCheckIntervalMs()) {
+            return false;
+        }
+        if (!isAsking) {
+            ask(suspects.allLeftBehind(), turn);
+        }
+        return true;
+    }
+
+    private void ask(List<OpenTransaction> transactions, ShardTurn turn) {
+        List<OpenTransaction> due = transactions.stream()
                 .filter(this::mayEnd)
                 .limit(Inquiry.QUESTIONS_MAX)
                 .toList();
         if (!due.isEmpty() && !isAsking) {
             isAsking = true;
-            List<Question> questions = due.stream()
-                    .map(one -> new Question(
-                            one.partition(),
-                            one.leaderEpoch(),
-                            one.producer(),
-                            open.get(one),
-                            suspects.isDisowned(one)))
-                    .toList();
-            coordinators.ask(questions, table.shard(), verdicts -> judged(due, verdicts, turn));
+            coordinators.ask(
+                    due.stream().map(this::question).toList(), table.shard(), verdicts -> judged(due, verdicts, turn));
         }
     }
 
-    /** The open transactions, each with the timestamp of its last batch. */
-    private Map<OpenTransaction, Long> findOpen() {
-        Map<OpenTransaction, Long> open = new LinkedHashMap<>();
+    private Question question(OpenTransaction open) {
+        ProducerView producer = table.online(open.partition())
+                .log()
+                .producers()
+                .producer(open.producer().id())
+                .orElseThrow();
+        return new Question(
+                open.partition(),
+                open.leaderEpoch(),
+                open.producer(),
+                producer.lastTimestampMs(),
+                suspects.isDisowned(open));
+    }
+
+    private List<OpenTransaction> findOpen() {
+        List<OpenTransaction> open = new ArrayList<>();
         for (Partition partition : table.allUnsorted()) {
             if (partition.leadership().leads()) {
                 for (ProducerView producer : partition.log().producers().inTransaction()) {
-                    open.put(identify(partition, producer), producer.lastTimestampMs());
+                    open.add(identify(partition, producer));
                 }
             }
         }

@@ -8,7 +8,10 @@ import java.util.Map;
 /** The open transactions of one shard, and for how long no coordinator has claimed them. Owned by the shard. */
 final class Suspects {
 
-    private Map<OpenTransaction, Standing> all = Map.of();
+    private Map<OpenTransaction, Standing> all = new LinkedHashMap<>();
+
+    /** Those whose producers have gone on to a later transaction, and when that was first seen. */
+    private final Map<OpenTransaction, Long> leftBehindMs = new LinkedHashMap<>();
 
     /** @param claimedMs when the transaction was first seen, or last claimed */
     private record Standing(long claimedMs, boolean isDisowned) {}
@@ -18,6 +21,17 @@ final class Suspects {
         Map<OpenTransaction, Standing> before = all;
         all = new LinkedHashMap<>();
         open.forEach(one -> all.put(one, before.getOrDefault(one, new Standing(steadyMs, false))));
+        leftBehindMs.keySet().retainAll(all.keySet());
+    }
+
+    /** Notes that the producer has gone on to a later transaction. Returns when that was first seen. */
+    long leftBehind(OpenTransaction transaction, long steadyMs) {
+        all.putIfAbsent(transaction, new Standing(steadyMs, false));
+        return leftBehindMs.computeIfAbsent(transaction, first -> steadyMs);
+    }
+
+    List<OpenTransaction> allLeftBehind() {
+        return List.copyOf(leftBehindMs.keySet());
     }
 
     /** The transactions without a claim for at least {@code ageMs}. */
@@ -27,8 +41,9 @@ final class Suspects {
                 .toList();
     }
 
+    /** True if no marker can be on its way. */
     boolean isDisowned(OpenTransaction transaction) {
-        return all.get(transaction).isDisowned();
+        return leftBehindMs.containsKey(transaction) || all.get(transaction).isDisowned();
     }
 
     void judged(OpenTransaction transaction, Verdict verdict, long steadyMs) {

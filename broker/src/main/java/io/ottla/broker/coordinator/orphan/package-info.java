@@ -17,7 +17,8 @@
  * <ul>
  *   <li>Each coordinator must have answered. A coordinator answers only with committed state.
  *   <li>A question may be older than a marker. So a coordinator acts only on a second one, which the leader sends if the
- *       transaction is still open after the first answer.
+ *       transaction is still open after the first answer. A later transaction of the producer counts as such an answer
+ *       ({@link io.ottla.broker.coordinator.guard.LostMarkers}).
  *   <li>The coordinator fences a producer that could still commit, before it agrees to an abort.
  *   <li>The marker has the producer's next epoch, by the rules of transaction version 2. So the log refuses it once a
  *       later transaction has records there.

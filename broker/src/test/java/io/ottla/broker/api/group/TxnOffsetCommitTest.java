@@ -10,6 +10,7 @@ import io.ottla.broker.coordinator.group.classic.ClassicSettings;
 import io.ottla.broker.coordinator.group.part.GroupCommand;
 import io.ottla.broker.coordinator.group.part.GroupEvent;
 import io.ottla.broker.coordinator.guard.GuardedPartitions;
+import io.ottla.broker.coordinator.guard.LostMarkers;
 import io.ottla.broker.coordinator.guard.Markers;
 import io.ottla.broker.coordinator.guard.Transactions;
 import io.ottla.broker.coordinator.guard.Transactions.Producer;
@@ -67,7 +68,7 @@ class TxnOffsetCommitTest {
     private final OffsetFetchHandler fetch = new OffsetFetchHandler(
             groups, () -> broker.service.views().current().image());
     private final Transactions transactions =
-            new Transactions(requests, new Markers(broker.service.partitions(), coordinators));
+            new Transactions(requests, new Markers(broker.service.partitions(), coordinators, new LostMarkers()));
 
     private final Uuid topicId;
 

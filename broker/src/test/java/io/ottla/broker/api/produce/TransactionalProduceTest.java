@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
+import io.ottla.broker.coordinator.guard.LostMarkers;
 import io.ottla.broker.coordinator.guard.Markers;
 import io.ottla.broker.coordinator.guard.Transactions;
 import io.ottla.broker.coordinator.guard.Transactions.Producer;
@@ -36,7 +37,7 @@ class TransactionalProduceTest {
     private final Requests requests = new Requests(broker);
     private final Coordinators<?, ?, ?> groups = DiaryTopic.coordinators(broker);
     private final Transactions transactions =
-            new Transactions(requests, new Markers(broker.service.partitions(), groups));
+            new Transactions(requests, new Markers(broker.service.partitions(), groups, new LostMarkers()));
 
     @BeforeEach
     void createTopic() {

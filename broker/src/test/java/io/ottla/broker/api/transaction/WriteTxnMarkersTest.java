@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.api.log.DescribeProducersHandler;
+import io.ottla.broker.coordinator.guard.LostMarkers;
 import io.ottla.broker.coordinator.guard.Markers;
 import io.ottla.broker.coordinator.guard.Transactions;
 import io.ottla.broker.coordinator.guard.Transactions.Producer;
@@ -33,7 +34,8 @@ class WriteTxnMarkersTest {
 
     private final SimulatedBroker broker = SimulatedBroker.start(3);
     private final Requests requests = new Requests(broker);
-    private final Markers markers = new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker));
+    private final Markers markers =
+            new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker), new LostMarkers());
     private final Transactions transactions = new Transactions(requests, markers);
     private final WriteTxnMarkersHandler handler = new WriteTxnMarkersHandler(markers);
     private final DescribeProducersHandler describe = new DescribeProducersHandler(broker.service.partitions());

@@ -33,8 +33,8 @@ class MarkersTest {
 
     private final SimulatedBroker broker = SimulatedBroker.start(2);
     private final Requests requests = new Requests(broker);
-    private final Transactions transactions =
-            new Transactions(requests, new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker)));
+    private final Transactions transactions = new Transactions(
+            requests, new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker), new LostMarkers()));
 
     @BeforeEach
     void createTopic() {

@@ -30,7 +30,7 @@ class StrayMarkerTest {
     void aLogWithAMarkerIsLoaded() {
         transactions.init(4);
         Map<TopicPartition, ErrorCode> written = new LinkedHashMap<>();
-        new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker))
+        new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker), new LostMarkers())
                 .write(new Marker(9, (short) 0, false, 1, (short) 1), all, written::put);
         broker.settle();
         assertThat(written).hasSize(3).containsValue(ErrorCode.NONE);

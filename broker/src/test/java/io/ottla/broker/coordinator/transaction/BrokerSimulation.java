@@ -6,6 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.api.produce.ProduceHandler;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.coordinator.guard.LostMarkers;
 import io.ottla.broker.coordinator.guard.Markers;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
 import io.ottla.broker.coordinator.guard.Transactions;
@@ -83,7 +84,7 @@ final class BrokerSimulation implements SimulatedProducer.Environment {
         this.clientVersion = (short) clientVersion;
         this.network = new SimulatedNetwork(random);
         Requests requests = new Requests(broker);
-        this.markers = new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker));
+        this.markers = new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker), new LostMarkers());
         this.coordinators = new TransactionCoordinators(
                 Settings.builder().build().transactions(),
                 broker.service,
@@ -93,7 +94,11 @@ final class BrokerSimulation implements SimulatedProducer.Environment {
         broker.follow(coordinators::clusterChanged);
         coordinators.begin();
         TransactionGuards guards = new TransactionGuards(
-                broker.service.partitions(), new LateAnswers(), GuardSettings.DEFAULTS, new MetricsRegistry());
+                broker.service.partitions(),
+                new LateAnswers(),
+                new LostMarkers(),
+                GuardSettings.DEFAULTS,
+                new MetricsRegistry());
         this.produce = new ProduceHandler(
                 broker.service.partitions(),
                 broker.service.views(),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.api.log.DeleteRecordsHandler;
+import io.ottla.broker.coordinator.guard.LostMarkers;
 import io.ottla.broker.coordinator.guard.Markers;
 import io.ottla.broker.coordinator.guard.Transactions;
 import io.ottla.broker.coordinator.guard.Transactions.Producer;
@@ -86,8 +87,8 @@ final class MovingLog {
         ordered = null;
         broker = next;
         requests = new Requests(broker);
-        transactions =
-                new Transactions(requests, new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker)));
+        transactions = new Transactions(
+                requests, new Markers(broker.service.partitions(), DiaryTopic.coordinators(broker), new LostMarkers()));
     }
 
     SimulatedDisk disk() {

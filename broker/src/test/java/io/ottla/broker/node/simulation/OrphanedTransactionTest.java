@@ -93,6 +93,41 @@ class OrphanedTransactionTest {
         assertThat(script.committed(script.debits)).containsExactly(0L);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLaterTransactionWaitsUntilALostMarkerIsBack(boolean commitsFirst) {
+        begin(2);
+        script.write(script.debits);
+        script.end(commitsFirst);
+        script.failPower(script.debits, 1);
+
+        assertThat(script.write(script.debits)).isEqualTo(ErrorCode.NONE);
+        assertThat(script.end(!commitsFirst)).isEqualTo(ErrorCode.NONE);
+        assertThat(script.committed(script.debits)).containsExactly(commitsFirst ? 0L : 2L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theMarkerOfALaterTransactionWaitsToo(boolean commitsFirst) {
+        begin(2);
+        for (boolean isFirst : List.of(true, false)) {
+            script.write(script.debits);
+            script.writeOffset();
+            if (isFirst) {
+                script.end(commitsFirst);
+            }
+        }
+        script.cluster.hosts().forEach(SimulatedHost::losePower);
+        new LostEnds(script.cluster).cut(script.offsets, 1);
+        script.failPower(script.debits, 1);
+        assertThat(script.end(!commitsFirst)).isEqualTo(ErrorCode.NONE);
+        awaitEnd(script.debits);
+        awaitEnd(script.offsets);
+
+        assertThat(script.committed(script.debits)).hasSize(commitsFirst ? 1 : 0);
+        assertThat(script.committed(script.offsets)).hasSize(commitsFirst ? 1 : 0);
+    }
+
     @Test
     void anOrphanIsCommittedIfItsProducerHasCommittedTheRest() {
         begin(2);

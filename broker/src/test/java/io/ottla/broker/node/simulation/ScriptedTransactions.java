@@ -146,11 +146,15 @@ final class ScriptedTransactions implements AutoCloseable {
     }
 
     ErrorCode commit() {
+        return end(true);
+    }
+
+    ErrorCode end(boolean commits) {
         var request = new EndTxnRequest()
                 .transactionalId(ID)
                 .producerId(producerId)
                 .producerEpoch(producerEpoch)
-                .committed(true);
+                .committed(commits);
         EndTxnResponse response = ask(states, ApiKey.END_TXN, raisesEpoch ? 5 : 4, request, EndTxnResponse::errorCode);
         if (raisesEpoch && response.errorCode() == ErrorCode.NONE.code()) {
             producerEpoch = response.producerEpoch();

@@ -92,8 +92,13 @@ public record Transaction(
             return false;
         }
         return writer.id() == producerId()
-                ? partitions.contains(partition) || isTwoPhase()
+                ? (partitions.contains(partition) && !isLaterThan(writer.epoch())) || isTwoPhase()
                 : writer.id() == nextProducerId;
+    }
+
+    /** True if the present transaction has begun after the one with this epoch. Its end may raise the epoch by one. */
+    private boolean isLaterThan(short epoch) {
+        return epoch < (state == TransactionState.ONGOING ? producerEpoch() : producerEpoch() - 1);
     }
 
     /** True if the transactional id has gone on to a later epoch, or to another producer id. */
