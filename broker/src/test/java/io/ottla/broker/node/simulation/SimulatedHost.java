@@ -31,6 +31,7 @@ final class SimulatedHost {
     private Optional<SimulatedProcess> vanished = Optional.empty();
 
     private boolean isGone;
+    private Runnable afterPowerFailure = () -> {};
 
     SimulatedHost(int id, SimulatedCluster cluster) {
         this.id = id;
@@ -117,6 +118,11 @@ final class SimulatedHost {
         brokerPort.fallSilent();
         quorumPort.fallSilent();
         cluster.checks().harm(this, "a power failure", () -> disk = disk.afterPowerLoss());
+        afterPowerFailure.run();
+    }
+
+    void afterEachPowerFailure(Runnable step) {
+        afterPowerFailure = step;
     }
 
     private void end(SimulatedProcess running) {

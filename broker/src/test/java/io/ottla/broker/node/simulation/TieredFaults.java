@@ -25,6 +25,7 @@ final class TieredFaults {
         random = cluster.random();
         disks = new DiskFaults(cluster);
         faults = new ClusterFaults(cluster, ClusterFaults.Severity.DISRUPTIVE);
+        cluster.hosts().forEach(host -> host.afterEachPowerFailure(() -> cutAtHoles(host)));
         cluster.bucket()
                 .allow(Stream.of(SimulatedBucket.Fault.values())
                         .filter(any -> random.nextBoolean())
@@ -32,7 +33,7 @@ final class TieredFaults {
         faults.add(1, this::cutOffBucket);
         faults.add(1, this::deleteRecords);
         faults.add(2, () -> destroy(this::emptyDisk));
-        faults.add(2, () -> destroy(this::losePower));
+        faults.add(2, () -> destroy(SimulatedHost::losePower));
         if (random.nextBoolean()) {
             faults.add(3, this::toggleMount);
         }
@@ -91,8 +92,7 @@ final class TieredFaults {
     }
 
     /** A sole replica would keep the segments after a hole, as in Kafka. An {@link UntieredLog} cannot have holes. */
-    private void losePower(SimulatedHost host) {
-        host.losePower();
+    private void cutAtHoles(SimulatedHost host) {
         for (PartitionId id : cluster.metadata().partitions()) {
             if (cluster.metadata().of(id).replicas().size() == 1) {
                 cluster.plan().logDirs().forEach(dir -> cutAtHole(host.files(), dir.resolve(id.folderName())));
