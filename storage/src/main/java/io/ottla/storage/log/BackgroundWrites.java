@@ -18,6 +18,11 @@ public final class BackgroundWrites {
         this.writer = writer;
     }
 
+    /** Lets markers and rolls wait with the batches, until the log's owner next writes them itself. */
+    public void expect() {
+        writer.defer();
+    }
+
     /** True from the beginning of a write until the log has taken note of it. */
     public boolean isUnderWay() {
         return writer.background() != null;

@@ -61,9 +61,13 @@ final class LogWriter {
         return bytes;
     }
 
-    /** True if the last write was left to another thread. Markers and rolls then wait for their turn, as batches do. */
+    /** True if the next write may be left to another thread. Markers and rolls then wait for their turn, as batches do. */
     boolean defers() {
         return defers;
+    }
+
+    void defer() {
+        defers = true;
     }
 
     /** Null if no write is under way. */

@@ -19,7 +19,7 @@ final class ShardOrphans {
     private static final int ROUNDS_BEFORE_QUESTION = 2;
 
     /** A coordinator on Kafka never answers. So a producer waits only this long for the end of its earlier transaction. */
-    private static final int ROUNDS_OF_PURSUIT = 6;
+    private static final long ROUNDS_OF_PURSUIT = 6;
 
     private final PartitionTable table;
     private final TransactionSettings settings;

@@ -127,8 +127,9 @@ final class ShardCleaner {
         return Optional.ofNullable(best);
     }
 
+    /** The shard itself swaps the segments, and so would wait for a very slow disk. */
     private Optional<DirtyRange> dirtyRange(Partition partition, ShardTurn turn) {
-        return paused.test(partition)
+        return paused.test(partition) || table.writes().isVerySlow(partition)
                 ? Optional.empty()
                 : table.failures()
                         .guarded(

@@ -39,6 +39,10 @@ final class FolderPaces {
         return holds(partition, WritePace::isSlow);
     }
 
+    boolean isVerySlow(Partition partition) {
+        return holds(partition, WritePace::isVerySlow);
+    }
+
     /** Only a leader learns how fast other brokers write. Its finding holds for all replicas in the folder. */
     boolean isOutpaced(Partition partition) {
         return holds(partition, WritePace::isCrawling) && disks.isOutpaced(dirOf(partition));

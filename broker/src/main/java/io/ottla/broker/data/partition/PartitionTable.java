@@ -459,9 +459,9 @@ public final class PartitionTable {
     /** Deletes the segments that a log need not keep. */
     public void applyRetention(Partition partition, ShardTurn turn) {
         // PartitionLog.applyRetention also writes the staged batches. But if they cannot be written, for example to a
-        // full disk, only writeStaged sends an error to their producers.
+        // full disk, only the partition sends an error to their producers.
         if (!partition.log().writes().isUnderWay()) {
-            partition.writeStaged();
+            writes.write(partition, turn);
         }
         flushIfDue(partition, turn);
         try {

@@ -48,6 +48,11 @@ public final class PartitionWrites {
         return paces != null && paces.isSlow(partition);
     }
 
+    /** True if the last write to the partition's disk took a second or more. */
+    public boolean isVerySlow(Partition partition) {
+        return paces != null && paces.isVerySlow(partition);
+    }
+
     /** True if each write to the partition's disk takes seconds, and other brokers have proved much faster. */
     public boolean isOutpaced(Partition partition) {
         return paces != null && paces.isOutpaced(partition);
@@ -73,6 +78,10 @@ public final class PartitionWrites {
             long beganMs = disks.nowMs();
             partition.writeStaged();
             paces.wrote(partition, bytes, beganMs, disks.nowMs(), turn);
+            if (paces.isSlow(partition)) {
+                // Requests have piled up meanwhile. Their rolls and markers would each wait for the disk, untimed.
+                table.allUnsorted().forEach(any -> any.log().writes().expect());
+            }
         }
     }
 

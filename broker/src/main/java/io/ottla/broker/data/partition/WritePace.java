@@ -80,6 +80,10 @@ final class WritePace {
         return isSlow;
     }
 
+    boolean isVerySlow() {
+        return rounds > 0;
+    }
+
     boolean isCrawling() {
         return rounds >= CRAWLING_ROUNDS && lastRoundEndedMs - firstRoundBeganMs >= CRAWLING_MS;
     }

@@ -19,6 +19,7 @@ final class Accidents {
     private static final int AFTER_KILL_MS = 6_000;
     private static final int AFTER_BAD_DISK_MS = 15_000;
     private static final int AFTER_CRAWLING_MS = 45_000;
+    private static final int HANDOVER_MS = 60_000;
     private static final int AFTER_LOSS_MS = 20_000;
 
     /** An election of the controller, the session of the missing broker, and the wait for its logs. */
@@ -158,12 +159,23 @@ final class Accidents {
         return AFTER_BAD_DISK_MS - 1_000;
     }
 
-    /** Each write takes longer than the clients wait. */
+    /** Each write takes longer than the clients wait. Other nodes must take over the partitions that they write to. */
     private int crawl() {
         DiskSpeed speed = victim.process().orElseThrow().threads().speed;
         cluster.plan().logDirs().forEach(dir -> speed.set(dir, random.nextInt(2_000, 3_000)));
+        long handoverByMs = cluster.network().nowMs() + HANDOVER_MS;
         cluster.run(1_000);
-        return AFTER_CRAWLING_MS - 1_000;
+        cluster.runUntil(
+                "writes go on while the disks crawl",
+                AFTER_CRAWLING_MS - 1_000,
+                cluster.clients().progress(SimulatedWriter.class));
+        cluster.runUntil(
+                "the other nodes have taken over",
+                handoverByMs - cluster.network().nowMs(),
+                () -> cluster.metadata().partitions().stream()
+                        .filter(id -> id.topic().equals(ClusterClients.PLAIN))
+                        .noneMatch(id -> cluster.metadata().of(id).isr().contains(victim.id)));
+        return AFTER_KILL_MS;
     }
 
     /** Nothing is lost. So two nodes are enough, if they can compare their logs. */
