@@ -82,6 +82,9 @@ final class Absence {
     /** The absences since the last progress. */
     private int attempts;
 
+    /** The absences among them that got as far as waiting for room. A slow disk can delay the others' reports. */
+    private int stays;
+
     Absence(long nowMs) {
         sinceMs = nowMs;
         contentMs = nowMs;
@@ -124,7 +127,10 @@ final class Absence {
         }
         if (next == Stage.HOLDING) {
             attempts = isForRoom == now.blocksWrites() ? attempts + 1 : 1;
+            stays = attempts == 1 ? 0 : stays;
             isForRoom = now.blocksWrites();
+        } else if (next == Stage.WAITING) {
+            stays++;
         }
         stage = next;
         sinceMs = nowMs;
@@ -179,7 +185,7 @@ final class Absence {
      * may need to delete segments. It then stays out of sync, unless nothing was written meanwhile.
      */
     private boolean waitsForRoom(Situation now, long ageMs) {
-        long stayMs = now.room() == Situation.Room.ENOUGH ? SHORTEST_STAY_MS : STAYS.pauseMs(attempts);
+        long stayMs = now.room() == Situation.Room.ENOUGH ? SHORTEST_STAY_MS : STAYS.pauseMs(Math.max(stays, 1));
         return now.isOut() && now.canBeSpared() && ageMs < stayMs;
     }
 

@@ -204,6 +204,20 @@ class AbsenceTest {
     }
 
     @Test
+    void reportsThatASlowDiskHasDelayedDoNotLengthenTheStay() {
+        room = Room.CRAWLING;
+        report();
+        assertThat(awaitChange()).isEqualTo(Absence.ANSWER_PATIENCE_MS);
+        lostBeside(2, 3);
+        comeBack(2, 3);
+
+        report();
+        lostBeside(2, 3);
+
+        assertThat(awaitChange()).isEqualTo(20_000);
+    }
+
+    @Test
     void aFullReplicaStaysLongerEachTimeButOnlyUntilItHasRoom() {
         List<Long> stays = new ArrayList<>();
         for (Room whileAside : List.of(Room.SHORT, Room.SHORT, Room.SHORT, Room.ENOUGH)) {
