@@ -35,21 +35,21 @@ public record CutTask(Path folder, long offset, CutFile.Reason reason, List<Piec
                 save(disk, piece);
             }
         } catch (IOException refused) {
-            throw failure(refused);
+            throw failure(folder, refused);
         }
     }
 
-    /** Tells why the cut cannot be finished now. Even a new name takes room, and the disk may have filled up. */
-    public Optional<StorageFailure> lackOfRoom(Disk disk) {
+    /** Tells why the log in a folder cannot be cut now. Even a new name takes room. */
+    public static Optional<StorageFailure> lackOfRoom(Disk disk, Path folder) {
         try {
             CutRecords.requireRoom(disk, folder, 0);
             return Optional.empty();
         } catch (IOException refused) {
-            return Optional.of(failure(refused));
+            return Optional.of(failure(folder, refused));
         }
     }
 
-    private StorageFailure failure(IOException refused) {
+    private static StorageFailure failure(Path folder, IOException refused) {
         return StorageFailure.of(
                 folder.toAbsolutePath().getParent(), "keeping records of " + folder.getFileName(), refused);
     }

@@ -90,7 +90,7 @@ final class FollowerCuts {
                                 then.ended(OUTDATED);
                                 return;
                             }
-                            Optional<Throwable> refusal = failure.or(() -> task.lackOfRoom(disk));
+                            Optional<Throwable> refusal = failure.or(() -> CutTask.lackOfRoom(disk, task.folder()));
                             if (refusal.isPresent()) {
                                 cuts.cancel(task, turn.nowMs());
                                 then.ended(faultOf(partition, refusal.get(), turn));
@@ -111,6 +111,19 @@ final class FollowerCuts {
     private void finish(Partition partition, CutTask task, ShardTurn turn) {
         partition.log().cuts().finish(task, turn.nowMs());
         kept.added(partition, task, turn);
+    }
+
+    /** Drops all records of a log by {@code work}. That begins a new segment, and a failure would end the log's use. */
+    void restart(Partition partition, ShardTurn turn, Runnable work, Ended then) {
+        if (isAvailable(partition)
+                && CutTask.lackOfRoom(
+                                table.environment().disk(), partition.log().folder())
+                        .filter(Shortage.class::isInstance)
+                        .isPresent()) {
+            then.ended(Optional.of("this broker's data folder has too little room"));
+        } else {
+            change(partition, turn, work, then);
+        }
     }
 
     /** Changes a log at once, and keeps nothing. If this moves the recovery point or lowers the start, stores both first. */

@@ -71,7 +71,7 @@ final class LogRepair {
         Partition partition = one.partition();
         ask(one, Leaders.End.EARLIEST, then, start -> {
             if (start > partition.log().logEndOffset()) {
-                cuts.change(partition, turn, () -> restartAt(partition, start, turn.nowMs()), then);
+                cuts.restart(partition, turn, () -> restartAt(partition, start, turn.nowMs()), then);
             } else {
 
                 ask(
@@ -97,7 +97,7 @@ final class LogRepair {
     /** Drops the log's records, and continues at its end. */
     void dropAll(CopiedPartition one, ShardTurn turn, Ended then) {
         PartitionLog log = one.partition().log();
-        cuts.change(one.partition(), turn, () -> log.truncateFullyAndStartAt(log.logEndOffset(), turn.nowMs()), then);
+        cuts.restart(one.partition(), turn, () -> log.truncateFullyAndStartAt(log.logEndOffset(), turn.nowMs()), then);
     }
 
     /** True once for a new replica that may skip records which the leader could send. */

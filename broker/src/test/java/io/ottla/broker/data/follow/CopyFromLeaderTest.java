@@ -310,6 +310,21 @@ class CopyFromLeaderTest {
     }
 
     @Test
+    void aFollowerOnAFullDiskBeginsAnewOnlyOnceItHasRoom() {
+        leader.earliest = 40;
+        leader.latest = 50;
+        broker.disk.fillUp();
+        answer(new PartitionData().errorCode(ErrorCode.OFFSET_OUT_OF_RANGE.code()));
+        assertThat(partition.log().hasFailed()).isFalse();
+
+        broker.disk.limitSpace(Long.MAX_VALUE);
+        broker.advance(2_000);
+        answer(new PartitionData().errorCode(ErrorCode.OFFSET_OUT_OF_RANGE.code()));
+
+        assertThat(leader.asked().fetchOffset()).isEqualTo(40);
+    }
+
+    @Test
     void aFollowerThatBeginsAfterTheLeadersEndCopiesAllAndStoresItsStart() {
         answer(ScriptedLeader.records(0, 1, "a", "b", "c", "d").highWatermark(4).logStartOffset(3));
         broker.advance(61_000);

@@ -1,11 +1,14 @@
 package io.ottla.broker.node.simulation;
 
 import io.ottla.controller.image.OffsetAndEpoch;
+import io.ottla.storage.epoch.EpochEntry;
 import io.ottla.wire.batch.RecordBatch;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * All batches that the replicas of a partition ever had. An epoch and an offset name one batch for ever, and each batch
@@ -14,6 +17,7 @@ import java.util.Optional;
 final class BatchTree {
     private final Map<OffsetAndEpoch, RecordBatch> batches = new HashMap<>();
     private final IdentityHashMap<RecordBatch, RecordBatch> predecessors = new IdentityHashMap<>();
+    private final Set<Long> starts = new HashSet<>();
 
     /** Adds a batch unless it is known, and returns its one instance. */
     RecordBatch add(RecordBatch batch) {
@@ -29,6 +33,23 @@ final class BatchTree {
 
     Optional<RecordBatch> at(long offset, int epoch) {
         return Optional.ofNullable(batches.get(new OffsetAndEpoch(offset, epoch)));
+    }
+
+    void noteStart(long logStartOffset) {
+        starts.add(logStartOffset);
+    }
+
+    /**
+     * The batch with an offset before a log's first epoch. An unclean election can bring back records that an earlier
+     * leader had deleted, and the uploads of that leader name no epochs before its start.
+     */
+    Optional<RecordBatch> before(EpochEntry first, long offset) {
+        Optional<RecordBatch> batch =
+                starts.contains(first.startOffset()) ? at(first.startOffset(), first.epoch()) : Optional.empty();
+        while (batch.isPresent() && batch.get().baseOffset() > offset) {
+            batch = batch.map(predecessors::get);
+        }
+        return batch;
     }
 
     /** Notes that a log has these batches in a row. Returns false if another log disagrees. */

@@ -50,9 +50,8 @@ final class ClusterChecks {
         if (!committed.containsKey(id)) {
             committed.put(id, new CommittedRecords(id, cluster));
             cluster.clients().begin(committed.get(id));
-        } else if (now.replicas().size() < cluster.plan().nodes()) {
-            committed.get(id).forgetDestroyed();
         }
+        committed.get(id).assigned(now);
     }
 
     void deleted(PartitionId id) {

@@ -42,6 +42,7 @@ final class CommittedRecords {
 
     private long lastSpoiledOffset = -1;
     private long end;
+    private int replicaCount;
 
     /** The newest epoch in which a leader has acted. */
     private int ledEpoch = -1;
@@ -280,8 +281,24 @@ final class CommittedRecords {
         areAllDamaged = !spoiled.isEmpty() && replicas().stream().allMatch(host -> intactTo(host) < end);
     }
 
+    /**
+     * Notes the partition's replicas. A leader may ask for the end of a move just before all new replicas lose their
+     * power. The old replica is then deleted after that failure, and not before it.
+     */
+    void assigned(PartitionRegistration now) {
+        boolean hasLeaderEnded = cluster.running(now.leader())
+                .filter(SimulatedProcess::hasServed)
+                .isEmpty();
+        if (now.replicas().size() < replicaCount && now.hasLeader() && hasLeaderEnded) {
+            countSurvivors();
+        } else if (now.replicas().size() < cluster.plan().nodes()) {
+            forgetDestroyed();
+        }
+        replicaCount = now.replicas().size();
+    }
+
     /** Forgets the dropped batches that no replica has. An operator who removes a replica removes its cut records too. */
-    void forgetDestroyed() {
+    private void forgetDestroyed() {
         dropped.forEach(batches -> batches.all().keySet().retainAll(batches.foundIn(keptOn(replicas()))));
     }
 

@@ -55,12 +55,13 @@ final class UntieredLog {
 
     /** Reads new batches from the disk. The replica's epochs name those that it has only in the bucket. */
     void catchUp() {
+        tree.noteStart(log.logStartOffset());
         while (end < log.logEndOffset()) {
             if (end < log.logStartOffset()) {
                 batches.clear();
                 end = log.logStartOffset();
             } else if (end < localStart()) {
-                append(tree.at(end, log.epochs().at(end).orElse(-1)).orElseThrow(this::wrongEpochs));
+                append(remoteBatch().orElseThrow(this::wrongEpochs));
             } else if (log.read(end, 1 << 20, AtLeast.ONE_BATCH, log.logEndOffset()) instanceof LogSlice slice
                     && slice.sizeInBytes() > 0) {
                 Records.batches(slice).forEach(batch -> append(tree.add(batch)));
@@ -70,9 +71,15 @@ final class UntieredLog {
         }
     }
 
+    private Optional<RecordBatch> remoteBatch() {
+        return log.epochs().at(end).isPresent()
+                ? tree.at(end, log.epochs().at(end).getAsInt())
+                : log.epochs().entries().stream().findFirst().flatMap(first -> tree.before(first, end));
+    }
+
     private void append(RecordBatch batch) {
         if (batch.baseOffset() > end
-                || log.epochs().at(end).orElse(-1) != batch.partitionLeaderEpoch()
+                || (end >= localStart() && log.epochs().at(end).orElse(-1) != batch.partitionLeaderEpoch())
                 || !(end <= log.logStartOffset()
                         || tree.link(batches.lastEntry().getValue(), batch))) {
             throw wrongEpochs();
