@@ -15,13 +15,14 @@ import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.controller.Controller;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** The handlers of all APIs that the controller listener offers. The listener's answer to ApiVersions lists them. */
 final class ControllerHandlers {
     private ControllerHandlers() {}
 
     static HandlerTable table(
-            Settings settings, Controller controller, InboundRequests quorum, MutationQuotas mutations) {
+            Settings settings, Controller controller, InboundRequests quorum, MutationQuotas mutations, long process) {
         ConfigOfThisBroker ownConfig =
                 new ConfigOfThisBroker(settings.node().nodeId(), settings.configs(), controller::image);
         List<ApiHandler<?, ?>> offered =
@@ -33,7 +34,7 @@ final class ControllerHandlers {
         offered.addAll(DiscoveryHandlers.ofController(controller));
         offered.add(new EnvelopeHandler(List.copyOf(offered)));
         ApiVersionsHandler.Node node = new ApiVersionsHandler.Node(
-                controller.image().clusterId(), settings.node().nodeId());
+                controller.image().clusterId(), settings.node().nodeId(), OptionalLong.of(process));
         offered.add(new ApiVersionsHandler(List.copyOf(offered), node, new ClusterFeatures(controller)));
         return new HandlerTable(offered);
     }

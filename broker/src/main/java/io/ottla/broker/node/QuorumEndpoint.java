@@ -1,11 +1,13 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.PortWatchSettings;
 import io.ottla.broker.config.QuorumSettings;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.link.ControllerLink;
 import io.ottla.broker.control.link.ControllerRegistrar;
 import io.ottla.broker.control.quorum.BrokerWatch;
+import io.ottla.broker.control.quorum.CopyGuard;
 import io.ottla.broker.control.quorum.InboundRequests;
 import io.ottla.broker.control.quorum.QuorumConnections;
 import io.ottla.broker.control.quorum.QuorumRoute;
@@ -18,6 +20,7 @@ import io.ottla.broker.net.ListenAddress;
 import io.ottla.broker.net.ServerSettings;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.node.machine.Server;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerLoop;
 import io.ottla.broker.peer.PeerProbe;
@@ -44,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
@@ -80,7 +84,13 @@ final class QuorumEndpoint implements AutoCloseable {
     /** Empty if the settings turn the watches off. */
     private final Optional<PortWatches> ports;
 
+    /** Tells this process from a copy of the node. */
+    private final long process;
+
+    private final Consumer<BrokerStartException> onFailure;
+
     private InboundRequests inbound;
+    private CopyGuard guard;
     private QuorumConnections connections;
     private ControllerLink link;
     /** Null until {@link #register}, and always if this node is no controller or watches no ports. */
@@ -106,6 +116,8 @@ final class QuorumEndpoint implements AutoCloseable {
         this.settings = node.settings();
         this.mutations = node.mutations();
         this.plugins = plugins;
+        this.process = node.random().nextLong();
+        this.onFailure = node::fail;
         Metrics metrics = new ControllerMetrics(node.metrics());
         List<ListenAddress> wanted = settings.network().controllersToBind(tls, () -> users, metrics);
         this.server = node.machine()
@@ -166,7 +178,8 @@ final class QuorumEndpoint implements AutoCloseable {
                         quorum.listenerName(), quorum.joining().timeouts().requestMs(), addressesIn(quorum)),
                 loop::steadyMs,
                 ports);
-        return connections;
+        guard = new CopyGuard(connections);
+        return guard;
     }
 
     /** The controllers' addresses in the settings. Voters that were static may still be listed in their old way. */
@@ -208,16 +221,31 @@ final class QuorumEndpoint implements AutoCloseable {
     void serve(Controller opened) {
         controller = opened;
         server.serve(
-                ControllerHandlers.table(settings, opened, inbound, mutations),
+                ControllerHandlers.table(settings, opened, inbound, mutations, process),
                 Authorizers.of(settings, opened, plugins),
                 RequestQuota.NONE);
         server.accept();
+        checkForOriginal();
         int heartbeatMs = settings.controller().brokerSessionTimeoutMs() / 2;
         link = new ControllerLink(
                 loop, newPeers, opened, settings.node().nodeId(), connections::addressOf, heartbeatMs);
         if (plugins.isPresent()) {
             link.separateClients();
         }
+    }
+
+    private void checkForOriginal() {
+        KnownQuorum known = inbound.quorum(settings.controller().quorum().listenerName());
+        known.ownAddressAmongVoters()
+                .map(own -> new PeerAddress(known.clusterId(), known.self().id(), own.host(), own.port()))
+                .ifPresentOrElse(
+                        own -> guard.check(
+                                own,
+                                process,
+                                loop,
+                                newPeers.get(),
+                                why -> onFailure.accept(new BrokerStartException(why, null))),
+                        guard::admit);
     }
 
     /**

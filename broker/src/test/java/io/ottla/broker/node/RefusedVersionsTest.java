@@ -98,7 +98,11 @@ class RefusedVersionsTest {
     @Test
     void aControllerCanRefuseEveryVersion() throws Exception {
         assertThat(unanswerable(ControllerHandlers.table(
-                        settings, controller, quorum, new MutationQuotas(settings.configs(), StateBudget.unlimited()))))
+                        settings,
+                        controller,
+                        quorum,
+                        new MutationQuotas(settings.configs(), StateBudget.unlimited()),
+                        1)))
                 .isEmpty();
     }
 

@@ -74,7 +74,7 @@ class RightsAtControllersTest {
 
         Set<ApiKey> unasked = EnumSet.noneOf(ApiKey.class);
         for (ApiHandler<?, ?> handler : Calls.handlers(ControllerHandlers.table(
-                settings, controller, quorum, new MutationQuotas(settings.configs(), StateBudget.unlimited())))) {
+                settings, controller, quorum, new MutationQuotas(settings.configs(), StateBudget.unlimited()), 1))) {
             if (isOpen(handler)) {
                 unasked.add(handler.key());
             }

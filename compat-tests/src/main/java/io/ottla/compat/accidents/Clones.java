@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /** Accidents in which a copy of a running node starts, and the active controller then restarts. */
 final class Clones {
-    private static final Pattern REFUSED = Pattern.compile("another broker with this id|DUPLICATE_BROKER_REGISTRATION");
+    private static final Pattern REFUSED =
+            Pattern.compile("Another process runs as controller|DUPLICATE_BROKER_REGISTRATION");
     private static final Pattern REGISTERED = Pattern.compile("Broker \\d+ is active|Successfully registered broker");
 
     /** After each restart, the copy and the original race for the new controller. */

@@ -92,6 +92,15 @@ public record KnownQuorum(String clusterId, ReplicaKey self, VoterSet voters, St
         return voter(id).map(Voter::key).orElse(new ReplicaKey(id, Uuid.ZERO));
     }
 
+    /** The address at which other voters call this node; empty unless it is one of several voters. */
+    public Optional<Voter.Endpoint> ownAddressAmongVoters() {
+        return voters.all().size() > 1 && isSelf(voterKey(self.id()))
+                ? ownEndpoints().stream()
+                        .filter(endpoint -> endpoint.name().equals(listener))
+                        .findFirst()
+                : Optional.empty();
+    }
+
     /** The addresses of this node; none if it is no voter. */
     List<Voter.Endpoint> ownEndpoints() {
         return voter(self.id()).map(Voter::endpoints).orElse(List.of());

@@ -2,6 +2,7 @@ package io.ottla.broker.api.discovery;
 
 import io.ottla.broker.api.discovery.Features.Levels;
 import io.ottla.broker.control.clock.ClockField;
+import io.ottla.broker.control.quorum.ProcessField;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
@@ -10,6 +11,7 @@ import io.ottla.broker.net.ClientSoftware;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.api.VersionRange;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.ApiVersionsResponse.ApiVersion;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -51,8 +54,16 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     private final Optional<Offer> offer;
     private final List<ApiVersion> apis;
 
-    /** This broker, and the cluster that it belongs to. */
-    public record Node(String clusterId, int id) {}
+    /**
+     * This broker, and the cluster that it belongs to.
+     *
+     * @param process see {@link ProcessField}; empty except on a controller listener
+     */
+    public record Node(String clusterId, int id, OptionalLong process) {
+        public Node(String clusterId, int id) {
+            this(clusterId, id, OptionalLong.empty());
+        }
+    }
 
     /** The versions that can be used now. Any thread may ask. */
     @FunctionalInterface
@@ -106,8 +117,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
         responder.send(
                 error == ErrorCode.NONE
                         ? answer(context.apiVersion(), features.get())
-                                .unknownTaggedFields(
-                                        ClockField.answerTo(request.unknownTaggedFields(), context.receivedAtMs()))
+                                .unknownTaggedFields(ownFields(request.unknownTaggedFields(), context.receivedAtMs()))
                         : new ApiVersionsResponse().errorCode(error.code()));
     }
 
@@ -121,6 +131,13 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
         return Optional.of(new ApiVersionsResponse()
                 .errorCode(ErrorCode.UNSUPPORTED_VERSION.code())
                 .apiKeys(List.of(advertised(key(), versions()))));
+    }
+
+    private List<RawTaggedField> ownFields(List<RawTaggedField> request, long nowMs) {
+        List<RawTaggedField> fields = ClockField.answerTo(request, nowMs);
+        return node.process().isPresent()
+                ? ProcessField.answer(request, node.process().getAsLong(), fields)
+                : fields;
     }
 
     private ApiVersionsResponse answer(int version, Features now) {
@@ -176,7 +193,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
         if (anyCluster != (request.nodeId() == ANY_NODE)) {
             return ErrorCode.INVALID_REQUEST;
         }
-        return anyCluster || node.equals(new Node(request.clusterId(), request.nodeId()))
+        return anyCluster || (node.clusterId().equals(request.clusterId()) && node.id() == request.nodeId())
                 ? ErrorCode.NONE
                 : ErrorCode.REBOOTSTRAP_REQUIRED;
     }
