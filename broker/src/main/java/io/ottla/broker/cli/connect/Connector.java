@@ -10,7 +10,9 @@ import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
 import io.ottla.wire.io.MalformedMessage;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -63,21 +65,30 @@ public final class Connector {
     /** Like {@link #askAny}, for a caller that makes its own connections. */
     <R> R firstOf(List<PeerAddress> addresses, Attempt<R> attempt) throws IOException {
         List<String> problems = new ArrayList<>();
+        boolean mayHaveConnected = false;
         for (PeerAddress address : addresses) {
             try {
                 return attempt.at(address);
             } catch (UnknownHostException e) {
                 problems.add(address + ": the host is unknown");
+            } catch (ConnectException | NoRouteToHostException e) {
+                problems.add(address + ": " + e.getMessage());
             } catch (SSLHandshakeException e) {
+                mayHaveConnected = true;
                 problems.add(address + ": " + HandshakeFailure.describe(e));
             } catch (IOException | MalformedMessage e) {
+                mayHaveConnected = true;
                 problems.add(address + ": " + e.getMessage());
             }
         }
-        throw new IOException("cannot ask " + String.join("; ", problems)
-                + ". The command used " + (security.tls().isPresent() ? "TLS" : "no TLS") + " and "
+        throw new IOException("cannot ask " + String.join("; ", problems) + ". "
+                + (mayHaveConnected ? adviceOnSecurity() : "Check the address, and that the broker runs"));
+    }
+
+    private String adviceOnSecurity() {
+        return "The command used " + (security.tls().isPresent() ? "TLS" : "no TLS") + " and "
                 + security.login().map(login -> login.mechanism().saslName()).orElse("no login")
-                + "; check the address, and the settings in --command-config");
+                + "; check the address, and the settings in --command-config";
     }
 
     BrokerConnection connect(PeerAddress address) throws IOException {
