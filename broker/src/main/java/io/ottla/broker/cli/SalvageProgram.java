@@ -64,7 +64,12 @@ final class SalvageProgram extends Command {
         List<Path> paths =
                 parsed.commandSpec().positionalParameters().getFirst().getValue();
         Consumer<Path> action = action(parsed);
-        paths.forEach(path -> salvage(path, action));
+        List<Path> usable = paths.stream().filter(this::isUsable).toList();
+        if (usable.size() < paths.size() && parsed.hasMatchedOption(DELETE)) {
+            // A stray space may have split one path, and left a parent folder as the other part.
+            return fail(ExitCode.WRONG_USE, "nothing was deleted");
+        }
+        usable.forEach(path -> salvage(path, action));
         return exitCode;
     }
 
@@ -81,13 +86,18 @@ final class SalvageProgram extends Command {
         return this::delete;
     }
 
-    private void salvage(Path given, Consumer<Path> action) {
-        if (!Files.isDirectory(given) && !isKeptFile(given)) {
-            exitCode = fail(
-                    ExitCode.WRONG_USE,
-                    given + " is neither a folder nor a file named *.log.cut-*; give a folder of log.dirs");
-            return;
+    /** Complains about a path that is not usable. */
+    private boolean isUsable(Path given) {
+        if (Files.isDirectory(given) || isKeptFile(given)) {
+            return true;
         }
+        exitCode = fail(
+                ExitCode.WRONG_USE,
+                given + " is neither a folder nor a file named *.log.cut-*; give a folder of log.dirs");
+        return false;
+    }
+
+    private void salvage(Path given, Consumer<Path> action) {
         List<Path> files = find(given, DEPTH_MAX);
         if (files.isEmpty()) {
             err.println("Found no records that were cut off in " + given);

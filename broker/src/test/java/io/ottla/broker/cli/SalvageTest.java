@@ -105,6 +105,12 @@ class SalvageTest {
     }
 
     @Test
+    void oneWrongPathStopsAllDeletions() {
+        assertThat(run("salvage", "--delete", data.toString(), "orders-1")).isEqualTo(ExitCode.WRONG_USE);
+        assertThat(file).exists();
+    }
+
+    @Test
     void aMissingPathIsAWrongUse() {
         assertThat(run("salvage")).isEqualTo(ExitCode.WRONG_USE);
         assertThat(run("salvage", data.resolve("none").toString())).isEqualTo(ExitCode.WRONG_USE);
