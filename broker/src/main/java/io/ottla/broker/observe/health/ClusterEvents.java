@@ -87,7 +87,7 @@ public final class ClusterEvents implements ImageListener {
             List<ChangedPartition> changed = delta.changedPartitions().stream()
                     .sorted(Comparator.comparing(partition -> InternalTopics.contains(partition.topic())))
                     .toList();
-            addLeaderless(changed, events);
+            addLeaderless(changed, after, events);
             addByLogs(changed, after, events);
             addUnclean(changed, events);
         }
@@ -164,7 +164,7 @@ public final class ClusterEvents implements ImageListener {
         return count;
     }
 
-    private static void addLeaderless(List<ChangedPartition> changed, List<Event> events) {
+    private static void addLeaderless(List<ChangedPartition> changed, ClusterImage image, List<Event> events) {
         List<String> names = new ArrayList<>();
         Set<Integer> complete = new TreeSet<>();
         for (ChangedPartition partition : changed) {
@@ -175,11 +175,13 @@ public final class ClusterEvents implements ImageListener {
                 complete.addAll(now.elr().toList());
             }
         }
+        complete.removeIf(id -> image.nodes().broker(id) == null);
         if (!names.isEmpty()) {
+            // The controller learns of a lost disk only when its broker returns.
             String advice = complete.isEmpty()
                     ? ". No replica is known to be complete. Start all their brokers"
-                    : ". Complete replicas are on the brokers " + complete
-                            + ". Start them, or look at their data folders";
+                    : ". The brokers " + complete + " had all committed records. Start all brokers of these"
+                            + " partitions, also those with empty disks. If they run, look at their data folders";
             events.add(new Event(
                     Level.WARN,
                     "Partitions that can be neither read nor written: " + names.size() + ", such as " + names.getFirst()

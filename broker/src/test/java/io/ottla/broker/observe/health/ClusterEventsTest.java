@@ -116,8 +116,17 @@ class ClusterEventsTest {
         assertThat(news())
                 .containsExactly(
                         "WARN Broker 2 is away. Replicas on it: 1. Start it again, or look at its network",
-                        "WARN Partitions that can be neither read nor written: 1, such as orders-0. Complete replicas"
-                                + " are on the brokers [2]. Start them, or look at their data folders");
+                        "WARN Partitions that can be neither read nor written: 1, such as orders-0. The brokers [2]"
+                                + " had all committed records. Start all brokers of these partitions, also those with"
+                                + " empty disks. If they run, look at their data folders");
+    }
+
+    @Test
+    void anUnregisteredBrokerIsNotSaidToHaveTheRecords() {
+        images.apply(new UnregisterBrokerRecord().brokerId(2).brokerEpoch(11));
+        endLeadership();
+
+        assertThat(news()).singleElement().asString().contains("No replica is known to be complete");
     }
 
     @Test
