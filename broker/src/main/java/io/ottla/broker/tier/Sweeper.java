@@ -105,8 +105,8 @@ final class Sweeper implements ImageListener {
         });
         if (!unknown.isEmpty()) {
             LOG.warn(
-                    "Tiered storage keeps the objects of topics that this cluster does not know: {}. Bring them back with"
-                            + " 'ottla restore', or delete them from {}",
+                    "Tiered storage keeps the objects of topics that this cluster does not know: {}. 'ottla restore"
+                            + " --topic' brings them back. If you then delete the topics, their objects leave {}",
                     String.join(", ", unknown),
                     tiering.settings().store());
         }

@@ -54,7 +54,8 @@ final class SegmentInspection {
             throw new CorruptLogException(Damage.at(
                     baseOffset,
                     path(baseOffset, Kind.LOG) + " has " + sizeBytes
-                            + " bytes, more than a segment can have. Replace or remove the file, and start again"));
+                            + " bytes, more than a segment can have. Stop the broker. Put the file back from a copy,"
+                            + " or give its folder to 'ottla repair set-aside'"));
         }
         SegmentFacts facts = new SegmentFacts(
                 baseOffset,
