@@ -28,10 +28,10 @@ public final class InspectedNode {
                 .orElse(0L);
     }
 
-    /** The sentences that the broker's parts give to the console, for a viewer who may see the cluster. */
-    public List<String> conditions() {
+    /** The sentences that the broker's parts give to the console, for a viewer with these rights. */
+    public List<String> conditions(Set<String> topics, boolean seesCluster) {
         return start.broker().orElseThrow().findings().parts().stream()
-                .flatMap(part -> part.conditions(Set.of(), true).stream())
+                .flatMap(part -> part.conditions(topics, seesCluster).stream())
                 .map(Condition::sentence)
                 .toList();
     }

@@ -67,6 +67,19 @@ class BlockedPortTest {
     }
 
     @Test
+    void theConsoleNamesTheBlockedBrokerToViewersOfTheCluster() {
+        SimulatedProcess follower = cluster.running(2).orElseThrow();
+        links.blockPort(1);
+        cluster.runUntil("node 2 misses a broker", LinkFaults.WRITES_WITHIN_MS, () -> missesABroker(2));
+
+        assertThat(follower.conditions()).singleElement().asString().contains("cannot reach broker 1 at", "firewall");
+        assertThat(follower.conditions(Set.of(id.topic()), false)).isEmpty();
+
+        cluster.network().mend();
+        cluster.runUntil("the line is gone", 40_000, () -> follower.conditions().isEmpty());
+    }
+
+    @Test
     void aPortThatOpensAndClosesCostsOneChangeOfLeader() {
         for (int round = 0; round < 3; round++) {
             links.blockPort(1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.wire.api.ErrorCode;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,41 @@ class OrphanedTransactionTest {
         assertThat(script.commit()).isNotEqualTo(ErrorCode.NONE);
         assertThat(script.committed(script.debits)).isEmpty();
         assertThat(script.committed(script.credits)).isEmpty();
+    }
+
+    /** The lines of the console on the leader of "debits", for a viewer of one topic. */
+    private List<String> console(PartitionId visible) {
+        return script.awaitLeader(script.debits).conditions(Set.of(visible.topic()), false);
+    }
+
+    @Test
+    void theConsoleNamesAnAbortToViewersOfItsTopic() {
+        begin(2);
+        orphan(script.debits);
+        script.cluster.runUntil(
+                "the console has a line",
+                10 * STATED_MS,
+                () -> !console(script.debits).isEmpty());
+
+        assertThat(console(script.debits)).singleElement().asString().contains("in debits-0 was aborted");
+        assertThat(console(script.credits)).isEmpty();
+    }
+
+    @Test
+    void theConsoleAndAGaugeShowAHangingTransactionUntilItsCoordinatorReturns() {
+        script = new ScriptedTransactions(2, 5 * STATED_MS);
+        script.write(script.debits);
+        SimulatedProcess leader = script.awaitLeader(script.debits);
+        script.cluster.host(1).kill();
+        script.cluster.host(3).kill();
+        script.cluster.runUntil("the transaction hangs", 10 * STATED_MS, () -> leader.shows("transactions_hanging"));
+
+        assertThat(console(script.debits)).singleElement().asString().contains("hangs in debits-0");
+        assertThat(console(script.credits)).isEmpty();
+
+        script.cluster.hosts().forEach(SimulatedHost::start);
+        script.cluster.runUntil(
+                "the line is gone", 10 * STATED_MS, () -> console(script.debits).isEmpty());
     }
 
     @Test

@@ -52,13 +52,21 @@ final class ScriptedTransactions implements AutoCloseable {
     final PartitionId credits;
 
     private final boolean raisesEpoch;
+    private final int timeoutMs;
     private long producerId;
     private short producerEpoch;
 
     /** @param version the producer's transaction version, 1 or 2 */
     ScriptedTransactions(int version) {
+        this(version, TIMEOUT_MS);
+    }
+
+    /** @param timeoutMs the producer's timeout, which is also the longest that the brokers allow */
+    ScriptedTransactions(int version, int timeoutMs) {
+        this.timeoutMs = timeoutMs;
         raisesEpoch = version == 2;
-        ClusterPlan plan = new ClusterPlan(Pace.USUAL, 3, 2, Set.of(ClusterPlan.Trait.FLUSHES));
+        ClusterPlan plan = new ClusterPlan(
+                Pace.USUAL, 3, 2, Set.of(ClusterPlan.Trait.FLUSHES), id -> "transaction.max.timeout.ms=" + timeoutMs);
         cluster = new SimulatedCluster(plan, new SplittableRandom(version));
         cluster.start();
         states = create("__transaction_state", List.of(1, 2, 3));
@@ -75,7 +83,7 @@ final class ScriptedTransactions implements AutoCloseable {
     }
 
     void startProducer() {
-        var request = new InitProducerIdRequest().transactionalId(ID).transactionTimeoutMs(TIMEOUT_MS);
+        var request = new InitProducerIdRequest().transactionalId(ID).transactionTimeoutMs(timeoutMs);
         InitProducerIdResponse response =
                 ask(states, ApiKey.INIT_PRODUCER_ID, 5, request, InitProducerIdResponse::errorCode);
         producerId = response.producerId();

@@ -24,6 +24,7 @@ import io.ottla.wire.io.ApiMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -192,7 +193,11 @@ final class SimulatedProcess implements Machine {
     }
 
     List<String> conditions() {
-        return node.conditions();
+        return conditions(Set.of(), true);
+    }
+
+    List<String> conditions(Set<String> topics, boolean seesCluster) {
+        return node.conditions(topics, seesCluster);
     }
 
     /** True if the node has a gauge of this name that is above 0. */
