@@ -4,6 +4,7 @@ import io.ottla.controller.driver.RolledBackVoter;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.dirs.PartitionFolder;
 import io.ottla.storage.dirs.StoppedFolder;
+import io.ottla.storage.dirs.StrayLog;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.disk.RefusalReason;
@@ -11,11 +12,16 @@ import io.ottla.storage.log.StorageFailure;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -27,7 +33,6 @@ import picocli.CommandLine.ParseResult;
 final class RepairProgram extends Command {
 
     private static final String ALL_NODES = "--all-nodes";
-    private static final int NAME_LENGTH_MAX = 255;
 
     private final Disk disk = new FileDisk();
 
@@ -63,6 +68,11 @@ final class RepairProgram extends Command {
         String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
+    }
+
+    private interface Task {
+        /** Returns a line about the change. */
+        String run() throws IOException;
     }
 
     private interface Change {
@@ -102,6 +112,13 @@ final class RepairProgram extends Command {
         repair.addOption(OptionSpec.builder(ALL_NODES)
                 .description("For rolled-back: all nodes of the cluster are rolled back together.")
                 .build());
+        repair.addOption(OptionSpec.builder(Adoptions.LOG_DIRS)
+                .paramLabel("FOLDER")
+                .type(List.class)
+                .auxiliaryTypes(Path.class)
+                .splitRegex(",")
+                .description("For adopt: all data folders of the node, if it has several.")
+                .build());
         return repair;
     }
 
@@ -109,19 +126,30 @@ final class RepairProgram extends Command {
     int execute(ParseResult parsed) throws IOException {
         Step step = step(parsed);
         List<Path> given = parsed.commandSpec().positionalParameters().getLast().getValue();
-        List<Path> folders = given.stream()
-                .map(path -> path.toAbsolutePath().normalize())
-                .distinct()
-                .toList();
-        for (Path folder : folders) {
+        Set<Path> folders = new LinkedHashSet<>();
+        for (Path path : given) {
+            Path folder = absolute(path);
             if (!is(step.target, folder)) {
                 return fail(
                         ExitCode.WRONG_USE, folder + " is not " + step.target.description + "; nothing was changed");
             }
+            folders.add(folder);
+        }
+        Adoptions adoptions = new Adoptions(disk, parsed.matchedOptionValue(Adoptions.LOG_DIRS, List.of()));
+        Map<Path, Task> tasks = new LinkedHashMap<>();
+        for (Path folder : folders) {
+            try {
+                tasks.put(folder, prepare(step, folder, parsed.hasMatchedOption(ALL_NODES), adoptions));
+            } catch (IOException refused) {
+                return fail(
+                        ExitCode.FAILED,
+                        "cannot " + step.word() + " " + folder + ": " + RefusalReason.of(refused)
+                                + ". Nothing was changed");
+            }
         }
         for (Path folder : folders) {
             try {
-                out.println(take(step, folder, parsed.hasMatchedOption(ALL_NODES)));
+                out.println(tasks.get(folder).run());
             } catch (IOException refused) {
                 return fail(ExitCode.FAILED, "cannot change " + folder + ": " + RefusalReason.of(refused));
             } catch (StorageFailure refused) {
@@ -129,6 +157,16 @@ final class RepairProgram extends Command {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** Keeps the names of links, but follows one before {@code ..}, as the kernel does. */
+    private static Path absolute(Path given) throws IOException {
+        Path path = given.toAbsolutePath().getRoot();
+        for (Path name : given.toAbsolutePath()) {
+            boolean leavesLink = name.toString().equals("..") && Files.isSymbolicLink(path);
+            path = (leavesLink ? path.toRealPath() : path).resolve(name).normalize();
+        }
+        return path;
     }
 
     private static Step step(ParseResult parsed) {
@@ -140,6 +178,9 @@ final class RepairProgram extends Command {
                         new ParameterException(parsed.commandSpec().commandLine(), "there is no step '" + word + "'"));
         if (step != Step.ROLLED_BACK && parsed.hasMatchedOption(ALL_NODES)) {
             throw new ParameterException(parsed.commandSpec().commandLine(), ALL_NODES + " is only for rolled-back");
+        }
+        if (step != Step.ADOPT && parsed.hasMatchedOption(Adoptions.LOG_DIRS)) {
+            throw new ParameterException(parsed.commandSpec().commandLine(), Adoptions.LOG_DIRS + " is only for adopt");
         }
         return step;
     }
@@ -168,8 +209,8 @@ final class RepairProgram extends Command {
         return named(folder).orElseThrow().partition();
     }
 
-    /** Takes a step, and returns a line about it. */
-    private String take(Step step, Path folder, boolean isOfAllNodes) throws IOException {
+    /** Checks a step, and changes nothing yet. */
+    private Task prepare(Step step, Path folder, boolean isOfAllNodes, Adoptions adoptions) throws IOException {
         Path data = folder.getParent();
         return switch (step) {
             case ROLLED_BACK ->
@@ -191,19 +232,22 @@ final class RepairProgram extends Command {
                     return "The next start rebuilds the indexes of " + folder;
                 });
             case SET_ASIDE -> whileStopped(data, stopped -> setAside(stopped, partitionOf(folder)));
-            case ADOPT -> whileStopped(data, stopped -> adopt(stopped, folder));
-            case DISCARD -> {
-                StoppedFolder.discard(disk, folder);
-                yield "Deleted " + folder;
-            }
+            case ADOPT -> adoption(new StrayLog(disk, folder), adoptions);
+            case DISCARD ->
+                () -> {
+                    new StrayLog(disk, folder).delete();
+                    return "Deleted " + folder;
+                };
         };
     }
 
-    private String whileStopped(Path data, Change change) throws IOException {
-        try (StoppedFolder stopped = StoppedFolder.lock(disk, data)
-                .orElseThrow(() -> new IOException("a node uses " + data + "; stop it first"))) {
-            return change.make(stopped);
-        }
+    private Task whileStopped(Path data, Change change) {
+        return () -> {
+            try (StoppedFolder stopped = StoppedFolder.lock(disk, data)
+                    .orElseThrow(() -> new IOException("a node uses " + data + "; stop it first"))) {
+                return change.make(stopped);
+            }
+        };
     }
 
     private String setAside(StoppedFolder stopped, TopicPartition partition) throws IOException {
@@ -212,15 +256,24 @@ final class RepairProgram extends Command {
         return "Renamed " + stopped.folderOf(partition) + " to " + stray;
     }
 
-    private String adopt(StoppedFolder stopped, Path stray) throws IOException {
-        if (stray.getFileName().toString().length() >= NAME_LENGTH_MAX) {
-            throw new IOException("its name may lack the end of the topic's; rename it to TOPIC-PARTITION.0-stray");
+    private Task adoption(StrayLog stray, Adoptions adoptions) throws IOException {
+        if (stray.isBlank()) {
+            // An adoption leaves such a log behind. The same command with a wildcard must not bring it back.
+            return () -> "Left " + stray.folder() + ", which has no records";
         }
-        TopicPartition partition = partitionOf(stray);
-        if (disk.exists(stopped.folderOf(partition))) {
-            out.println(setAside(stopped, partition));
-        }
-        stopped.adopt(stray, partition);
-        return "Renamed " + stray + " to " + stopped.folderOf(partition);
+        TopicPartition partition = partitionOf(stray.folder());
+        Adoptions.Plan plan = adoptions.plan(stray, partition);
+        Task adoption = whileStopped(stray.folder().getParent(), stopped -> {
+            stray.limitEpochs(plan.leaderEpochMax());
+            stopped.adopt(stray.folder(), partition);
+            return "Renamed " + stray.folder() + " to " + stopped.folderOf(partition);
+        });
+        return () -> {
+            for (Path holder : plan.holders()) {
+                out.println(whileStopped(holder, stopped -> setAside(stopped, partition))
+                        .run());
+            }
+            return adoption.run();
+        };
     }
 }

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RepairTest {
 
     private static final String STRAY = "orders-0.0123-stray";
+    private static final String SEGMENT = "00000000000000000000.log";
     private static final String ELECTION = "__cluster_metadata-0/quorum-state";
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -45,6 +46,7 @@ class RepairTest {
             Files.createDirectories(file.getParent());
             Files.createFile(file);
         }
+        Files.writeString(data.resolve("meta.properties"), "version=1\ncluster.id=c\nnode.id=1\n");
     }
 
     private int repair(String step, String... folders) {
@@ -72,6 +74,7 @@ class RepairTest {
         "set-aside,             .,                                 is not a partition's folder",
         "rolled-back,           orders-0,                          is not a data folder",
         "set-aside --all-nodes, orders-0,                          is only for rolled-back",
+        "discard --log-dirs=a,  orders-0.0123-stray,               is only for adopt",
         "delete,                orders-0,                          there is no step 'delete'"
     })
     void aWrongUseChangesNothing(String step, String folder, String message) throws IOException {
@@ -100,15 +103,36 @@ class RepairTest {
     }
 
     @Test
-    void anAdoptionKeepsTheLogThatItReplaces() throws IOException {
-        assertThat(repair("adopt", STRAY)).isZero();
+    void twoLogsAreNotAdoptedForOnePartition() throws IOException {
+        assertThat(repair("set-aside", "__cluster_metadata-0")).isZero();
+        List<String> strays = List.of("__cluster_metadata-0.1-stray", "__cluster_metadata-0.2-stray");
+        for (String stray : strays) {
+            Files.writeString(Files.createDirectory(data.resolve(stray)).resolve(SEGMENT), "records");
+        }
+        List<Path> before = files();
 
-        assertThat(data.resolve("orders-0/old.log")).exists();
-        assertThat(files())
-                .filteredOn(file -> file.endsWith("new.log"))
-                .singleElement()
-                .asString()
-                .endsWith("-stray/new.log");
+        assertThat(repair("adopt", strays.toArray(String[]::new))).isEqualTo(ExitCode.FAILED);
+        assertThat(output.toString(UTF_8)).contains("choose one");
+        assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void aMetadataLogIsPutBackOnlyIfTheNodeHasNoOther() throws IOException {
+        String stray = "__cluster_metadata-0.1-stray";
+        Files.writeString(Files.createDirectory(data.resolve(stray)).resolve(SEGMENT), "records");
+        assertThat(repair("adopt", stray)).isEqualTo(ExitCode.FAILED);
+
+        assertThat(repair("set-aside", "__cluster_metadata-0")).isZero();
+        assertThat(repair("adopt", stray)).isZero();
+        assertThat(data.resolve("__cluster_metadata-0").resolve(SEGMENT)).hasContent("records");
+    }
+
+    @Test
+    void twoDotsAfterALinkLeadWhereTheShellGoes() throws IOException {
+        Files.createSymbolicLink(temp.resolve("elsewhere/link"), data.resolve("orders-0"));
+
+        assertThat(repair("discard", "../elsewhere/link/../" + STRAY)).isZero();
+        assertThat(data.resolve(STRAY)).doesNotExist();
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.ottla.storage.log.LogTrust;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,17 @@ public final class StoppedFolder implements AutoCloseable {
 
     public static boolean isDataFolder(Disk disk, Path path) throws IOException {
         return disk.stat(path).kind() == Disk.Kind.FOLDER && disk.exists(path.resolve(MetaProperties.FILE_NAME));
+    }
+
+    /** The cluster and the node that a data folder belongs to. */
+    public static MetaProperties ownerOf(Disk disk, Path path) throws IOException {
+        Path file = path.resolve(MetaProperties.FILE_NAME);
+        ByteBuffer content = AtomicFile.read(disk, file).orElseThrow(() -> new NoSuchFileException(file.toString()));
+        try {
+            return MetaProperties.decode(content);
+        } catch (IOException damaged) {
+            throw new IOException(file + " " + damaged.getMessage(), damaged);
+        }
     }
 
     /** Empty if a node uses the folder. */
@@ -129,15 +141,6 @@ public final class StoppedFolder implements AutoCloseable {
         } catch (IOException damaged) {
             return Optional.empty();
         }
-    }
-
-    /** Deletes a stray log. That needs no lock, since a node never opens one. */
-    public static void discard(Disk disk, Path stray) throws IOException {
-        for (String name : disk.list(stray)) {
-            disk.delete(stray.resolve(name));
-        }
-        disk.delete(stray);
-        disk.forceDirectory(stray.getParent());
     }
 
     public Path folderOf(TopicPartition partition) {

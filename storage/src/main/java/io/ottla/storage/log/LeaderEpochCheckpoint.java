@@ -9,7 +9,7 @@ import java.util.List;
 
 /** The file {@code leader-epoch-checkpoint}, with a line {@code epoch startOffset} for each epoch. */
 public final class LeaderEpochCheckpoint {
-    static final String FILE_NAME = "leader-epoch-checkpoint";
+    public static final String FILE_NAME = "leader-epoch-checkpoint";
 
     private LeaderEpochCheckpoint() {}
 

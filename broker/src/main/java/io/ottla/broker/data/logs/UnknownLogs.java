@@ -80,7 +80,8 @@ final class UnknownLogs {
                             + " kept in folders whose names end in -stray, the first of them {}. If their topics were"
                             + " deleted, or the partitions moved to other brokers, delete these folders by 'ottla repair"
                             + " discard'. To get the records of a lost topic with one replica back, create it again"
-                            + " with its former settings, stop the broker, and give its folders to 'ottla repair adopt'",
+                            + " on this broker with its former settings, stop the broker, and give its folders to"
+                            + " 'ottla repair adopt'",
                     folders.size(),
                     folders.getFirst());
         }
