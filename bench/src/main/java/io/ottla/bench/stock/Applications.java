@@ -36,30 +36,42 @@ public final class Applications implements AutoCloseable {
 
     static final String TOPIC = "orders";
 
-    private static final int PARTITIONS = 100;
+    private static final int USUAL_PARTITIONS = 100;
     private static final short REPLICAS = 3;
     private static final int PRODUCERS = 2;
     private static final List<String> GROUPS = List.of("billing", "shipping");
     private static final int MEMBERS = 2;
     private static final String USER = "shop";
     private static final String PASSWORD = "shop-secret";
+    private static final String JAAS = "sasl.jaas.config";
     private static final int SCRAM_ITERATIONS = 4096;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final Map<String, Object> ofAdmin;
     private final Map<String, Object> ofUser;
+    private final int partitions;
     private final Recorder latencyNanos = new Recorder(3);
     private final List<GroupReader> readers = new ArrayList<>();
     private PacedProducers producers;
 
     /** @param ofAdmin the settings of a client that logs in as a super user, by SCRAM-SHA-512 */
     public Applications(Map<String, Object> ofAdmin) {
-        this.ofAdmin = ofAdmin;
-        this.ofUser = new HashMap<>(ofAdmin);
+        this(ofAdmin, new HashMap<>(ofAdmin), USUAL_PARTITIONS);
         ofUser.put(
-                "sasl.jaas.config",
+                JAAS,
                 "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
                         .formatted(USER, PASSWORD));
+    }
+
+    private Applications(Map<String, Object> ofAdmin, Map<String, Object> ofUser, int partitions) {
+        this.ofAdmin = ofAdmin;
+        this.ofUser = ofUser;
+        this.partitions = partitions;
+    }
+
+    /** The same clients for a cluster without logins. */
+    public static Applications withoutLogin(Map<String, Object> connection, int partitions) {
+        return new Applications(connection, connection, partitions);
     }
 
     /** Creates the user and the topic. Returns when each consumer has its share of the partitions. */
@@ -77,7 +89,9 @@ public final class Applications implements AutoCloseable {
         Await.until(
                 PATIENCE,
                 () -> "the groups to form",
-                () -> readers.stream().allMatch(reader -> reader.partitions() == PARTITIONS / MEMBERS));
+                () -> readers.stream()
+                        .allMatch(reader ->
+                                reader.partitions() >= partitions / MEMBERS && reader.partitions() < partitions));
         producers = new PacedProducers(ofUser, PRODUCERS);
     }
 
@@ -86,8 +100,19 @@ public final class Applications implements AutoCloseable {
         producers.begin(recordsPerSecond);
     }
 
-    private static void prepare(Admin admin) throws InterruptedException, ExecutionException {
+    private void prepare(Admin admin) throws InterruptedException, ExecutionException {
         Await.until(PATIENCE, () -> "all brokers to join", () -> brokers(admin) == REPLICAS);
+        if (ofUser.containsKey(JAAS)) {
+            addUser(admin);
+        }
+        admin.createTopics(List.of(new NewTopic(TOPIC, partitions, REPLICAS)))
+                .all()
+                .get();
+        // A broker that leads its partitions also knows the user and the rights, which are older.
+        Await.until(PATIENCE, () -> "all partitions to have leaders", () -> allAnswer(admin));
+    }
+
+    private static void addUser(Admin admin) throws InterruptedException, ExecutionException {
         ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, SCRAM_ITERATIONS);
         admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(USER, scram, PASSWORD)))
                 .all()
@@ -97,11 +122,6 @@ public final class Applications implements AutoCloseable {
         rights.add(right(ResourceType.TOPIC, TOPIC, AclOperation.READ));
         GROUPS.forEach(group -> rights.add(right(ResourceType.GROUP, group, AclOperation.READ)));
         admin.createAcls(rights).all().get();
-        admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, REPLICAS)))
-                .all()
-                .get();
-        // A broker that leads its partitions also knows the user and the rights, which are older.
-        Await.until(PATIENCE, () -> "all partitions to have leaders", () -> allAnswer(admin));
     }
 
     private static int brokers(Admin admin) {
@@ -113,8 +133,8 @@ public final class Applications implements AutoCloseable {
                 .size();
     }
 
-    private static boolean allAnswer(Admin admin) {
-        Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, PARTITIONS)
+    private boolean allAnswer(Admin admin) {
+        Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, partitions)
                 .boxed()
                 .collect(Collectors.toMap(
                         partition -> new TopicPartition(TOPIC, partition), partition -> OffsetSpec.latest()));
