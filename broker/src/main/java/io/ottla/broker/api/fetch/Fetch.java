@@ -3,6 +3,7 @@ package io.ottla.broker.api.fetch;
 import io.ottla.broker.data.fetchsession.FetchAnswer;
 import io.ottla.broker.data.fetchsession.FetchContext;
 import io.ottla.broker.data.fetchsession.FetchPartition;
+import io.ottla.broker.data.fetchsession.PartitionAlarm;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.PartitionTable;
@@ -28,9 +29,12 @@ import java.util.List;
  * <pre>
  *   READ ──enough, urgent, or time is up──► CHARGE (where the reader has a quota) ──► answered
  *    ▲ │
- *    │ └──too little──► WATCH (on every shard that has some of the partitions)
- *    └──one watch fires: enough has come, or time is up──┘
+ *    │ └──too little──► WAIT
+ *    └──an alarm rings, a watch has enough, or time is up──┘
  * </pre>
+ *
+ * <p>Within a session, a fetch reads only the partitions that are due. Those at their end get an alarm, and sleep. The
+ * fetch watches the others, on each shard that has some. Usually none is left, and one watch only keeps the deadline.
  *
  * <p>No shard sees the records of the others. So each shard watches for an equal share of the missing bytes. When the
  * sum is enough, at least one shard has reached its share, and its watch fires.
@@ -41,16 +45,11 @@ import java.util.List;
  *
  * <p>Remote records that are on their way count like records that are not written yet, so they hold up no other
  * partition. A fetch that has nothing else waits for them, at least for {@code remote.fetch.max.wait.ms}.
- *
- * <p>A follower's fetch that skips unchanged partitions waits for the next change, however small.
  */
 final class Fetch {
     private final Partitions partitions;
     private final Gather.Home home;
     private final ClusterViews views;
-    private final ShardChanges changes;
-    /** True for a follower's fetch that skips unchanged partitions. All its partitions are on the home shard. */
-    private final boolean readsNewsOnly;
 
     private FetchContext context;
     private final FetchTerms terms;
@@ -59,6 +58,8 @@ final class Fetch {
     private final List<FetchPartition> wanted = new ArrayList<>();
     /** The names of the {@code wanted} partitions, in the same order. */
     private final List<TopicPartition> names = new ArrayList<>();
+    /** The alarms of the {@code wanted} partitions, in the same order. Each may be null. */
+    private final List<PartitionAlarm> alarms = new ArrayList<>();
     /** The errors of partitions that cannot be read. */
     private final List<FetchedRecords> unknown = new ArrayList<>();
 
@@ -91,9 +92,7 @@ final class Fetch {
         this.partitions = partitions;
         this.home = home;
         this.views = views;
-        this.changes = new ShardChanges(partitions, home.shard());
         this.context = context;
-        this.readsNewsOnly = context.readsNewsOnly();
         this.terms = terms;
         this.reply = reply;
         this.startMs = home.turn().steadyMs();
@@ -102,11 +101,16 @@ final class Fetch {
 
     void start() {
         choose();
-        if (wanted.isEmpty() && !readsNewsOnly) {
+        if (wanted.isEmpty() && !context.hasSleepers() && !awaitsNewTopics()) {
             answer(List.of());
         } else {
             read();
         }
+    }
+
+    /** True if a follower has heard of a partition before this broker. Its producers will soon wait for the follower. */
+    private boolean awaitsNewTopics() {
+        return !unknown.isEmpty() && terms.fromFollower() && context instanceof FetchContext.Incremental;
     }
 
     /** Looks up the partitions to read. */
@@ -114,6 +118,7 @@ final class Fetch {
         ClusterView view = views.current();
         wanted.clear();
         names.clear();
+        alarms.clear();
         unknown.clear();
         for (FetchPartition asked : context.partitions()) {
             String topic = asked.topicName();
@@ -125,8 +130,10 @@ final class Fetch {
             } else if (!view.has(topic, partition)) {
                 unknown.add(FetchedRecords.failed(asked.target(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
             } else {
+                TopicPartition name = new TopicPartition(topic, partition);
                 wanted.add(asked);
-                names.add(new TopicPartition(topic, partition));
+                names.add(name);
+                alarms.add(context.alarmOf(asked.target(), partitions.tableOf(name)));
             }
         }
     }
@@ -159,7 +166,8 @@ final class Fetch {
                 partitions::ownerOf,
                 (turn, part) -> {
                     PartitionTable table = partitions.tableOf(part.shard());
-                    ShardFetch reader = new ShardFetch(table.sources(), terms, news(table, turn));
+                    ShardFetch reader =
+                            round == 0 ? ShardFetch.first(table, terms, turn) : ShardFetch.later(table, terms);
                     for (int i = 0; i < part.size(); i++) {
                         int place = part.place(i);
                         FetchPartition asked = wanted.get(place);
@@ -168,22 +176,10 @@ final class Fetch {
                                 asked.fetchOffset(),
                                 reader.wantedBytes(asked),
                                 turn,
-                                new FetchPart(reader, asked, part, place));
+                                new FetchPart(reader, asked, alarms.get(place), part, place));
                     }
                 },
                 new Gather.Ending<>(this::evaluate, this::brokenDown, reply::failed));
-    }
-
-    /**
-     * Returns the callback that notes a follower's progress. Only the first round notes progress, since later rounds
-     * repeat the offsets of the same request.
-     */
-    private ShardFetch.FollowerNews news(PartitionTable table, ShardTurn turn) {
-        if (!terms.fromFollower() || round > 0) {
-            return ShardFetch.FollowerNews.NONE;
-        }
-        return (partition, asked) -> table.replicated()
-                .fetched(partition, terms.follower(), asked.followerLogStartOffset(), asked.fetchOffset(), turn);
     }
 
     private FetchedRecords brokenDown(int place) {
@@ -212,10 +208,6 @@ final class Fetch {
         urgent |= home.turn().steadyMs() >= deadlineMs;
         if (urgent || partitionsFound >= FetchBudget.PARTITIONS_MAX || bytes >= minBytes) {
             charge(FetchBudget.fit(fetched, terms.maxBytes()));
-        } else if (readsNewsOnly) {
-            fetched.forEach(FetchedRecords::release);
-            context.goesOnWaiting(fetched);
-            watchAll();
         } else {
             fetched.forEach(FetchedRecords::release);
             watch(fetched, minBytes - bytes);
@@ -228,9 +220,18 @@ final class Fetch {
 
     private void watch(List<FetchedRecords> fetched, long missingBytes) {
         for (int place = 0; place < wanted.size(); place++) {
-            Shard owner = partitions.ownerOf(names.get(place));
-            watchOf(owner)
-                    .add(names.get(place), wanted.get(place), fetched.get(place).recordsSizeInBytes());
+            if (alarms.get(place) == null || !fetched.get(place).atEnd()) {
+                watchOf(partitions.ownerOf(names.get(place)))
+                        .add(
+                                names.get(place),
+                                wanted.get(place),
+                                fetched.get(place).recordsSizeInBytes());
+            }
+        }
+        if (awaitsNewTopics()) {
+            watchOf(home.shard()).addAll();
+        } else if (watches.isEmpty()) {
+            watchOf(home.shard());
         }
         List<FetchWatch> all = List.copyOf(watches);
         long share = Math.ceilDiv(missingBytes, all.size());
@@ -242,16 +243,9 @@ final class Fetch {
                 watch.begin(share, timeOfDayMs, home, reading);
             }
         }
-    }
-
-    /** Waits for a change of any partition of the home shard. */
-    private void watchAll() {
-        if (!reading && context.isChanged(changes)) {
-            fired(round, false);
-            return;
+        if (round == current) {
+            context.await(fetched, home, () -> fired(current, false));
         }
-        FetchWatch watch = watchOf(home.shard());
-        watch.beginWithAll(deadlineByTimeOfDay(), home, () -> context.isChanged(changes));
     }
 
     private long deadlineByTimeOfDay() {
@@ -270,7 +264,7 @@ final class Fetch {
         return watch;
     }
 
-    /** Called on the home shard when a watch has fired. Watches of earlier rounds are ignored. */
+    /** Called on the home shard when a watch has fired, or an alarm has rung. Calls for earlier rounds are ignored. */
     private void fired(int ofRound, boolean timeUp) {
         if (ofRound != round) {
             return;
@@ -280,11 +274,10 @@ final class Fetch {
         List<FetchWatch> over = List.copyOf(watches);
         watches.clear();
         over.forEach(watch -> watch.end(home));
-        if (readsNewsOnly) {
-            context = context.afterChange(views.current()::nameOf, changes);
-            choose();
-        } else if (!terms.access().isUnlimited()) {
-            // The client may have lost its rights while it waited.
+        FetchContext before = context;
+        context = context.afterWait(views.current()::nameOf);
+        // The client may also have lost its rights while it waited.
+        if (context != before || !terms.access().isUnlimited()) {
             int refusedBefore = unknown.size();
             choose();
             timeIsUp |= unknown.size() > refusedBefore;

@@ -2,9 +2,8 @@ package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.api.discovery.CurrentLeader;
 import io.ottla.broker.data.fetchsession.FetchAnswer;
-import io.ottla.broker.data.fetchsession.FetchContext;
-import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.fetchsession.FetchTarget;
+import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.wire.api.ErrorCode;
@@ -14,7 +13,6 @@ import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.FetchableTopicResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,15 +35,13 @@ final class FetchAnswers {
         this.listenerName = listenerName;
     }
 
-    FetchResponse response(FetchAnswer<FetchedRecords> answer, FetchContext context) {
-        Map<FetchTarget, String> names = namesOf(context);
+    FetchResponse response(FetchAnswer<FetchedRecords> answer) {
         Map<Integer, FetchResponse.NodeEndpoint> leaders = new TreeMap<>();
         List<FetchableTopicResponse> topics = new ArrayList<>();
         for (FetchedRecords fetched : answer.partitions()) {
-            String name = names.get(fetched.target());
             PartitionData data = data(fetched);
-            if (version >= FIRST_VERSION_WITH_LEADER_HINTS && name != null) {
-                hintAtLeader(fetched, name, data, leaders);
+            if (version >= FIRST_VERSION_WITH_LEADER_HINTS) {
+                hintAtLeader(fetched, data, leaders);
             }
             topicOf(topics, fetched.target()).partitions().add(data);
         }
@@ -54,14 +50,6 @@ final class FetchAnswers {
                 .sessionId(answer.sessionId())
                 .responses(topics)
                 .nodeEndpoints(new ArrayList<>(leaders.values()));
-    }
-
-    private static Map<FetchTarget, String> namesOf(FetchContext context) {
-        Map<FetchTarget, String> names = new HashMap<>();
-        for (FetchPartition partition : context.partitions()) {
-            names.put(partition.target(), partition.topicName());
-        }
-        return names;
     }
 
     /** Only successive partitions of a topic share an entry, so the order of the partitions stays the same. */
@@ -114,15 +102,15 @@ final class FetchAnswers {
     }
 
     private void hintAtLeader(
-            FetchedRecords fetched,
-            String topic,
-            PartitionData data,
-            Map<Integer, FetchResponse.NodeEndpoint> leaders) {
+            FetchedRecords fetched, PartitionData data, Map<Integer, FetchResponse.NodeEndpoint> leaders) {
         if (fetched.error() != ErrorCode.NOT_LEADER_OR_FOLLOWER && fetched.error() != ErrorCode.FENCED_LEADER_EPOCH) {
             return;
         }
-        CurrentLeader leader =
-                CurrentLeader.of(views.current(), topic, fetched.target().partition(), listenerName);
+        ClusterView view = views.current();
+        String topic = view.nameOf(fetched.target().topicId());
+        CurrentLeader leader = topic == null
+                ? CurrentLeader.UNKNOWN
+                : CurrentLeader.of(view, topic, fetched.target().partition(), listenerName);
         data.currentLeader(
                 new FetchResponse.LeaderIdAndEpoch().leaderId(leader.leaderId()).leaderEpoch(leader.leaderEpoch()));
         leader.node()

@@ -260,10 +260,13 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
         @Override
         public void deliver(ShardTurn turn) {
             Shard home = homeOf(session);
-            FetchContext placed = sessions.get(home.index())
-                    .place(session, views.current()::nameOf, new ShardChanges(partitions, home), turn.steadyMs());
+            ClusterView view = views.current();
+            FetchSessionCache cache = sessions.get(home.index());
+            cache.noteAcls(view.image().security().acls());
+            FetchContext placed = cache.place(session, view::nameOf, turn.steadyMs());
             if (context.access().waits() && !terms.fromFollower()) {
-                askAndRun(home, placed);
+                // A plug-in does not tell when its answers change, and a fetch that waits cannot ask it.
+                askAndRun(home, placed.withAll(view::nameOf));
             } else {
                 run(new Gather.Home(home, turn), placed);
             }
@@ -291,7 +294,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
             Fetch.Reply reply = new Fetch.Reply() {
                 @Override
                 public void fetched(FetchAnswer<FetchedRecords> answer, int throttleTimeMs) {
-                    FetchResponse response = answers.response(answer, placed).throttleTimeMs(throttleTimeMs);
+                    FetchResponse response = answers.response(answer).throttleTimeMs(throttleTimeMs);
                     responder.sendThrottled(response, throttleTimeMs);
                 }
 

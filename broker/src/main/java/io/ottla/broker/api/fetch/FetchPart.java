@@ -1,6 +1,7 @@
 package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.data.fetchsession.FetchPartition;
+import io.ottla.broker.data.fetchsession.PartitionAlarm;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.shard.Gather;
@@ -10,14 +11,20 @@ import io.ottla.wire.api.ErrorCode;
 /**
  * Reads one partition of a fetch, on the partition's shard.
  *
+ * @param alarm null if the partition cannot sleep in a session
  * @param place the partition's index in the whole fetch
  */
-record FetchPart(ShardFetch shard, FetchPartition asked, Gather.Part<FetchedRecords> part, int place)
+record FetchPart(
+        ShardFetch shard, FetchPartition asked, PartitionAlarm alarm, Gather.Part<FetchedRecords> part, int place)
         implements PartitionReader {
     @Override
     public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
         FetchedRecords fetched = shard.read(partition, asked, startOffset, maxBytes, turn.nowMs());
-        if (fetched.recordsSizeInBytes() > 0
+        if (alarm != null && fetched.atEnd()) {
+            alarm.set(partition);
+        }
+        if (shard.isFirstRead()
+                && fetched.recordsSizeInBytes() > 0
                 && fetched.throttling() != Throttling.REMOTE
                 && partition.leadership().replicated()) {
             partition.log().coldReads().noteSent(shard.readerId(), startOffset, turn.steadyMs());

@@ -10,7 +10,6 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /**
  * Waits until a fetch's partitions on one shard have enough records. The home shard, which handles the fetch, creates
@@ -25,9 +24,7 @@ final class FetchWatch implements ProgressWaits.Waiter {
     private long bytesBefore;
     private long bytesNeeded;
     private Shard home;
-    /** The condition given to {@link #beginWithAll}. Null after {@link #begin}. */
-    private BooleanSupplier isConcerned;
-
+    private boolean endsAtAnyChange;
     private boolean over;
 
     /** Called on the home shard when the wait is over. */
@@ -56,6 +53,11 @@ final class FetchWatch implements ProgressWaits.Waiter {
         bytesBefore += bytesFound;
     }
 
+    /** Lets a change of any partition of the shard end the wait. */
+    void addAll() {
+        endsAtAnyChange = true;
+    }
+
     /**
      * Starts to wait until the partitions have {@code share} more bytes than the fetch has found in them.
      *
@@ -69,21 +71,10 @@ final class FetchWatch implements ProgressWaits.Waiter {
         if (home != shard()) {
             shard().send(turn -> parkUnlessEnough(deadlineMs, turn));
         } else if (justRead) {
-            table.waits().park(this, names, deadlineMs, from.turn());
+            park(deadlineMs, from.turn());
         } else {
             parkUnlessEnough(deadlineMs, from.turn());
         }
-    }
-
-    /**
-     * Starts to wait for changes of any partition of the home shard.
-     *
-     * @param concerned called after each change; returns true if the change ends the wait
-     */
-    void beginWithAll(long deadlineMs, Gather.Home from, BooleanSupplier concerned) {
-        home = from.shard();
-        isConcerned = concerned;
-        table.waits().park(this, List.of(ProgressWaits.ANY), deadlineMs, from.turn());
     }
 
     /** Ends the wait. Called on the home shard. The watched shard is told even if its inbox is full. */
@@ -97,7 +88,7 @@ final class FetchWatch implements ProgressWaits.Waiter {
 
     @Override
     public boolean changed(ShardTurn turn) {
-        if (!over && (isConcerned == null ? isEnough(turn) : isConcerned.getAsBoolean())) {
+        if (!over && (endsAtAnyChange || isEnough(turn))) {
             fire(false);
         }
         return over;
@@ -115,8 +106,12 @@ final class FetchWatch implements ProgressWaits.Waiter {
         if (isEnough(turn)) {
             fire(false);
         } else {
-            table.waits().park(this, names, deadlineMs, turn);
+            park(deadlineMs, turn);
         }
+    }
+
+    private void park(long deadlineMs, ShardTurn turn) {
+        table.waits().park(this, endsAtAnyChange ? List.of(ProgressWaits.ANY) : names, deadlineMs, turn);
     }
 
     private void fire(boolean timeIsUp) {
@@ -138,7 +133,7 @@ final class FetchWatch implements ProgressWaits.Waiter {
 
     /** Reads in the same way as the fetch itself, so that both agree on what is enough. */
     private boolean isEnough(ShardTurn turn) {
-        ShardFetch reader = new ShardFetch(table.sources(), terms, ShardFetch.FollowerNews.NONE);
+        ShardFetch reader = ShardFetch.later(table, terms);
         long bytes = 0;
         for (int i = 0; i < names.size() && bytes < bytesNeeded; i++) {
             Partition partition = table.online(names.get(i));

@@ -18,6 +18,7 @@ import java.util.OptionalInt;
  * @param divergingEpoch where the client's log and the broker's log diverge
  * @param readReplica the follower that the client should read from instead
  * @param exhausted true if the fetch must be answered at once, for example because waiting would add no records
+ * @param atEnd see {@link FetchedPartition#atEnd}
  */
 record FetchedRecords(
         FetchTarget target,
@@ -28,6 +29,7 @@ record FetchedRecords(
         Optional<EpochEndOffset> divergingEpoch,
         OptionalInt readReplica,
         boolean exhausted,
+        boolean atEnd,
         Throttling throttling)
         implements FetchedPartition {
 
@@ -42,13 +44,22 @@ record FetchedRecords(
 
     static FetchedRecords failed(FetchTarget target, ErrorCode error, Offsets offsets, boolean exhausted) {
         return new FetchedRecords(
-                target, error, offsets, null, null, Optional.empty(), OptionalInt.empty(), exhausted, Throttling.NONE);
+                target,
+                error,
+                offsets,
+                null,
+                null,
+                Optional.empty(),
+                OptionalInt.empty(),
+                exhausted,
+                false,
+                Throttling.NONE);
     }
 
     /** Sends the client to the replica {@code follower}. */
     static FetchedRecords elsewhere(FetchTarget target, Offsets offsets, OptionalInt follower) {
         return new FetchedRecords(
-                target, ErrorCode.NONE, offsets, null, null, Optional.empty(), follower, true, Throttling.NONE);
+                target, ErrorCode.NONE, offsets, null, null, Optional.empty(), follower, true, false, Throttling.NONE);
     }
 
     static FetchedRecords diverging(FetchTarget target, Offsets offsets, EpochEndOffset epoch) {
@@ -61,6 +72,7 @@ record FetchedRecords(
                 Optional.of(epoch),
                 OptionalInt.empty(),
                 true,
+                false,
                 Throttling.NONE);
     }
 
@@ -76,6 +88,7 @@ record FetchedRecords(
                 divergingEpoch,
                 readReplica,
                 exhausted,
+                atEnd,
                 throttling);
     }
 
@@ -95,17 +108,18 @@ record FetchedRecords(
                 Optional.empty(),
                 OptionalInt.empty(),
                 exhausted,
+                false,
                 Throttling.WITHHELD);
     }
 
-    @Override
-    public boolean isWithheld() {
+    /** True if a throttle has kept records back. */
+    boolean isWithheld() {
         return throttling == Throttling.WITHHELD;
     }
 
     FetchedRecords asExhausted() {
         return new FetchedRecords(
-                target, error, offsets, records, aborted, divergingEpoch, readReplica, true, throttling);
+                target, error, offsets, records, aborted, divergingEpoch, readReplica, true, atEnd, throttling);
     }
 
     @Override

@@ -61,7 +61,13 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 Optional.empty(),
                 OptionalInt.empty(),
                 slice.isFollowed() || lacksHighWatermark(offsets),
+                slice.isEmpty() && isAtEnd(offsets),
                 throttling);
+    }
+
+    /** A reader that waits for the end of a transaction is not at the end: its next fetch may have another isolation. */
+    private boolean isAtEnd(FetchedRecords.Offsets offsets) {
+        return asked.fetchOffset() == (terms.fromFollower() ? partition.log().logEndOffset() : offsets.highWatermark());
     }
 
     private Throttling throttling(long nowMs) {
@@ -93,6 +99,7 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 aborted,
                 Optional.empty(),
                 OptionalInt.empty(),
+                false,
                 false,
                 throttling);
     }

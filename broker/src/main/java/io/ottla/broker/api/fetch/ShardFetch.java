@@ -2,7 +2,9 @@ package io.ottla.broker.api.fetch;
 
 import io.ottla.broker.data.fetchsession.FetchPartition;
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.RecordSources;
+import io.ottla.broker.shard.ShardTurn;
 
 /**
  * Reads the partitions of one shard for a fetch. A shard owns some of the broker's partitions, and only one thread at a
@@ -15,6 +17,7 @@ final class ShardFetch {
     private final RecordSources sources;
     private final FetchTerms terms;
     private final FollowerNews news;
+    private final boolean isFirstRead;
     private final FetchBudget budget;
     private long awaitedBytes;
 
@@ -27,7 +30,21 @@ final class ShardFetch {
         void learn(Partition partition, FetchPartition asked);
     }
 
-    ShardFetch(RecordSources sources, FetchTerms terms, FollowerNews news) {
+    /** The first read of a fetch. Later ones repeat the offsets of the same request, and tell nothing of the client. */
+    static ShardFetch first(PartitionTable table, FetchTerms terms, ShardTurn turn) {
+        FollowerNews news = terms.fromFollower()
+                ? (partition, asked) -> table.replicated()
+                        .fetched(partition, terms.follower(), asked.followerLogStartOffset(), asked.fetchOffset(), turn)
+                : FollowerNews.NONE;
+        return new ShardFetch(table.sources(), terms, news, true);
+    }
+
+    static ShardFetch later(PartitionTable table, FetchTerms terms) {
+        return new ShardFetch(table.sources(), terms, FollowerNews.NONE, false);
+    }
+
+    private ShardFetch(RecordSources sources, FetchTerms terms, FollowerNews news, boolean isFirstRead) {
+        this.isFirstRead = isFirstRead;
         this.sources = sources;
         this.terms = terms;
         this.news = news;
@@ -74,6 +91,10 @@ final class ShardFetch {
         }
         awaitedBytes += Math.max(1, maxBytes);
         return true;
+    }
+
+    boolean isFirstRead() {
+        return isFirstRead;
     }
 
     /** The broker of a follower, or -1 for a consumer. */

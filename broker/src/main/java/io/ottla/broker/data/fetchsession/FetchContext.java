@@ -1,5 +1,7 @@
 package io.ottla.broker.data.fetchsession;
 
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.Gather;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
@@ -13,8 +15,7 @@ import java.util.function.Function;
  *   Refused      the session does not exist, or the request is out of turn: nothing is read, and an error is sent
  *   Sessionless  all partitions of the request are read and sent
  *   Opening      all partitions of the request are read and sent, and a session is opened if the cache has room
- *   Incremental  the partitions of the session are read, and those with new records, offsets or errors are sent.
- *                A follower's fetch usually reads only the partitions that have changed
+ *   Incremental  the partitions that are due are read, and those with new records, offsets or errors are sent
  * </pre>
  */
 public sealed interface FetchContext {
@@ -30,25 +31,32 @@ public sealed interface FetchContext {
     /** Returns the answer to a throttled client, without records. The session continues as if nothing had been read. */
     <P extends FetchedPartition> FetchAnswer<P> answerWithNothing();
 
-    /** True if the fetch skips unchanged partitions. If not, do not call the three methods below. */
-    default boolean readsNewsOnly() {
+    /** True if the session has further partitions, which sleep. */
+    default boolean hasSleepers() {
         return false;
     }
 
-    /**
-     * Called when a partition has changed while the fetch waited. Returns a new context, with the partitions to read
-     * now.
-     */
-    default FetchContext afterChange(Function<Uuid, String> topicNames, HomeChanges changes) {
+    /** Returns this context with all partitions of the session. */
+    default FetchContext withAll(Function<Uuid, String> topicNames) {
         return this;
     }
 
-    /** Notes the result of a read that found too little. The fetch then waits for more records. */
-    default void goesOnWaiting(List<? extends FetchedPartition> read) {}
+    /**
+     * The alarm that a read must set if it finds a partition {@linkplain FetchedPartition#atEnd at its end}. Null if
+     * the fetch has to watch the partition by itself.
+     *
+     * @param table the table that owns the partition
+     */
+    default PartitionAlarm alarmOf(FetchTarget target, PartitionTable table) {
+        return null;
+    }
 
-    /** True if a partition of the session has changed since {@link #partitions} were chosen. */
-    default boolean isChanged(HomeChanges changes) {
-        return false;
+    /** Notes the result of a read that found too little. Runs {@code resume} on the home shard when an alarm rings. */
+    default void await(List<? extends FetchedPartition> read, Gather.Home home, Runnable resume) {}
+
+    /** Returns the context for the read that follows a wait. */
+    default FetchContext afterWait(Function<Uuid, String> topicNames) {
+        return this;
     }
 
     record Refused(ErrorCode error) implements FetchContext {
@@ -80,8 +88,7 @@ public sealed interface FetchContext {
         }
     }
 
-    record Opening(
-            FetchSessionCache cache, FetchSessionRequest request, List<FetchPartition> partitions, HomeChanges changes)
+    record Opening(FetchSessionCache cache, FetchSessionRequest request, List<FetchPartition> partitions)
             implements FetchContext {
         @Override
         public <P extends FetchedPartition> FetchAnswer<P> answer(List<P> fetched, long nowMs) {
@@ -95,27 +102,59 @@ public sealed interface FetchContext {
         }
     }
 
-    /** @param isFirst false if the fetch has waited for changes, and now reads again */
-    record Incremental(FetchSession session, int expectedEpoch, boolean isFirst, List<FetchPartition> partitions)
+    /**
+     * @param hasAlarms false if all partitions of the session are read, and none falls asleep
+     * @param isFirst false if the fetch has waited, and now reads again
+     */
+    record Incremental(
+            FetchSession session,
+            int expectedEpoch,
+            boolean hasAlarms,
+            boolean isFirst,
+            List<FetchPartition> partitions)
             implements FetchContext {
         @Override
-        public boolean readsNewsOnly() {
-            return session.readsNewsOnly();
+        public boolean hasSleepers() {
+            return partitions.size() < session.size();
         }
 
         @Override
-        public FetchContext afterChange(Function<Uuid, String> topicNames, HomeChanges changes) {
-            return new Incremental(session, expectedEpoch, false, session.toReadNext(topicNames, changes));
+        public FetchContext withAll(Function<Uuid, String> topicNames) {
+            session.wakeAll();
+            return new Incremental(session, expectedEpoch, hasAlarms, isFirst, session.toRead(topicNames));
         }
 
         @Override
-        public void goesOnWaiting(List<? extends FetchedPartition> read) {
-            session.noteRead(read, isFirst);
+        public PartitionAlarm alarmOf(FetchTarget target, PartitionTable table) {
+            return hasAlarms ? session.alarmOf(target, table) : null;
         }
 
         @Override
-        public boolean isChanged(HomeChanges changes) {
-            return session.isChanged(changes);
+        public void await(List<? extends FetchedPartition> read, Gather.Home home, Runnable resume) {
+            if (hasAlarms && !isOvertaken()) {
+                letSleep(read);
+                session.await(home, resume);
+            }
+        }
+
+        @Override
+        public FetchContext afterWait(Function<Uuid, String> topicNames) {
+            if (isOvertaken()) {
+                // The changes belong to the later request.
+                return this;
+            }
+            if (session.isClosed()) {
+                session.wakeAll();
+            }
+            return new Incremental(
+                    session, expectedEpoch, hasAlarms && !session.isClosed(), false, session.toRead(topicNames));
+        }
+
+        /** Only the first read of a fetch notes a follower's progress. After a later one, the next fetch does that. */
+        private void letSleep(List<? extends FetchedPartition> read) {
+            if (hasAlarms && (isFirst || !session.privileged())) {
+                session.letSleep(read);
+            }
         }
 
         @Override
@@ -129,7 +168,7 @@ public sealed interface FetchContext {
                     news.add(partition);
                 }
             }
-            session.noteSent(fetched, isFirst);
+            letSleep(fetched);
             return FetchAnswer.of(session.id(), news);
         }
 

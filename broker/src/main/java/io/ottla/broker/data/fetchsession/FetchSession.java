@@ -1,25 +1,38 @@
 package io.ottla.broker.data.fetchsession;
 
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.shard.Gather;
 import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * The partitions that one client fetches, and what it was last told about each. A fetch reads them in order. A
+ * The partitions that one client fetches, and what it was last told about each. A fetch reads those that are due, in order. A
  * partition moves to the end when its records were sent, so that the first partitions cannot fill every response. Owned
  * by the thread of the {@link FetchSessionCache}.
  */
 final class FetchSession {
-    /** A session without partitions, with its places in the cache. */
-    private static final int EMPTY_BYTES = 600;
+    /**
+     * The leader notes a follower's progress only in partitions that a fetch reads. In an idle partition, the last note
+     * could be so old that the follower counts as out of sync after the first new record.
+     */
+    static final long FOLLOWER_READS_ALL_MS = 2_000;
 
-    private static final int PARTITION_BYTES = 240;
-    /** A partition's place in {@link FollowerReads}. */
-    private static final int DUE_BYTES = 48;
+    /** Some news comes without a change of the partition, such as a follower in the consumer's rack. */
+    static final long CONSUMER_READS_ALL_MS = 10_000;
+
+    private static final Comparator<Tracked> IN_ORDER = Comparator.comparingLong(tracked -> tracked.rank);
+
+    /** A session without partitions, with its places in the cache. */
+    private static final int EMPTY_BYTES = 700;
+
+    /** A partition with its alarm. */
+    private static final int PARTITION_BYTES = 340;
     /** The hash tables keep their size when partitions are forgotten. */
     private static final int SLOT_BYTES = 16;
     /** Each request brings its own copy of a topic's name, and a partition may refer to several of them. */
@@ -30,11 +43,15 @@ final class FetchSession {
     private final boolean usesTopicIds;
     private final long createdMs;
     private final LinkedHashMap<FetchTarget, Tracked> partitions = new LinkedHashMap<>();
-    /**
-     * Chooses the partitions that a follower's fetches read, usually only those that may have news. Null for consumers,
-     * and for followers that send no topic ids. Their fetches read all partitions.
-     */
-    private final FollowerReads reads;
+    /** The partitions that the next read includes. Those that are no longer due leave the list before that read. */
+    private final List<Tracked> due = new ArrayList<>();
+
+    private final SessionInbox inbox = new SessionInbox();
+    private long nextRank;
+    /** From this time on, a request reads all partitions. */
+    private long readAllMs;
+
+    private boolean isClosed;
 
     /** The epoch the next request must carry. */
     private int nextEpoch = FetchSessionRequest.epochAfter(FetchSessionRequest.INITIAL_EPOCH);
@@ -58,7 +75,7 @@ final class FetchSession {
         this.usesTopicIds = request.usesTopicIds();
         this.createdMs = nowMs;
         this.lastUsedMs = nowMs;
-        this.reads = privileged && usesTopicIds ? new FollowerReads() : null;
+        this.readAllMs = nowMs + readAllEveryMs();
     }
 
     int id() {
@@ -96,7 +113,7 @@ final class FetchSession {
     /** An estimate of the heap that the session takes. */
     long heapBytes() {
         return EMPTY_BYTES
-                + (long) size() * (reads == null ? PARTITION_BYTES : PARTITION_BYTES + DUE_BYTES)
+                + (long) size() * PARTITION_BYTES
                 + (long) peakSize * SLOT_BYTES
                 + nameChars * NAME_CHAR_BYTES;
     }
@@ -118,7 +135,7 @@ final class FetchSession {
         nextEpoch = FetchSessionRequest.epochAfter(nextEpoch);
     }
 
-    void update(List<FetchPartition> changed, List<FetchTarget> forgotten, HomeChanges changes) {
+    void update(List<FetchPartition> changed, List<FetchTarget> forgotten) {
         for (FetchPartition partition : changed) {
             Tracked tracked = track(partition.target());
             // A known name is kept. After a deletion, the client then gets UNKNOWN_TOPIC_OR_PARTITION, not
@@ -128,16 +145,42 @@ final class FetchSession {
                 tracked.highWatermark = -1;
             }
             tracked.asked = known == null ? partition : partition.named(known);
-            noteDue(tracked.asked, changes);
+            wake(tracked);
         }
+        if (!forgotten.isEmpty()) {
+            forget(forgotten);
+        }
+    }
+
+    private void forget(List<FetchTarget> forgotten) {
+        List<Tracked> gone = new ArrayList<>();
         for (FetchTarget target : forgotten) {
-            if (partitions.remove(target) != null) {
+            Tracked tracked = partitions.remove(target);
+            if (tracked != null) {
                 nameChars -= target.topicName().length();
-            }
-            if (reads != null) {
-                reads.forget(target);
+                tracked.isDue = false;
+                gone.add(tracked);
             }
         }
+        cancelAlarms(gone);
+    }
+
+    /** Ends the session. A fetch that is under way goes on without alarms. */
+    void close() {
+        isClosed = true;
+        cancelAlarms(partitions.values());
+        inbox.wake();
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    private static void cancelAlarms(Collection<Tracked> of) {
+        PartitionAlarm.cancelAll(of.stream()
+                .map(tracked -> tracked.alarm)
+                .filter(Objects::nonNull)
+                .toList());
     }
 
     /**
@@ -150,16 +193,10 @@ final class FetchSession {
                 || now.lastFetchedEpoch() < before.lastFetchedEpoch();
     }
 
-    private void noteDue(FetchPartition partition, HomeChanges changes) {
-        if (reads != null) {
-            reads.add(partition, changes);
-        }
-    }
-
     /** Adds a partition to a new session. {@code sent} is its part of the answer that opens the session. */
-    void remember(FetchPartition asked, FetchedPartition sent, HomeChanges changes) {
-        noteDue(asked, changes);
+    void remember(FetchPartition asked, FetchedPartition sent) {
         Tracked tracked = track(asked.target());
+        wake(tracked);
         tracked.asked = asked.told(sent.highWatermark());
         tracked.highWatermark = sent.highWatermark();
         tracked.logStartOffset = sent.logStartOffset();
@@ -170,6 +207,7 @@ final class FetchSession {
         Tracked tracked = partitions.get(target);
         if (tracked == null) {
             tracked = new Tracked();
+            tracked.rank = nextRank++;
             partitions.put(target, tracked);
             nameChars += target.topicName().length();
             peakSize = Math.max(peakSize, size());
@@ -177,88 +215,83 @@ final class FetchSession {
         return tracked;
     }
 
-    /**
-     * True if fetches read only partitions that may have news. If not, do not call {@link #toReadNext}, {@link
-     * #isChanged} or {@link #noteRead}.
-     */
-    boolean readsNewsOnly() {
-        return reads != null && reads.isAtHome();
-    }
-
-    /** The partitions that a new fetch reads. */
-    List<FetchPartition> toRead(Function<Uuid, String> topicNames, HomeChanges changes, long nowMs) {
-        return asked(reads == null ? Optional.empty() : reads.first(changes, nowMs), topicNames, changes);
-    }
-
-    /** The partitions that a waiting fetch reads after a change. */
-    List<FetchPartition> toReadNext(Function<Uuid, String> topicNames, HomeChanges changes) {
-        return asked(reads.next(changes), topicNames, changes);
-    }
-
-    /** True if one of the session's partitions has changed since the last fetch chose what to read. */
-    boolean isChanged(HomeChanges changes) {
-        return reads.isChanged(partitions.keySet(), changes);
-    }
-
-    private List<FetchPartition> asked(
-            Optional<Set<FetchTarget>> some, Function<Uuid, String> topicNames, HomeChanges changes) {
-        List<Tracked> chosen = new ArrayList<>(some.map(Set::size).orElse(partitions.size()));
-        if (some.isPresent()) {
-            // The set may also contain changed partitions that this session does not fetch.
-            some.get().retainAll(partitions.keySet());
-            some.get().forEach(target -> chosen.add(partitions.get(target)));
-        } else {
-            chosen.addAll(partitions.values());
+    private void wake(Tracked tracked) {
+        tracked.isDue = true;
+        if (!tracked.isListed) {
+            tracked.isListed = true;
+            due.add(tracked);
         }
-        List<FetchPartition> asked = new ArrayList<>(chosen.size());
-        for (Tracked tracked : chosen) {
+    }
+
+    void wakeAll() {
+        partitions.values().forEach(this::wake);
+    }
+
+    /** Makes all partitions due, if the last time was long ago. Called when a request arrives. */
+    void wakeAllAtIntervals(long nowMs) {
+        if (nowMs >= readAllMs) {
+            readAllMs = nowMs + readAllEveryMs();
+            wakeAll();
+        }
+    }
+
+    void wakeAllAtNextRequest() {
+        readAllMs = Long.MIN_VALUE;
+    }
+
+    private long readAllEveryMs() {
+        return privileged ? FOLLOWER_READS_ALL_MS : CONSUMER_READS_ALL_MS;
+    }
+
+    /** The partitions that are due, with those that have changed since the last call. */
+    List<FetchPartition> toRead(Function<Uuid, String> topicNames) {
+        inbox.endWait();
+        for (FetchTarget changed = inbox.poll(); changed != null; changed = inbox.poll()) {
+            Tracked tracked = partitions.get(changed);
+            if (tracked != null) {
+                wake(tracked);
+            }
+        }
+        due.removeIf(Tracked::unlistUnlessDue);
+        due.sort(IN_ORDER);
+        List<FetchPartition> asked = new ArrayList<>(due.size());
+        for (Tracked tracked : due) {
             if (tracked.asked.topicName() == null) {
-                String name = topicNames.apply(tracked.asked.target().topicId());
-                if (name != null) {
-                    tracked.asked = tracked.asked.named(name);
-                    noteDue(tracked.asked, changes);
-                }
+                tracked.asked = tracked.asked.named(
+                        topicNames.apply(tracked.asked.target().topicId()));
             }
             asked.add(tracked.asked);
         }
         return asked;
     }
 
-    /**
-     * Notes the result of a read that found too little to answer the fetch.
-     *
-     * @param isFirst whether this was the fetch's first read
-     */
-    void noteRead(List<? extends FetchedPartition> read, boolean isFirst) {
-        for (FetchedPartition partition : read) {
-            Tracked tracked = partitions.get(partition.target());
-            reads.read(
-                    partition.target(),
-                    tracked == null || partition.isWithheld() || isNews(tracked, partition),
-                    isFirst);
+    /** The alarm of a partition, which {@code table} owns. Null if the client has forgotten the partition. */
+    PartitionAlarm alarmOf(FetchTarget target, PartitionTable table) {
+        Tracked tracked = partitions.get(target);
+        if (tracked == null || isClosed) {
+            return null;
+        }
+        if (tracked.alarm == null) {
+            tracked.alarm = new PartitionAlarm(table, target, inbox, privileged);
+        }
+        return tracked.alarm;
+    }
+
+    /** Runs {@code resume} when a partition has changed since {@link #toRead}, or the session is closed. */
+    void await(Gather.Home home, Runnable resume) {
+        inbox.await(home, resume);
+        if (isClosed) {
+            inbox.wake();
         }
     }
 
-    /**
-     * Remembers the partitions that the next fetch must read. Called after each answer. If the answer had records, it
-     * may have had no room for more. The next fetch then reads all partitions of {@code read} again.
-     */
-    void noteSent(List<? extends FetchedPartition> read, boolean isFirst) {
-        if (reads == null) {
-            return;
-        }
-        boolean hasRecords = false;
+    /** Lets the partitions sleep that a read has found at their end, unless the client has yet to hear of their offsets. */
+    void letSleep(List<? extends FetchedPartition> read) {
         for (FetchedPartition partition : read) {
-            hasRecords |= partition.recordsSizeInBytes() > 0;
-        }
-        for (FetchedPartition partition : read) {
-            if (partition.recordsSizeInBytes() > 0) {
-                reads.moveToEnd(partition.target());
+            Tracked tracked = partition.atEnd() ? partitions.get(partition.target()) : null;
+            if (tracked != null && !isNews(tracked, partition)) {
+                tracked.isDue = false;
             }
-            reads.read(
-                    partition.target(),
-                    hasRecords || partition.isWithheld() || partition.failed() || partition.redirects(),
-                    isFirst);
         }
     }
 
@@ -282,8 +315,7 @@ final class FetchSession {
         tracked.logStartOffset = fetched.logStartOffset();
         tracked.asked = tracked.asked.told(fetched.highWatermark());
         if (fetched.recordsSizeInBytes() > 0) {
-            partitions.remove(fetched.target());
-            partitions.put(fetched.target(), tracked);
+            tracked.rank = nextRank++;
         }
         return news;
     }
@@ -292,5 +324,18 @@ final class FetchSession {
         private FetchPartition asked;
         private long highWatermark = -1;
         private long logStartOffset = -1;
+        /** The place in the order of reading. */
+        private long rank;
+        /** Null until the partition is read within the session. */
+        private PartitionAlarm alarm;
+
+        private boolean isDue;
+        /** True while the partition is in {@link FetchSession#due}. */
+        private boolean isListed;
+
+        private boolean unlistUnlessDue() {
+            isListed = isDue;
+            return !isDue;
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.broker.data.fetchsession;
 
+import io.ottla.controller.access.AclBook;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
@@ -50,6 +51,8 @@ public final class FetchSessionCache {
     private final TreeSet<FetchSession> evictableByFollowers = new TreeSet<>(EVICTION_ORDER);
     private long partitionCount;
     private long evictions;
+    /** The ACLs at the last request. */
+    private AclBook acls;
 
     /** The session ids that a cache may use, from {@code first}, which is above 0, up to {@code end} (exclusive). */
     public record IdRange(int first, int end) {
@@ -94,18 +97,20 @@ public final class FetchSessionCache {
         return evictions;
     }
 
+    /** After a change of the ACLs, lets each session read all its partitions, and so check the rights to them. */
+    public void noteAcls(AclBook current) {
+        if (current != acls) {
+            acls = current;
+            sessions.values().forEach(FetchSession::wakeAllAtNextRequest);
+        }
+    }
+
     /**
      * Returns the partitions that {@code request} reads. Updates its session, if it has one.
      *
      * @param topicNames returns the name of a topic id; null when there is no such topic
      */
     public FetchContext place(FetchSessionRequest request, Function<Uuid, String> topicNames, long nowMs) {
-        return place(request, topicNames, HomeChanges.UNKNOWN, nowMs);
-    }
-
-    /** @param changes tells which partitions have changed. A follower's fetch can then skip the unchanged ones */
-    public FetchContext place(
-            FetchSessionRequest request, Function<Uuid, String> topicNames, HomeChanges changes, long nowMs) {
         if (room.ofConsumers().isBudgetShort()) {
             // Other state needs the heap of sessions whose clients have gone.
             evictIdlest(nowMs);
@@ -115,7 +120,7 @@ public final class FetchSessionCache {
             List<FetchPartition> partitions = lastOfEach(request.partitions());
             return request.epoch() == FetchSessionRequest.FINAL_EPOCH
                     ? new FetchContext.Sessionless(partitions)
-                    : new FetchContext.Opening(this, request, partitions, changes);
+                    : new FetchContext.Opening(this, request, partitions);
         }
         FetchSession session = sessions.get(request.sessionId());
         if (session == null) {
@@ -127,7 +132,7 @@ public final class FetchSessionCache {
         if (session.usesTopicIds() != request.usesTopicIds()) {
             return new FetchContext.Refused(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
         }
-        session.update(request.partitions(), request.forgotten(), changes);
+        session.update(request.partitions(), request.forgotten());
         if (session.size() == 0) {
             remove(session);
             return new FetchContext.Sessionless(lastOfEach(request.partitions()));
@@ -139,8 +144,13 @@ public final class FetchSessionCache {
         }
         touch(session, nowMs);
         session.advanceEpoch();
-        return new FetchContext.Incremental(
-                session, session.nextEpoch(), true, session.toRead(topicNames, changes, nowMs));
+        session.wakeAllAtIntervals(nowMs);
+        // The alarms of a consumer's session would not tell a follower of uncommitted records.
+        boolean hasAlarms = request.fromFollower() == session.privileged();
+        if (!hasAlarms) {
+            session.wakeAll();
+        }
+        return new FetchContext.Incremental(session, session.nextEpoch(), hasAlarms, true, session.toRead(topicNames));
     }
 
     /** Opens a session with the partitions that were just fetched. Returns its id, or 0 if there is no room for it. */
@@ -158,7 +168,7 @@ public final class FetchSessionCache {
         Map<FetchTarget, FetchPartition> askedOf = new HashMap<>();
         opening.partitions().forEach(partition -> askedOf.put(partition.target(), partition));
         for (P partition : fetched) {
-            session.remember(askedOf.get(partition.target()), partition, opening.changes());
+            session.remember(askedOf.get(partition.target()), partition);
         }
         if (!makeRoom(session, nowMs)) {
             return FetchSessionRequest.NO_SESSION_ID;
@@ -226,6 +236,7 @@ public final class FetchSessionCache {
         if (session == null) {
             return;
         }
+        session.close();
         unfile(session);
         room.of(session).add(-session.filedBytes());
         idlestFirst.remove(session.id());

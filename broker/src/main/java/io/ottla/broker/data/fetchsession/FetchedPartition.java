@@ -15,8 +15,6 @@ public interface FetchedPartition {
     /** True if the client is told where its log diverges, or which replica it should read from. */
     boolean redirects();
 
-    /** True if a throttle has kept records back. They are due even if the partition stays unchanged. */
-    default boolean isWithheld() {
-        return false;
-    }
+    /** True if the read has found that the client has all records. Any later news begins with a change of the partition. */
+    boolean atEnd();
 }

@@ -4,8 +4,17 @@
  * refused or evicted at any time. The client then names all its partitions again. A client without a session is served
  * as well.
  *
- * <p>A consumer's fetch reads all partitions of its session. A follower may have very many of them, so its fetches read
- * only those that may have news.
+ * <p>A fetch reads only the partitions that are <em>due</em>. The others sleep, and cost nothing:
+ *
+ * <pre>
+ *   DUE    ──a read finds the end and sets an alarm, and the client knows the offsets──► ASLEEP
+ *   ASLEEP ──its alarm rings, or the client names it──► DUE
+ * </pre>
+ *
+ * <p>No change is lost on the way. The partition's shard reads and sets the alarm in one step, so a later change rings
+ * it. The alarm puts the partition into the session's inbox, before any producer hears of the change. The session
+ * empties its inbox only just before a read, and never between a read and its result. A partition stays due after
+ * anything else: records, an error, a quota, or a fetch that fails.
  *
  * <p>A {@link io.ottla.broker.data.fetchsession.FetchSessionCache} belongs to one thread, and gets the time and random
  * numbers from its caller. Several caches share the slots of a broker. Each has its own range of session ids, so that

@@ -229,12 +229,9 @@ final class LeaderFetcher {
             settleAfterWrite(one, turn);
             return;
         }
-        long highWatermark = one.partition().highWatermark();
         Optional<String> fault = table.failures().guarded(one.partition(), turn, one::settle, () -> LOG_FAILED);
-        if (one.partition().highWatermark() > highWatermark) {
-            // Consumers on this broker may wait for the new high watermark.
-            table.waits().changed(one.partition().name(), turn);
-        }
+        // Consumers on this broker may wait for the new high watermark or log start.
+        table.waits().changed(one.partition().name(), turn);
         if (!isCurrent(one)) {
             return;
         }

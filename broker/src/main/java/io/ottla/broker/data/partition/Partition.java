@@ -388,8 +388,20 @@ public final class Partition {
      * while the partition follows.
      */
     void settle(long steadyMs) {
+        commit(steadyMs);
+        acknowledge();
+    }
+
+    /** The first step of {@link #settle}. */
+    void commit(long steadyMs) {
         if (leadership.leads()) {
             advance(steadyMs);
+        }
+    }
+
+    /** The second step of {@link #settle}. */
+    void acknowledge() {
+        if (leadership.leads()) {
             acknowledgements.answer(log, isInSyncEnough());
         }
     }

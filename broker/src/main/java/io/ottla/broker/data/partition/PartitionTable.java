@@ -435,10 +435,12 @@ public final class PartitionTable {
     void finish(Partition partition, ShardTurn turn) {
         writes.write(partition, turn);
         flushIfDue(partition, turn);
-        partition.settle(turn.steadyMs());
-        dirtyCheckpoints.note(partition);
+        partition.commit(turn.steadyMs());
         noteDelay(partition, turn);
+        // Fetch sessions hear of records before their producers do. So any fetch after the acknowledgement finds them.
         waits.changed(partition.name(), turn);
+        partition.acknowledge();
+        dirtyCheckpoints.note(partition);
     }
 
     /** Flushes a log in the background if a segment was closed, or if the topic's settings ask for it. */

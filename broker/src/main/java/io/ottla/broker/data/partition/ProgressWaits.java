@@ -1,6 +1,6 @@
 package io.ottla.broker.data.partition;
 
-import io.ottla.broker.data.wait.RecentChanges;
+import io.ottla.broker.data.wait.Alarms;
 import io.ottla.broker.data.wait.WaitingRoom;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.TopicPartition;
@@ -19,7 +19,7 @@ public final class ProgressWaits {
     /** Stands for all partitions of the shard. */
     public static final TopicPartition ANY = new TopicPartition("", -1);
 
-    private final RecentChanges recent = new RecentChanges();
+    private final Alarms<TopicPartition> alarms = new Alarms<>();
     private final Set<TopicPartition> changed = new LinkedHashSet<>();
     private WaitingRoom<TopicPartition, Waiter> room;
     private boolean askDue;
@@ -71,9 +71,9 @@ public final class ProgressWaits {
         }
     }
 
-    /** The recent changes of this shard's partitions, including those that no request waits for. */
-    public RecentChanges recent() {
-        return recent;
+    /** The alarms of fetch sessions, which skip a partition until it changes. */
+    public Alarms<TopicPartition> alarms() {
+        return alarms;
     }
 
     /** The number of parked requests. */
@@ -81,9 +81,13 @@ public final class ProgressWaits {
         return room == null ? 0 : room.size();
     }
 
-    /** Notes a change of a partition. The requests parked on it are asked at the end of the burst. */
+    /**
+     * Notes a change of a partition. Its alarms ring now, and the requests parked on it are asked at the end of the
+     * burst. Each change of a partition's offsets or leadership must be followed by this call, usually by way of {@link
+     * PartitionTable#touch}.
+     */
     public void changed(TopicPartition partition, ShardTurn turn) {
-        recent.note(partition);
+        alarms.changed(partition);
         if (room == null || !(room.isAwaited(partition) || room.isAwaited(ANY))) {
             return;
         }

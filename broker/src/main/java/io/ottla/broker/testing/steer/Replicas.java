@@ -62,6 +62,7 @@ record Replicas(Brokers brokers, Patience patience) {
                     && complete.get(partition.name()).contains(self)) {
                 // The leader would tell this only when the follower's fetch has waited in vain for more records.
                 partition.followedTo(end);
+                service.partitions().tableOf(partition.name()).touch(partition, turn);
             }
             return doneIf(partition.highWatermark() >= end);
         });

@@ -15,6 +15,8 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
+import io.ottla.wire.record.metadata.PartitionRecord;
+import io.ottla.wire.record.metadata.TopicRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +141,45 @@ class FollowerFetchTest {
                 .flatExtracting(FetchResponse.FetchableTopicResponse::partitions)
                 .extracting(PartitionData::errorCode)
                 .containsExactly(ErrorCode.NONE.code(), ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+    }
+
+    /** One shard keeps the session and owns both topics. */
+    @Test
+    void aFollowerThatHeardOfATopicFirstIsAnsweredWhenTheLeaderHasIt() {
+        ReplicatedTopic known = new ReplicatedTopic(SimulatedBroker.start(1), 1, 1, 2);
+        FetchRequest request = known.fetchRequest(TWO, 0).sessionEpoch(0);
+        int session = known.broker
+                .call(known.requests.fetch, ReplicatedTopic.FETCH, request)
+                .sessionId();
+        Uuid newId = new Uuid(5, 5);
+        request.sessionId(session)
+                .sessionEpoch(1)
+                .maxWaitMs(500)
+                .topics()
+                .getFirst()
+                .topicId(newId);
+        Answered<FetchResponse> fetch = known.broker.send(known.requests.fetch, ReplicatedTopic.FETCH, request);
+        known.broker.settle();
+        assertThat(fetch.isAnswered()).isFalse();
+
+        known.broker.apply(new TopicRecord().name("new").topicId(newId));
+        known.broker.apply(new PartitionRecord()
+                .topicId(newId)
+                .replicas(List.of(1, 2))
+                .isr(List.of(1, 2))
+                .partitionId(0)
+                .leader(1)
+                .leaderEpoch(0)
+                .partitionEpoch(0));
+        known.broker.publishWithoutSettling();
+        known.broker.settle();
+        known.broker.send(
+                known.requests.produce,
+                Requests.PRODUCE,
+                Requests.produceRequest(1, "new", 0, Records.batch(known.broker.nowMs(), "a")));
+        known.broker.settle();
+
+        assertThat(Records.values(Requests.only(fetch.response()).records())).containsExactly("0:a");
     }
 
     @Test

@@ -36,7 +36,7 @@ class FetchSessionCacheTest {
     }
 
     @Test
-    void anIncrementalFetchReadsAllPartitionsAndSendsOnlyChangedOnes() {
+    void theFirstIncrementalFetchReadsAllPartitionsAndSendsOnlyChangedOnes() {
         int session = client.full(0, 0, "a", "b", "c").sessionId();
 
         FetchContext context = client.incremental(session, 1);
@@ -83,8 +83,9 @@ class FetchSessionCacheTest {
 
         client.incremental(session, 1)
                 .answer(List.of(Fetched.data("a", 50), Fetched.empty("b"), Fetched.empty("c")), client.nowMs);
+        List<FetchPartition> named = List.of(SessionRequests.at("c", 0), SessionRequests.at("b", 0));
 
-        assertThat(client.incremental(session, 2).partitions())
+        assertThat(client.incremental(session, 2, named, List.of()).partitions())
                 .extracting(partition -> partition.target().topicName())
                 .containsExactly("b", "c", "a");
     }

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.data.fetchsession.SessionRequests.Fetched;
 import io.ottla.storage.budget.StateBudget;
 import io.ottla.wire.io.Uuid;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,45 +21,16 @@ class FollowerSessionTest {
 
     private final FetchSessionCache cache = new FetchSessionCache(
             10, FetchSessionCache.IdRange.share(0, 1), new Random(1), SessionRoom.in(StateBudget.unlimited()));
-    private final Changes changes = new Changes();
     private long nowMs = 1_000;
     private int session;
     private int epoch;
-
-    /**
-     * The changed partitions of the shard that keeps the session, in the order of their changes. This shard owns the
-     * partitions below {@code count}. Only the last three changes are known.
-     */
-    private static final class Changes implements HomeChanges {
-        private final List<FetchTarget> all = new ArrayList<>();
-        private int count = PARTITIONS;
-
-        @Override
-        public boolean cover(FetchPartition partition) {
-            return partition.target().partition() < count;
-        }
-
-        @Override
-        public long end() {
-            return all.size();
-        }
-
-        @Override
-        public Optional<List<FetchTarget>> since(long position) {
-            return end() - position > 3 ? Optional.empty() : Optional.of(all.subList((int) position, all.size()));
-        }
-
-        private void add(int partition) {
-            all.add(FetchTarget.byId(ID, partition));
-        }
-    }
 
     @BeforeEach
     void openAndReadAll() {
         List<FetchPartition> all =
                 IntStream.range(0, PARTITIONS).mapToObj(number -> at(number, 0)).toList();
         FetchContext opening =
-                cache.place(new FetchSessionRequest(0, 0, true, true, all, List.of()), id -> "topic", changes, nowMs);
+                cache.place(new FetchSessionRequest(0, 0, true, true, all, List.of()), id -> "topic", nowMs);
         session = opening.answer(all.stream().map(asked -> empty(asked, 10)).toList(), nowMs)
                 .sessionId();
         assertThat(read(next())).containsExactly(0, 1, 2, 3, 4);
@@ -79,10 +48,7 @@ class FollowerSessionTest {
     private FetchContext next(FetchPartition... named) {
         epoch++;
         return cache.place(
-                new FetchSessionRequest(session, epoch, true, true, List.of(named), List.of()),
-                id -> "topic",
-                changes,
-                nowMs);
+                new FetchSessionRequest(session, epoch, true, true, List.of(named), List.of()), id -> "topic", nowMs);
     }
 
     /** Reads the partitions that {@code context} names, finds nothing new, and answers. Returns the partitions. */
@@ -99,25 +65,15 @@ class FollowerSessionTest {
     }
 
     @Test
-    void onlyNamedAndChangedPartitionsAreRead() {
+    void aPartitionAtItsEndIsReadAgainWhenItIsNamed() {
         assertThat(read(next())).isEmpty();
-        changes.add(3);
-        assertThat(read(next(at(1, 7)))).containsExactlyInAnyOrder(1, 3);
+        assertThat(read(next(at(1, 7)))).containsExactly(1);
         assertThat(read(next())).isEmpty();
     }
 
     @Test
-    void aPartitionChangedDuringTheWaitIsReadByThisFetchAndTheNext() {
-        FetchContext waiting = next();
-        assertThat(waiting.isChanged(changes)).isFalse();
-        waiting.goesOnWaiting(List.of());
-        changes.add(PARTITIONS);
-        assertThat(waiting.isChanged(changes))
-                .as("changed by a partition that the follower does not copy")
-                .isFalse();
-        changes.add(2);
-        assertThat(waiting.isChanged(changes)).isTrue();
-        assertThat(read(waiting.afterChange(id -> "topic", changes))).containsExactly(2);
+    void aPartitionThatWasReadAfterAWaitIsReadByTheNextFetchToo() {
+        assertThat(read(next(at(2, 7)).afterWait(id -> "topic"))).containsExactly(2);
         assertThat(read(next()))
                 .as("the next fetch notes the follower's progress")
                 .containsExactly(2);
@@ -126,10 +82,9 @@ class FollowerSessionTest {
 
     @Test
     void newsThatDoNotEndTheWaitAreSentWithTheNextAnswer() {
-        changes.add(2);
-        FetchContext waiting = next();
-        waiting.goesOnWaiting(List.of(empty(at(2, 0), 11)));
-        FetchContext timeIsUp = waiting.afterChange(id -> "topic", changes);
+        FetchContext waiting = next(at(2, 0));
+        waiting.await(List.of(empty(at(2, 0), 11)), null, () -> {});
+        FetchContext timeIsUp = waiting.afterWait(id -> "topic");
         assertThat(numbers(timeIsUp)).containsExactly(2);
         assertThat(timeIsUp.answer(List.of(empty(at(2, 0), 11)), nowMs).partitions())
                 .hasSize(1);
@@ -174,40 +129,18 @@ class FollowerSessionTest {
     }
 
     @Test
-    void partitionsWithoutRoomInAnAnswerAreReadAgain() {
-        changes.add(2);
-        changes.add(3);
-        FetchContext full = next();
-        Fetched records = new Fetched(FetchTarget.byId(ID, 2), 100, 10, 0, false, false);
-        var unused = full.answer(List.of(records, empty(at(3, 0), 10)), nowMs);
-        assertThat(read(next(at(2, 5))))
-                .as("the partition whose records were sent comes last")
-                .containsExactly(3, 2);
-        assertThat(read(next())).isEmpty();
-    }
-
-    @Test
-    void allPartitionsAreReadPeriodicallyAndAfterTooManyChanges() {
-        IntStream.range(0, 4).forEach(i -> changes.add(1));
+    void allPartitionsAreReadPeriodically() {
+        nowMs += FetchSession.FOLLOWER_READS_ALL_MS;
         assertThat(read(next())).hasSize(PARTITIONS);
         assertThat(read(next())).isEmpty();
-        nowMs += FollowerReads.ALL_EVERY_MS;
-        assertThat(read(next())).hasSize(PARTITIONS);
-        assertThat(read(next())).isEmpty();
-    }
-
-    @Test
-    void allPartitionsAreReadAsSoonAsOneOfAnotherShardIsNamed() {
-        assertThat(read(next(at(PARTITIONS, 0)))).hasSize(PARTITIONS + 1);
-        assertThat(read(next())).hasSize(PARTITIONS + 1);
     }
 
     @Test
     void noSessionIsOpenedBeforeATopicIsKnown() {
         FetchPartition unknown =
                 new FetchPartition(FetchTarget.byId(ID, 0), null, 1, 0, 1, 0, 1 << 20, FetchPartition.NOT_TOLD);
-        FetchContext opening = cache.place(
-                new FetchSessionRequest(0, 0, true, true, List.of(unknown), List.of()), id -> null, changes, nowMs);
+        FetchContext opening =
+                cache.place(new FetchSessionRequest(0, 0, true, true, List.of(unknown), List.of()), id -> null, nowMs);
         assertThat(opening.answer(List.of(empty(unknown, -1)), nowMs).sessionId())
                 .isZero();
     }

@@ -68,6 +68,11 @@ final class SessionRequests {
             boolean failed,
             boolean redirects)
             implements FetchedPartition {
+        @Override
+        public boolean atEnd() {
+            return recordsSizeInBytes == 0 && !failed && !redirects;
+        }
+
         static Fetched empty(String topic) {
             return data(topic, 0);
         }

@@ -13,6 +13,7 @@ import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.FetchResponse.PartitionData;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,20 @@ class ConsumersOfFollowersTest {
 
         assertThat(ErrorCode.forCode(read.errorCode())).isEqualTo(error);
         assertThat(Records.values(read.records())).hasSize(records);
+    }
+
+    @Test
+    void anIdleSessionHearsOfANewLogStart() {
+        answer(ScriptedLeader.records(0, 1, "a").highWatermark(1));
+        FetchRequest request = Requests.fetchRequest("topic", Requests.at(0, 1)).sessionEpoch(0);
+        int session = broker.call(requests.fetch, Requests.FETCH, request).sessionId();
+        request.sessionId(session).topics(List.of());
+        broker.call(requests.fetch, Requests.FETCH, request.sessionEpoch(1));
+
+        answer(new PartitionData().highWatermark(1).logStartOffset(1));
+
+        FetchResponse response = broker.call(requests.fetch, Requests.FETCH, request.sessionEpoch(2));
+        assertThat(Requests.only(response).logStartOffset()).isEqualTo(1);
     }
 
     @Test

@@ -1,0 +1,86 @@
+package io.ottla.broker.data.fetchsession;
+
+import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.Leadership;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.wait.Alarms;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Tells a session of the next change of a partition that its client has read to the end. The session creates the alarm.
+ * From then on, it belongs to the partition's shard.
+ */
+public final class PartitionAlarm extends Alarms.Alarm {
+    private final PartitionTable table;
+    private final FetchTarget target;
+    private final SessionInbox inbox;
+    /** Each change concerns a follower, whose fetches also keep it in sync. */
+    private final boolean isOfFollower;
+
+    // The state at which the alarm was set. A consumer is not concerned by records that it may not read yet.
+    private Partition partition;
+    private Leadership leadership;
+    private long highWatermark;
+    private long logStartOffset;
+
+    private boolean isCancelled;
+
+    PartitionAlarm(PartitionTable table, FetchTarget target, SessionInbox inbox, boolean isOfFollower) {
+        this.table = table;
+        this.target = target;
+        this.inbox = inbox;
+        this.isOfFollower = isOfFollower;
+    }
+
+    /**
+     * Sets the alarm, in the same step as the read that has found the partition's end. An alarm that is set already
+     * keeps its earlier state, since it may still have to ring for a change in this burst.
+     */
+    public void set(Partition read) {
+        if (isSet() || isCancelled) {
+            return;
+        }
+        partition = read;
+        leadership = read.leadership();
+        highWatermark = read.bound(Isolation.HIGH_WATERMARK);
+        logStartOffset = read.log().logStartOffset();
+        table.waits().alarms().set(read.name(), this);
+    }
+
+    @Override
+    protected boolean ringIfConcerned() {
+        boolean isConcerned = isOfFollower
+                || partition.bound(Isolation.HIGH_WATERMARK) != highWatermark
+                || partition.log().logStartOffset() != logStartOffset
+                || partition.leadership() != leadership
+                || table.online(partition.name()) != partition;
+        if (isConcerned) {
+            // An idle session must not keep a deleted partition in memory.
+            partition = null;
+            leadership = null;
+            inbox.add(target, table.shard());
+        }
+        return isConcerned;
+    }
+
+    /** Ends alarms for good, with one message to each of their shards. Called on the session's shard. */
+    static void cancelAll(List<PartitionAlarm> alarms) {
+        Map<PartitionTable, List<PartitionAlarm>> byTable = new LinkedHashMap<>();
+        for (PartitionAlarm alarm : alarms) {
+            byTable.computeIfAbsent(alarm.table, any -> new ArrayList<>()).add(alarm);
+        }
+        byTable.forEach((table, own) -> table.shard().sendEvenIfFull(turn -> own.forEach(PartitionAlarm::cancel)));
+    }
+
+    /** A read that waits for the disk may try to set the alarm afterwards. */
+    private void cancel() {
+        isCancelled = true;
+        if (isSet()) {
+            table.waits().alarms().clear(partition.name(), this);
+        }
+    }
+}
