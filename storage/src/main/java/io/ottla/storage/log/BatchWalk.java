@@ -39,6 +39,6 @@ public final class BatchWalk {
         int sizeInBytes = last.position() - first.position() + last.sizeInBytes();
         return guard.runRepeatable(
                 "reading",
-                () -> new LogSlice(segment.pinLog(), segment.baseOffset(), first.position(), sizeInBytes, false));
+                () -> new LogSlice(segment.pinLog(), null, segment.baseOffset(), first.position(), sizeInBytes, false));
     }
 }

@@ -105,6 +105,7 @@ public final class ColdReads {
     /** Makes all records that are in the log now count as not cached. They are checked before their next read. */
     public void distrust() {
         log.cached.forget(log.logEndOffset);
+        log.lastWrite = null;
     }
 
     /**

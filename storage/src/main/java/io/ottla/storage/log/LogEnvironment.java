@@ -24,6 +24,7 @@ public final class LogEnvironment {
     private final Map<Path, SpaceGauge> gauges = new HashMap<>();
 
     private LongSupplier latestExpiryMs = () -> Long.MAX_VALUE;
+    private final LastWrites lastWrites = new LastWrites(() -> latestExpiryMs.getAsLong());
 
     /** An environment with defaults for the reserve and the size of the page cache. */
     public LogEnvironment(FilePool files, PendingDeletions deletions, RandomGenerator random) {
@@ -84,6 +85,10 @@ public final class LogEnvironment {
 
     AppendMemory appends() {
         return appends;
+    }
+
+    LastWrites lastWrites() {
+        return lastWrites;
     }
 
     CacheClock cacheClock() {

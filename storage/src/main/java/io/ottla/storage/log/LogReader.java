@@ -36,6 +36,7 @@ final class LogReader {
             Optional<BatchPlace> first = segment.find(startOffset);
             if (first.isPresent()) {
                 log.segments.active().expectReaders();
+                log.wasRead = true;
                 return slice(segment, index, first.get(), maxBytes, atLeast, bound);
             }
             // Compaction or a truncation has removed the rest of this segment's records.
@@ -59,7 +60,8 @@ final class LogReader {
         }
         boolean followed =
                 index + 1 < log.segments.count() && log.segments.get(index + 1).baseOffset() < bound;
-        return new LogSlice(segment.pinLog(), segment.baseOffset(), first.position(), length, followed);
+        LastWrites.Copy copy = log.environment.lastWrites().covering(log.lastWrite, segment, first.position(), length);
+        return new LogSlice(segment.pinLog(), copy, segment.baseOffset(), first.position(), length, followed);
     }
 
     private int boundPosition(LogSegment segment, int index, long bound) throws IOException {

@@ -16,13 +16,23 @@ import java.nio.channels.WritableByteChannel;
  */
 public final class LogSlice implements Records, ReadResult {
     private final PinnedFile file;
+    /** The same bytes in memory, or null. */
+    private final LastWrites.Copy copy;
+
     private final long segmentBaseOffset;
     private final long position;
     private final int sizeInBytes;
     private final boolean followed;
 
-    LogSlice(PinnedFile pinned, long segmentBaseOffset, long position, int sizeInBytes, boolean followed) {
+    LogSlice(
+            PinnedFile pinned,
+            LastWrites.Copy copy,
+            long segmentBaseOffset,
+            long position,
+            int sizeInBytes,
+            boolean followed) {
         this.file = pinned;
+        this.copy = copy;
         this.segmentBaseOffset = segmentBaseOffset;
         this.position = position;
         this.sizeInBytes = sizeInBytes;
@@ -33,12 +43,12 @@ public final class LogSlice implements Records, ReadResult {
     public static LogSlice ofRemote(PinnedFile file, long segmentBaseOffset, long position, int sizeInBytes) {
         return sizeInBytes == 0
                 ? empty(segmentBaseOffset, position)
-                : new LogSlice(file.pin(), segmentBaseOffset, position, sizeInBytes, true);
+                : new LogSlice(file.pin(), null, segmentBaseOffset, position, sizeInBytes, true);
     }
 
     /** An empty slice. It need not be released. */
     static LogSlice empty(long segmentBaseOffset, long position) {
-        return new LogSlice(null, segmentBaseOffset, position, 0, false);
+        return new LogSlice(null, null, segmentBaseOffset, position, 0, false);
     }
 
     @Override
@@ -103,6 +113,10 @@ public final class LogSlice implements Records, ReadResult {
      */
     public void copyTo(ByteBuffer target, int alreadyCopied, int bytes) throws IOException {
         if (bytes == 0) {
+            return;
+        }
+        if (copy != null) {
+            copy.copyTo(target, position + alreadyCopied, bytes);
             return;
         }
         int limit = target.limit();

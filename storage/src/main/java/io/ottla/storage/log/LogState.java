@@ -48,6 +48,12 @@ final class LogState {
 
     final CachedOffsets cached;
 
+    /** True if a reader has got records since the last write. It probably reads along. */
+    boolean wasRead;
+
+    /** Null unless the last write was copied for readers. */
+    LastWrites.Write lastWrite;
+
     private StorageFailure failure;
 
     LogState(RecoveredLog found, LogConfig config, LogEnvironment environment) {

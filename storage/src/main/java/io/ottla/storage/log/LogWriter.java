@@ -127,6 +127,7 @@ final class LogWriter {
         long endOffset = batches.endOffset(count - 1);
         Invariant.check(
                 endOffset > log.logEndOffset, "a write moves the log's end forward", endOffset, log.logEndOffset);
+        log.lastWrite = null;
         LogSegment active = log.segments.active();
         int sizeBefore = active.sizeBytes();
         for (int i = 0; i < count; i++) {
@@ -135,6 +136,11 @@ final class LogWriter {
                     log.config.segments().indexIntervalBytes());
         }
         int bytes = active.sizeBytes() - sizeBefore;
+        if (log.wasRead && bytes <= LastWrites.WRITE_BYTES_MAX) {
+            LastWrites.Copy copy = new LastWrites.Copy(sizeBefore, batches.copyOfFirst(bytes));
+            log.lastWrite = log.environment.lastWrites().keep(active, copy);
+        }
+        log.wasRead = false;
         CacheClock cacheClock = log.environment.cacheClock();
         cacheClock.passed(bytes);
         log.cached.noteWritten(log.logEndOffset, cacheClock.age());

@@ -79,6 +79,17 @@ final class StagedBatches {
         return view.wrap(buffers[index], starts[index]);
     }
 
+    /** The bytes of the first batches, which have {@code size} bytes together. This also works after the write. */
+    byte[] copyOfFirst(int size) {
+        byte[] copy = new byte[size];
+        for (int index = 0, at = 0; at < size; index++) {
+            int length = buffers[index].limit() - starts[index];
+            buffers[index].get(starts[index], copy, at, length);
+            at += length;
+        }
+        return copy;
+    }
+
     boolean borrowsBuffers() {
         return copies < count;
     }
