@@ -97,7 +97,8 @@ final class TransactionIndex {
         });
         if (kept[0] < entries) {
             entries = kept[0];
-            file.truncate((long) entries * AbortedTransaction.SIZE);
+            // No flush forces an empty index.
+            file.cut((long) entries * AbortedTransaction.SIZE);
         }
     }
 

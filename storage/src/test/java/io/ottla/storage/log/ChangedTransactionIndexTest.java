@@ -2,6 +2,7 @@ package io.ottla.storage.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.AbortedTransaction;
@@ -68,6 +69,24 @@ class ChangedTransactionIndexTest {
         bed.own(recover());
 
         assertThat(bed.log.abortedTransactions(0, 2)).containsExactly(new AbortedTransaction(PRODUCER, 0, 1, 2));
+    }
+
+    @Test
+    void aPowerFailureBringsNoTruncatedEntryBack() {
+        bed.log.roll(bed.nowMs);
+        bed.flush();
+        bed.log.truncateTo(1, bed.nowMs);
+        copy(LogTestBed.marker(PRODUCER, (short) 0, true, bed.nowMs));
+        bed.log.roll(bed.nowMs);
+        bed.flush();
+        SimulatedDisk running = bed.simulatedDisk();
+
+        for (int failure = 0; failure < 20; failure++) {
+            bed.disk = running.afterPowerLoss();
+            bed.open(0, 2, false);
+
+            assertThat(bed.log.abortedTransactions(0, 2)).isEmpty();
+        }
     }
 
     @Test
