@@ -105,12 +105,14 @@ public sealed interface FetchContext {
     /**
      * @param hasAlarms false if all partitions of the session are read, and none falls asleep
      * @param isFirst false if the fetch has waited, and now reads again
+     * @param rereadCount the number of partitions in the reads between the first and this one
      */
     record Incremental(
             FetchSession session,
             int expectedEpoch,
             boolean hasAlarms,
             boolean isFirst,
+            int rereadCount,
             List<FetchPartition> partitions)
             implements FetchContext {
         @Override
@@ -121,7 +123,7 @@ public sealed interface FetchContext {
         @Override
         public FetchContext withAll(Function<Uuid, String> topicNames) {
             session.wakeAll();
-            return new Incremental(session, expectedEpoch, hasAlarms, isFirst, session.toRead(topicNames));
+            return new Incremental(session, expectedEpoch, hasAlarms, isFirst, rereadCount, session.toRead(topicNames));
         }
 
         @Override
@@ -143,11 +145,13 @@ public sealed interface FetchContext {
                 // The changes belong to the later request.
                 return this;
             }
-            if (session.isClosed()) {
+            // A fetch that waits for many bytes reads again at each alarm. At some point, watching all is cheaper.
+            int reread = isFirst ? 0 : rereadCount + partitions.size();
+            boolean keepsAlarms = hasAlarms && !session.isClosed() && reread <= session.size();
+            if (!keepsAlarms) {
                 session.wakeAll();
             }
-            return new Incremental(
-                    session, expectedEpoch, hasAlarms && !session.isClosed(), false, session.toRead(topicNames));
+            return new Incremental(session, expectedEpoch, keepsAlarms, false, reread, session.toRead(topicNames));
         }
 
         /** Only the first read of a fetch notes a follower's progress. After a later one, the next fetch does that. */

@@ -150,7 +150,8 @@ public final class FetchSessionCache {
         if (!hasAlarms) {
             session.wakeAll();
         }
-        return new FetchContext.Incremental(session, session.nextEpoch(), hasAlarms, true, session.toRead(topicNames));
+        return new FetchContext.Incremental(
+                session, session.nextEpoch(), hasAlarms, true, 0, session.toRead(topicNames));
     }
 
     /** Opens a session with the partitions that were just fetched. Returns its id, or 0 if there is no room for it. */

@@ -74,6 +74,21 @@ class SleepingPartitionsTest {
         assertThat(reads).isEqualTo(PARTITIONS);
     }
 
+    /** Otherwise each further partition would make the fetch read all earlier ones again. */
+    @Test
+    void aFetchThatIsWokenOftenWatchesAllPartitionsInstead() {
+        client.minBytes = 1 << 20;
+        beginToWait();
+        for (int index = 0; index < PARTITIONS / 2; index++) {
+            requests.appendAll("topic", index, "a");
+        }
+
+        broker.advance(SessionClient.WAIT_MS);
+
+        assertThat(client.receive()).hasSize(PARTITIONS / 2);
+        assertThat(reads).isEqualTo(PARTITIONS);
+    }
+
     /** Otherwise a fetch that follows the acknowledgement could skip the partition, on the thread of another shard. */
     @Test
     void theSessionHearsOfARecordBeforeItsProducer() {
