@@ -8,13 +8,10 @@ import io.ottla.storage.log.LogConfig;
 import io.ottla.storage.log.LogRecovery;
 import io.ottla.storage.log.RecoveredLog;
 import io.ottla.storage.log.RecoveryRequest;
-import io.ottla.storage.log.StorageFailure;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.io.Uuid;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,9 +64,6 @@ public record FoundPartition(
         // A user may have put a log without a topic id here while the broker was stopped. Such a log may be damaged,
         // even after a clean shutdown.
         boolean closedCleanly = dir.cleanShutdown() && topicId.isPresent();
-        if (!closedCleanly) {
-            finishCreation(disk);
-        }
         RecoveryRequest request =
                 new RecoveryRequest(partition, folder, config, producerSettings, checkpoint, closedCleanly, nowMs);
         try {
@@ -83,20 +77,6 @@ public record FoundPartition(
                     partition,
                     damaged.getMessage());
             return LogRecovery.recover(disk, request.afterKill(), expected);
-        }
-    }
-
-    /**
-     * Forces {@code partition.metadata} to disk if it is the folder's only file. In this case, the broker was killed
-     * while it created the log. Without the topic's id, a later topic of the same name could take over the log.
-     */
-    private void finishCreation(Disk disk) {
-        try {
-            if (disk.list(folder).equals(List.of(PartitionMetadata.FILE_NAME))) {
-                PartitionMetadata.force(disk, folder);
-            }
-        } catch (IOException refused) {
-            throw StorageFailure.of(dir.path(), "opening " + partition, refused);
         }
     }
 }

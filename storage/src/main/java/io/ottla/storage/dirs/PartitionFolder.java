@@ -27,7 +27,10 @@ public record PartitionFolder(TopicPartition partition, State state) {
 
         /** True if {@code folderName} names a folder in this state. */
         boolean isOf(String folderName) {
-            return parse(folderName).filter(folder -> folder.state() == this).isPresent();
+            return folderName.endsWith(suffix)
+                    && parse(folderName)
+                            .filter(folder -> folder.state() == this)
+                            .isPresent();
         }
     }
 

@@ -77,7 +77,10 @@ final class ChannelFile implements DiskFile {
     @Override
     public void truncate(long sizeBytes) throws IOException {
         try {
-            channel.truncate(sizeBytes);
+            // The channel would make two more system calls, even if there is nothing to cut.
+            if (channel.size() > sizeBytes) {
+                channel.truncate(sizeBytes);
+            }
         } catch (IOException refused) {
             throw FileDisk.translated("write", path, refused);
         }

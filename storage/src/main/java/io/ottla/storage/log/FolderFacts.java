@@ -1,11 +1,13 @@
 package io.ottla.storage.log;
 
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFile;
 import io.ottla.storage.log.ExpectedLog.Evidence;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.storage.segment.SegmentFileName;
 import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,9 +26,23 @@ record FolderFacts(
     static FolderFacts gather(Disk disk, RecoveryRequest request, Optional<ExpectedLog> ofReplica) throws IOException {
         ExpectedLog expected = ofReplica.orElse(NOTHING);
         List<String> all = disk.list(request.folder());
+        if (!request.cleanShutdown() && all.equals(List.of(PartitionLog.METADATA_FILE_NAME))) {
+            finishCreation(disk, request.folder());
+        }
         var list = OwnFiles.takeList(disk, request.folder(), all, expected.evidence() == Evidence.SEGMENT_LIST);
         LeftoverFiles.Remains files = new LeftoverFiles(disk, request.folder()).clear(all);
         return new FolderFacts(request, ofReplica.isPresent(), expected, list, files, OwnFiles.markedStartIn(all));
+    }
+
+    /**
+     * Forces the topic's id to disk, after the broker was killed while it created the log. Without the id, a later topic
+     * of the same name could take over the log.
+     */
+    private static void finishCreation(Disk disk, Path folder) throws IOException {
+        try (DiskFile file = disk.open(folder.resolve(PartitionLog.METADATA_FILE_NAME), Disk.Mode.WRITE)) {
+            file.force();
+        }
+        disk.forceDirectory(folder);
     }
 
     List<Long> baseOffsets(SegmentFileName.Kind kind) {

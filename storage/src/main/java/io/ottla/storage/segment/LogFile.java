@@ -6,6 +6,7 @@ import io.ottla.storage.segment.SegmentFileName.Kind;
 import io.ottla.storage.segment.SegmentFileName.Stage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -57,6 +58,15 @@ final class LogFile {
         Path path = path();
         pool.disk().delete(path);
         pool.disk().open(path, Disk.Mode.CREATE).close();
+    }
+
+    /** Opens the file, or creates it if it is missing. */
+    void openOrCreate() throws IOException {
+        try {
+            opened();
+        } catch (NoSuchFileException missing) {
+            create();
+        }
     }
 
     void delete() throws IOException {

@@ -58,15 +58,19 @@ public record SegmentFileName(long baseOffset, Kind kind, Stage stage) {
 
     /** Parses a file name. Returns empty for a file that belongs to no segment. */
     public static Optional<SegmentFileName> parse(String name) {
-        if (name.length() <= DIGITS || !name.chars().limit(DIGITS).allMatch(SegmentFileName::isDigit)) {
-            return Optional.empty();
+        for (Kind kind : Kind.values()) {
+            if (name.startsWith(kind.suffix, DIGITS) && beginsWithDigits(name)) {
+                return parse(name, kind);
+            }
         }
-        String suffix = name.substring(DIGITS);
+        return Optional.empty();
+    }
+
+    private static Optional<SegmentFileName> parse(String name, Kind kind) {
+        String rest = name.substring(DIGITS + kind.suffix.length());
         for (Stage stage : Stage.values()) {
-            for (Kind kind : Kind.values()) {
-                if (suffix.equals(kind.suffix + stage.suffix)) {
-                    return baseOffset(name).map(base -> new SegmentFileName(base, kind, stage));
-                }
+            if (rest.equals(stage.suffix)) {
+                return baseOffset(name).map(base -> new SegmentFileName(base, kind, stage));
             }
         }
         return Optional.empty();
@@ -80,8 +84,13 @@ public record SegmentFileName(long baseOffset, Kind kind, Stage stage) {
         }
     }
 
-    private static boolean isDigit(int character) {
-        return character >= '0' && character <= '9';
+    private static boolean beginsWithDigits(String name) {
+        for (int i = 0; i < DIGITS; i++) {
+            if (name.charAt(i) < '0' || name.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

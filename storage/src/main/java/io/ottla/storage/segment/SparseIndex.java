@@ -137,9 +137,7 @@ final class SparseIndex {
      * them, or {@link #finish} cuts them off. That is much cheaper than to free its blocks and allocate new ones.
      */
     void rewind() throws IOException {
-        if (!file.exists()) {
-            file.create();
-        }
+        file.openOrCreate();
         entries = 0;
         written = 0;
         release();
