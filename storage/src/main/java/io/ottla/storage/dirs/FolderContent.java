@@ -77,11 +77,14 @@ record FolderContent(
         return partitions;
     }
 
-    /** Reads the topic ids, and leaves out the partitions whose folders are empty. Runs on any thread. */
+    /** Reads the topic ids, and leaves out the partitions whose folders are empty, or are files. Runs on any thread. */
     private static Map<TopicPartition, Optional<Uuid>> topicIdsOf(
             Disk disk, LogDir dir, List<TopicPartition> partitions) {
         Map<TopicPartition, Optional<Uuid>> topicIds = new LinkedHashMap<>();
         for (TopicPartition partition : partitions) {
+            if (!isFolder(disk, dir, PartitionFolder.nameOf(partition))) {
+                continue;
+            }
             Optional<Uuid> topicId = topicIdOf(disk, dir, partition);
             if (topicId.isPresent() || !isEmpty(disk, dir, partition)) {
                 topicIds.put(partition, topicId);
@@ -90,16 +93,17 @@ record FolderContent(
         return topicIds;
     }
 
+    /** The names that logs have. Their number may be huge, so the readers' threads find out if they are folders. */
     private static List<PartitionFolder> logs(Disk disk, LogDir dir) {
         List<PartitionFolder> found = new ArrayList<>();
         List<String> strays = new ArrayList<>();
-        for (String name : list(disk, dir, any -> true)) {
+        for (String name : names(disk, dir)) {
             Optional<PartitionFolder> folder = PartitionFolder.parse(name);
             if (folder.isPresent() && folder.get().state() == PartitionFolder.State.CURRENT) {
                 found.add(folder.get());
-            } else if (folder.isEmpty() && !EXPECTED.contains(name)) {
+            } else if (folder.isEmpty() && !EXPECTED.contains(name) && isFolder(disk, dir, name)) {
                 LOG.warn("Ignoring {} in {}: it is not the folder of a partition", name, dir);
-            } else if (folder.isPresent() && folder.get().state() == PartitionFolder.State.STRAY) {
+            } else if (PartitionFolder.State.STRAY.isOf(name) && isFolder(disk, dir, name)) {
                 strays.add(name);
             }
         }
@@ -116,14 +120,22 @@ record FolderContent(
 
     /** The names of the folders in {@code dir} that {@code isWanted} accepts. A rejected name costs no disk access. */
     static List<String> list(Disk disk, LogDir dir, Predicate<String> isWanted) {
+        return names(disk, dir).stream()
+                .filter(name -> isWanted.test(name) && isFolder(disk, dir, name))
+                .toList();
+    }
+
+    private static List<String> names(Disk disk, LogDir dir) {
         try {
-            List<String> folders = new ArrayList<>();
-            for (String name : disk.list(dir.path())) {
-                if (isWanted.test(name) && disk.stat(dir.path().resolve(name)).kind() == Disk.Kind.FOLDER) {
-                    folders.add(name);
-                }
-            }
-            return folders;
+            return disk.list(dir.path());
+        } catch (IOException refused) {
+            throw StorageFailure.of(dir.path(), "looking for partitions", refused);
+        }
+    }
+
+    private static boolean isFolder(Disk disk, LogDir dir, String name) {
+        try {
+            return disk.stat(dir.path().resolve(name)).kind() == Disk.Kind.FOLDER;
         } catch (IOException refused) {
             throw StorageFailure.of(dir.path(), "looking for partitions", refused);
         }
