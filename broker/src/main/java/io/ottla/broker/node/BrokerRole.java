@@ -97,7 +97,7 @@ final class BrokerRole {
     }
 
     /**
-     * Registers the broker, and lets clients in when all logs are open and the active controller has accepted it.
+     * Registers the broker, and lets clients in when its partitions are usable and the active controller has accepted it.
      *
      * @param controller this node's own controller
      * @param beforeStop the topics that this node knew when it last stopped

@@ -36,6 +36,10 @@ record FirstFolderReports(Node node, PartitionService partitions, DirectoryRepor
     private void send(Consumer<List<Assignment>> sender) throws InterruptedException {
         CompletableFuture<Void> taken = new CompletableFuture<>();
         partitions.reportMisplaced(sender).thenRun(() -> reports.whenTaken(() -> taken.complete(null)));
+        if (partitions.isStarting()) {
+            // The reports follow the last log, and the clients of a single node need not wait for that.
+            return;
+        }
         node.progress()
                 .awaitAtMost(taken, node.settings().controller().brokerSessionTimeoutMs(), "reporting data folders");
     }

@@ -86,7 +86,7 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
     }
 
     /**
-     * Registers the broker. Returns when the controller has accepted it and all logs are open.
+     * Registers the broker. Returns when the controller has accepted it and the partitions are usable.
      *
      * @return the reports about data folders that remain to be sent
      */
@@ -113,7 +113,7 @@ final class MembershipWiring implements BrokerPart, OfflineDirs {
         FirstFolderReports folders = new FirstFolderReports(node, partitions.service(), directoryReports);
         if (cluster.link().isEmpty()) {
             CompletableFuture<Void> joined = member.join();
-            node.progress().awaitPatiently(partitions.opened(), "opening the logs");
+            node.progress().awaitPatiently(partitions.usable(), "opening the logs");
             node.progress().await(joined, "joining the cluster");
         } else {
             // Other brokers can lead this broker's partitions until the logs are open. The waits have no time limit,

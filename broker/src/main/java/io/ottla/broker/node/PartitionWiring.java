@@ -1,5 +1,6 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.StorageSettings;
 import io.ottla.broker.data.logs.LogEnvironments;
@@ -35,11 +36,13 @@ import java.util.function.Supplier;
  * the broker.
  */
 final class PartitionWiring implements BrokerPart, ImageListener {
+    private final Node node;
     private final PartitionHost partitions;
     private final Metrics metrics;
     private final Executor keeper;
     private final SlowDisks slowDisks;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
+    private final CompletableFuture<Void> usable = new CompletableFuture<>();
     private Supplier<Set<Uuid>> deletedTopics = Set::of;
     /**
      * The topics that this broker knew when it last stopped. Null before {@link #follow}, and after the first image.
@@ -48,6 +51,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
 
     /** @param offlineDirs is told of data folders that fail */
     PartitionWiring(Node node, Shards shards, LogDirs dirs, OfflineDirs offlineDirs, LongSupplier brokerEpoch) {
+        this.node = node;
         metrics = node.metrics();
         StorageSettings storage = node.settings().storage();
         RunningDiskThreads threads = node.threads().startDiskThreads(storage);
@@ -88,6 +92,9 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     public void follow(ControllerAccess cluster) {
         if (cluster.link().isPresent()) {
             service().ledgers().keep(metrics);
+        } else if (node.settings().tier().isEmpty()) {
+            // No election depends on this broker's logs, and no bucket is compared with them.
+            service().serveEarly(() -> usable.complete(null));
         }
         beforeStop = cluster.beforeStop();
         deletedTopics = cluster.controller()::deletedTopics;
@@ -110,6 +117,11 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         return opened;
     }
 
+    /** Completes when clients may come in. With very many logs, that can be before all are {@link #opened}. */
+    CompletableFuture<Void> usable() {
+        return usable;
+    }
+
     /** The thread that owns the data folders. */
     Executor keeper() {
         return keeper;
@@ -124,6 +136,10 @@ final class PartitionWiring implements BrokerPart, ImageListener {
      * was not opened may still need recovery.
      */
     private void close(long brokerEpoch) throws InterruptedException {
+        if (!opened.isDone() && node.progress().hasSucceeded()) {
+            // Clients may have written to the open logs, and only a clean close flushes them.
+            partitions.awaitOpened(opened);
+        }
         if (opened.isDone() && !opened.isCompletedExceptionally()) {
             partitions.close(brokerEpoch);
         } else {
@@ -142,8 +158,12 @@ final class PartitionWiring implements BrokerPart, ImageListener {
         var unused = started.whenComplete((done, failure) -> {
             if (failure == null) {
                 opened.complete(null);
+                usable.complete(null);
             } else {
                 opened.completeExceptionally(failure);
+                if (!usable.completeExceptionally(failure)) {
+                    node.fail(new BrokerStartException("opening the logs failed: " + failure.getMessage(), failure));
+                }
             }
         });
     }

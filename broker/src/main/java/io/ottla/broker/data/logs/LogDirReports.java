@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -26,15 +27,24 @@ public final class LogDirReports {
     private final LogDirs dirs;
     private final Executor keeper;
     private final List<ShardMoves> moves;
+    private final CompletionStage<Void> startEnded;
 
     private record Located(Path dir, LogDirReport.Log log) {}
 
     /**
      * @param keeper the thread that owns {@code dirs}
      * @param moves the moves of logs to other data folders: one object for each shard, in the order of the shards
+     * @param startEnded completes when all logs are open. An earlier report would lack some
      */
-    LogDirReports(Partitions partitions, ClusterViews views, LogDirs dirs, Executor keeper, List<ShardMoves> moves) {
+    LogDirReports(
+            Partitions partitions,
+            ClusterViews views,
+            LogDirs dirs,
+            Executor keeper,
+            List<ShardMoves> moves,
+            CompletionStage<Void> startEnded) {
         this.moves = moves;
+        this.startEnded = startEnded;
         this.partitions = partitions;
         this.views = views;
         this.dirs = dirs;
@@ -46,6 +56,10 @@ public final class LogDirReports {
      * is called on that thread or on a shard.
      */
     public void request(Consumer<List<LogDirReport>> whenDone, Consumer<Throwable> onFailure) {
+        var unused = startEnded.thenRun(() -> gather(whenDone, onFailure));
+    }
+
+    private void gather(Consumer<List<LogDirReport>> whenDone, Consumer<Throwable> onFailure) {
         Gather.<Shard, List<Located>>start(
                 partitions.shards(),
                 shard -> shard,

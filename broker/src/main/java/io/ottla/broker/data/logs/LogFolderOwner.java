@@ -121,6 +121,10 @@ final class LogFolderOwner {
         return urgent;
     }
 
+    StartupRecovery recovery() {
+        return recovery;
+    }
+
     FolderStatus status() {
         return status;
     }

@@ -61,9 +61,15 @@ public final class PartitionHost {
         await(service.stopRecovering(), "Stopping the recoveries");
         threads.endRecoveries();
         threads.endFlushes();
-        boolean clean = awaitLogs(service.closeLogs());
+        boolean clean = awaitLogs(service.closeLogs(), "closing");
         service.closeDirs(brokerEpoch, clean);
         threads.endRest();
+    }
+
+    /** Waits for the end of {@link #start}. A broker that has served early calls this before {@link #close}. */
+    public void awaitOpened(CompletableFuture<Void> opened) throws InterruptedException {
+        LOG.info("The stop waits until all logs are open");
+        awaitLogs(opened, "opening");
     }
 
     /** Releases the data folders without marking them as clean. Used after a failed start. */
@@ -74,19 +80,19 @@ public final class PartitionHost {
         threads.endRest();
     }
 
-    /** Waits up to half an hour, since closing very many logs takes long. */
-    private boolean awaitLogs(CompletableFuture<Void> closed) throws InterruptedException {
+    /** Waits up to half an hour, since opening or closing very many logs takes long. */
+    private boolean awaitLogs(CompletableFuture<Void> done, String doing) throws InterruptedException {
         for (int minute = 1; minute < CLOSE_PATIENCE_MINUTES; minute++) {
             try {
-                waiting.await(closed, TimeUnit.MINUTES.toMillis(1));
+                waiting.await(done, TimeUnit.MINUTES.toMillis(1));
                 return true;
             } catch (TimeoutException notYet) {
-                LOG.info("Still closing the logs after {} min", minute);
+                LOG.info("Still {} the logs after {} min", doing, minute);
             } catch (ExecutionException failed) {
                 break;
             }
         }
-        return await(closed, "Closing the logs");
+        return await(done, "The " + doing + " of the logs");
     }
 
     private boolean await(CompletableFuture<Void> done, String what) throws InterruptedException {

@@ -46,6 +46,9 @@ public final class PartitionService {
     private final List<Housekeeping> housekeepings = new ArrayList<>();
     private final List<ShardMoves> shardMoves = new ArrayList<>();
 
+    /** Completes when the start has opened all logs, or has failed. */
+    private final CompletableFuture<Void> startEnded = new CompletableFuture<>();
+
     public PartitionService(
             PartitionStore store, DiskThreads threads, HousekeepingIntervals intervals, CleanerSettings cleaner) {
         this.store = store;
@@ -109,7 +112,8 @@ public final class PartitionService {
     }
 
     public LogDirReports reports() {
-        return new LogDirReports(store.partitions(), store.views(), store.logs().dirs(), keeper, shardMoves);
+        return new LogDirReports(
+                store.partitions(), store.views(), store.logs().dirs(), keeper, shardMoves, startEnded);
     }
 
     public Ledgers ledgers() {
@@ -123,6 +127,22 @@ public final class PartitionService {
     /** Moves replicas between data folders. */
     public ReplicaMoves moves() {
         return store.moves();
+    }
+
+    /**
+     * Lets a broker with very many logs serve while it opens them. Call this before the start, and only on a node that
+     * no other can join.
+     *
+     * @param letClientsIn is run on the {@link KeeperThread} once the coordinators' logs are open. With few logs, it is
+     *     never run
+     */
+    public void serveEarly(Runnable letClientsIn) {
+        keeper.execute(() -> store.logs().recovery().serveEarly(letClientsIn));
+    }
+
+    /** True until the start has opened all logs. The {@link KeeperThread} does nothing else meanwhile. */
+    public boolean isStarting() {
+        return !startEnded.isDone();
     }
 
     /**
@@ -155,7 +175,9 @@ public final class PartitionService {
                     shardMoves.get(shard.index())::isMoving,
                     housekeeping::checkpointCleaner);
         }
-        return imageListener.start(image, beforeStop, deletedTopics);
+        return imageListener
+                .start(image, beforeStop, deletedTopics)
+                .whenComplete((done, failure) -> startEnded.complete(null));
     }
 
     /** The file is written in the keeper's usual order. On a slow disk, one write then serves many notes. */

@@ -37,8 +37,11 @@ public final class PartitionStore {
         this.dirs = dirs;
         this.dirsAtStart = dirs.online();
         KeeperThread keeper = threads.keeper();
-        this.views =
-                new ClusterViews(before, failure -> logs().urgent().execute(() -> failed(failure)), this::logFailed);
+        this.views = new ClusterViews(
+                before,
+                failure -> logs().urgent().execute(() -> failed(failure)),
+                this::logFailed,
+                name -> logs().recovery().hurry(name));
         this.partitions = new Partitions(shards, views, threads.flushers(), threads.readers(), environments::ofShard);
         this.ledgers = new Ledgers(dirs, keeper, this::failed);
         this.logs = new LogFolderOwner(dirs, views, partitions, threads, ledgers, offlineDirs);

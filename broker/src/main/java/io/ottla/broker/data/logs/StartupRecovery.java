@@ -3,6 +3,7 @@ package io.ottla.broker.data.logs;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Installation;
+import io.ottla.broker.data.partition.InternalTopics;
 import io.ottla.broker.data.partition.OpenedLog;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
@@ -46,17 +47,24 @@ import org.slf4j.LoggerFactory;
  *   disk failed    the whole data folder goes offline
  * </pre>
  *
+ * <p>A broker may {@linkplain #serveEarly serve} before all logs are open. A request then waits in the shard's table for
+ * its log, which {@linkplain #hurry overtakes} the others. The keeper's thread stays here until the last log is open. So
+ * no deletion, move or checkpoint meets a log that is still to be opened.
+ *
  * <p>Owned by the {@link KeeperThread}; methods that run on recovery threads say so.
  */
 final class StartupRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(StartupRecovery.class);
     private static final long PAUSE_MS = 1_000;
 
-    /** The highest number of logs in one recovery task. Their shard gets them in one message. */
+    /** The highest number of logs that a recovery thread takes at once. Each shard gets its part in one message. */
     private static final int RECOVERED_AT_ONCE_MAX = 64;
 
-    /** The number of recovery tasks to aim for. A broker with fewer logs recovers each log in its own task. */
+    /** The number of parts into which the work is split at least, so that all recovery threads have some. */
     private static final int RECOVERY_TASKS = 256;
+
+    /** Fewer logs open so quickly that clients may as well wait for all. */
+    static final int SERVED_EARLY_FROM = 1_000;
 
     private final LogDirs dirs;
     private final ClusterViews views;
@@ -66,6 +74,10 @@ final class StartupRecovery {
     private final Owner owner;
     private final StartupTrust trust;
     private final UnrecoveredLogs unrecovered = new UnrecoveredLogs();
+    private Optional<Runnable> letClientsIn = Optional.empty();
+
+    /** Empty unless recoveries of the start are running. */
+    private volatile Optional<RecoveryQueue> running = Optional.empty();
 
     /** The work that {@link LogFolderOwner} does for this class. Called on the keeper's thread. */
     interface Owner {
@@ -104,15 +116,15 @@ final class StartupRecovery {
     private record Known(FoundPartition found, Uuid topicId, Optional<ExpectedLog> expected) {}
 
     /** A log that was recovered. */
-    private record Recovered(Known known, OpenedLog opened) {
+    private record Recovered(Known known, RecoveredLog log) {
         /** True if the checkpoints and the ledger are right. False, for example, if the log lost its end. */
         boolean matchesCheckpoints() {
-            return opened.log().checkpoint().equals(known.found().checkpoint())
+            return log.checkpoint().equals(known.found().checkpoint())
                     && (known.expected().isEmpty()
                             || known.expected()
                                     .get()
                                     .condition()
-                                    .equals(opened.log().health().condition()));
+                                    .equals(log.health().condition()));
         }
     }
 
@@ -121,25 +133,53 @@ final class StartupRecovery {
 
     private record Outcome(List<Recovered> recovered, List<Unopened> unopened) {}
 
+    /**
+     * Lets a broker with very many logs serve while it opens them. Not for a broker of a cluster, whose registration
+     * depends on the findings in all logs.
+     *
+     * @param action is run by {@link #recoverAll} once the logs of the coordinators are open, unless there are few logs
+     */
+    void serveEarly(Runnable action) {
+        letClientsIn = Optional.of(action);
+    }
+
+    /** Opens this log next, if it waits for its recovery. Called from any thread. */
+    void hurry(TopicPartition name) {
+        running.ifPresent(queue -> queue.hurry(name));
+    }
+
     /** Recovers all of {@code found}, whose topics must exist, and returns when that is done. Call this once. */
     void recoverAll(List<FoundPartition> found, ClusterView view) {
-        int atOnce = Math.clamp(found.size() / RECOVERY_TASKS, 1, RECOVERED_AT_ONCE_MAX);
-        Map<PartitionTable, List<Known>> known = new LinkedHashMap<>();
+        boolean servesEarly = letClientsIn.isPresent() && found.size() >= SERVED_EARLY_FROM;
+        Map<TopicPartition, Known> first = new LinkedHashMap<>();
+        Map<TopicPartition, Known> later = new LinkedHashMap<>();
         trust.begin(view);
         for (FoundPartition log : found) {
             Uuid topicId = topicIdOf(log, view);
-            known.computeIfAbsent(partitions.tableOf(log.partition()), table -> new ArrayList<>())
-                    .add(new Known(log, topicId, trust.expect(log, topicId, view)));
+            boolean mayWait =
+                    servesEarly && !InternalTopics.contains(log.partition().topic());
+            (mayWait ? later : first).put(log.partition(), new Known(log, topicId, trust.expect(log, topicId, view)));
         }
+        recoverAndInstall(first, view, () -> {});
+        if (servesEarly) {
+            LOG.info("Opening {} logs in the background, and each at its first use", later.size());
+            recoverAndInstall(later, view, letClientsIn.get());
+            LOG.info("Opened the logs in the background");
+        }
+    }
+
+    /** @param whenQueued is run as soon as the logs can be {@linkplain #hurry hurried} */
+    private void recoverAndInstall(Map<TopicPartition, Known> logs, ClusterView view, Runnable whenQueued) {
+        RecoveryQueue queue = new RecoveryQueue(logs.keySet());
+        running = Optional.of(queue);
+        whenQueued.run();
         List<CompletableFuture<Outcome>> recoveries = new ArrayList<>();
-        known.forEach((table, logs) -> {
-            for (int i = 0; i < logs.size(); i += atOnce) {
-                List<Known> some = logs.subList(i, Math.min(i + atOnce, logs.size()));
-                recoveries.add(CompletableFuture.supplyAsync(() -> recoverFor(table, some, view), recoverers));
-            }
-        });
+        for (int i = 0; i < Math.min(logs.size(), RECOVERY_TASKS); i++) {
+            recoveries.add(CompletableFuture.supplyAsync(() -> recoverFrom(queue, logs, view), recoverers));
+        }
         // The keeper's thread waits for other threads only at the start, since its next tasks need the recovered logs.
         CompletableFuture.allOf(recoveries.toArray(CompletableFuture[]::new)).join();
+        running = Optional.empty();
         recoveries.forEach(done -> done.join().unopened().forEach(this::notOpened));
         install(recoveries.stream()
                 .flatMap(done -> done.join().recovered().stream())
@@ -147,17 +187,21 @@ final class StartupRecovery {
     }
 
     /**
-     * Recovers logs, and hands those with right checkpoints to their shard. Returns the others for the keeper's thread:
-     * logs with wrong checkpoints, and logs that could not be opened. Runs on a recovery thread.
+     * Recovers logs until the queue is empty, and hands those with right checkpoints to their shards. Returns the others
+     * for the keeper's thread: logs with wrong checkpoints, and logs that could not be opened. Runs on a recovery thread.
      */
-    private Outcome recoverFor(PartitionTable table, List<Known> some, ClusterView view) {
-        Outcome outcome = recover(some, view);
-        Map<Boolean, List<Recovered>> byMatch =
-                outcome.recovered().stream().collect(Collectors.partitioningBy(Recovered::matchesCheckpoints));
-        table.shard()
-                .sendEvenIfFull(new Installation(
-                        table, byMatch.get(true).stream().map(Recovered::opened).toList()));
-        return new Outcome(byMatch.get(false), outcome.unopened());
+    private Outcome recoverFrom(RecoveryQueue queue, Map<TopicPartition, Known> logs, ClusterView view) {
+        int atOnce = Math.clamp(logs.size() / RECOVERY_TASKS, 1, RECOVERED_AT_ONCE_MAX);
+        Outcome forKeeper = new Outcome(new ArrayList<>(), new ArrayList<>());
+        for (List<TopicPartition> some = queue.take(atOnce); !some.isEmpty(); some = queue.take(atOnce)) {
+            Outcome outcome = recover(some.stream().map(logs::get).toList(), view);
+            Map<Boolean, List<Recovered>> byMatch =
+                    outcome.recovered().stream().collect(Collectors.partitioningBy(Recovered::matchesCheckpoints));
+            handToShards(byMatch.get(true));
+            forKeeper.recovered().addAll(byMatch.get(false));
+            forKeeper.unopened().addAll(outcome.unopened());
+        }
+        return forKeeper;
     }
 
     /**
@@ -171,12 +215,13 @@ final class StartupRecovery {
         Map<TopicPartition, Long> highWatermarks = new HashMap<>();
         Set<LogDir> changed = new LinkedHashSet<>();
         for (Recovered recovered : logs) {
-            RecoveredLog log = recovered.opened().log();
+            Known known = recovered.known();
+            RecoveredLog log = recovered.log();
             recoveryPoints.put(log.partition(), log.checkpoint().recoveryPoint());
             starts.put(log.partition(), log.checkpoint().logStartOffset());
-            highWatermarks.put(log.partition(), Math.min(recovered.opened().highWatermark(), log.logEndOffset()));
-            changed.add(recovered.known().found().dir());
-            recovered.known().expected().ifPresent(expected -> trust.recovered(recovered.opened(), expected));
+            highWatermarks.put(log.partition(), Math.min(known.found().highWatermark(), log.logEndOffset()));
+            changed.add(known.found().dir());
+            known.expected().ifPresent(expected -> trust.recovered(log, known.topicId(), expected));
         }
         trust.store();
         dirs.note(OffsetCheckpoint.RECOVERY_POINT, recoveryPoints);
@@ -187,16 +232,35 @@ final class StartupRecovery {
             owner.checkpoints().write(OffsetCheckpoint.LOG_START_OFFSET, dir);
             owner.checkpoints().write(OffsetCheckpoint.HIGH_WATERMARK, dir);
         }
+        // A log's data folder may have failed meanwhile.
+        handToShards(logs.stream()
+                .filter(recovered -> dirs.dirOf(recovered.log().partition()).isPresent())
+                .toList());
+    }
+
+    /**
+     * Sends logs to their shards, from any thread. A shard looks up the leaders when it gets the logs, since it ignores
+     * changes of leaders until then.
+     */
+    private void handToShards(List<Recovered> logs) {
+        Map<PartitionTable, List<Recovered>> byTable = new LinkedHashMap<>();
         for (Recovered recovered : logs) {
-            OpenedLog log = recovered.opened();
-            TopicPartition name = log.log().partition();
-            // The log's data folder may have failed meanwhile, and the cluster may have changed.
-            if (dirs.dirOf(name).isPresent()) {
-                PartitionTable table = partitions.tableOf(name);
-                views.opened(log.log(), log.topicId(), log.highWatermark())
-                        .ifPresent(now -> table.shard().sendEvenIfFull(new Installation(table, List.of(now))));
-            }
+            byTable.computeIfAbsent(partitions.tableOf(recovered.log().partition()), table -> new ArrayList<>())
+                    .add(recovered);
         }
+        byTable.forEach((table, own) ->
+                table.shard().sendEvenIfFull(turn -> new Installation(table, withLeaders(own)).deliver(turn)));
+    }
+
+    /** Leaves out the partitions that were deleted meanwhile. Runs on a shard. */
+    private List<OpenedLog> withLeaders(List<Recovered> logs) {
+        List<OpenedLog> opened = new ArrayList<>(logs.size());
+        for (Recovered recovered : logs) {
+            Known known = recovered.known();
+            views.opened(recovered.log(), known.topicId(), known.found().highWatermark())
+                    .ifPresent(opened::add);
+        }
+        return opened;
     }
 
     private static Uuid topicIdOf(FoundPartition found, ClusterView view) {
@@ -215,7 +279,7 @@ final class StartupRecovery {
                 continue;
             }
             try {
-                recover(known, view).ifPresent(log -> recovered.add(new Recovered(known, log)));
+                recovered.add(new Recovered(known, recover(known, view)));
             } catch (Shortage shortage) {
                 LOG.error("Could not recover {}; trying again in {} ms: {}", name, PAUSE_MS, shortage.getMessage());
                 unopened.add(new Unopened(known, true));
@@ -237,16 +301,14 @@ final class StartupRecovery {
         return new Outcome(recovered, unopened);
     }
 
-    /** Recovers one log; empty if its partition was deleted meanwhile. Runs on a recovery thread. */
-    private Optional<OpenedLog> recover(Known known, ClusterView view) {
+    /** Recovers one log. Runs on a recovery thread. */
+    private RecoveredLog recover(Known known, ClusterView view) {
         FoundPartition found = known.found();
         if (!found.topicId().equals(Optional.of(known.topicId()))) {
             dirs.writeTopicId(found, known.topicId());
         }
         TopicSettings settings = view.settingsOf(found.partition().topic());
-        RecoveredLog log =
-                found.recover(dirs.disk(), settings.log(), view.producers(), known.expected(), keeper.nowMs());
-        return views.opened(log, known.topicId(), found.highWatermark());
+        return found.recover(dirs.disk(), settings.log(), view.producers(), known.expected(), keeper.nowMs());
     }
 
     private void notOpened(Unopened log) {

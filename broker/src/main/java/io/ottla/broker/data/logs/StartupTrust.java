@@ -1,7 +1,6 @@
 package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.partition.ClusterView;
-import io.ottla.broker.data.partition.OpenedLog;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.storage.TopicPartition;
@@ -12,6 +11,7 @@ import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.log.ExpectedLog;
 import io.ottla.storage.log.LogCondition;
 import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.RecoveredLog;
 import io.ottla.wire.io.Uuid;
 import java.util.HashMap;
 import java.util.Locale;
@@ -127,10 +127,10 @@ final class StartupTrust {
     }
 
     /** Notes the findings of a log's recovery. */
-    void recovered(OpenedLog opened, ExpectedLog expected) {
-        TopicPartition name = opened.log().partition();
-        LogCondition found = opened.log().health().condition();
-        ledgers.note(new FolderLedger.Key(opened.topicId(), name.partition()), found);
+    void recovered(RecoveredLog log, Uuid topicId, ExpectedLog expected) {
+        TopicPartition name = log.partition();
+        LogCondition found = log.health().condition();
+        ledgers.note(new FolderLedger.Key(topicId, name.partition()), found);
         if (found.trust() != expected.condition().trust()) {
             shortened.add(name);
         }

@@ -22,6 +22,7 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
 
     private final Consumer<StorageFailure> onStorageFailure;
     private final BiConsumer<Uuid, Integer> onLogFailure;
+    private final Consumer<TopicPartition> onLogWanted;
     private volatile ClusterView current;
 
     private volatile boolean wasRegistered;
@@ -32,12 +33,17 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
      * @param onStorageFailure receives failures of data folders, possibly several for one folder, on any thread
      * @param onLogFailure receives the topic id and the partition of a log that fails although its data folder works,
      *     on any thread
+     * @param onLogWanted receives the name of a log that a request needs before it is open, on any thread
      */
     public ClusterViews(
-            ClusterView first, Consumer<StorageFailure> onStorageFailure, BiConsumer<Uuid, Integer> onLogFailure) {
+            ClusterView first,
+            Consumer<StorageFailure> onStorageFailure,
+            BiConsumer<Uuid, Integer> onLogFailure,
+            Consumer<TopicPartition> onLogWanted) {
         this.current = first;
         this.onStorageFailure = onStorageFailure;
         this.onLogFailure = onLogFailure;
+        this.onLogWanted = onLogWanted;
     }
 
     /** The latest view. */
@@ -132,6 +138,11 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
     @Override
     public ReplicaLocation replicaLocation(TopicPartition name) {
         return current.replicaLocation(name);
+    }
+
+    @Override
+    public void logWanted(TopicPartition name) {
+        onLogWanted.accept(name);
     }
 
     @Override

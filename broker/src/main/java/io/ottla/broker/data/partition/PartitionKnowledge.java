@@ -21,6 +21,9 @@ public interface PartitionKnowledge {
 
     ReplicaLocation replicaLocation(TopicPartition name);
 
+    /** Reports that a request needs a log that is not open yet. */
+    void logWanted(TopicPartition name);
+
     /** See {@link ClusterView#canServe}. */
     boolean canServe(TopicSettings settings);
 

@@ -233,6 +233,7 @@ public final class PartitionTable {
                 ? hosted.get(name) instanceof Hosted.Opening
                 : knowledge.replicaLocation(name) == PartitionKnowledge.ReplicaLocation.HERE;
         if (toBeOpened) {
+            knowledge.logWanted(name);
             receiver.missing(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         } else {
             find(name, receiver);
@@ -249,6 +250,7 @@ public final class PartitionTable {
             Hosted.Opening opening = new Hosted.Opening();
             opening.waiting().add(receiver);
             hosted.put(name, opening);
+            knowledge.logWanted(name);
         } else {
             receiver.missing(error);
         }

@@ -49,6 +49,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * A broker for tests, without network and threads. Nothing runs until the test calls {@link #settle} or a similar
@@ -108,6 +109,15 @@ public final class SimulatedBroker {
     }
 
     private SimulatedBroker(SimulatedDisk disk, Setup setup, ImageBuilder images, Past past) {
+        this(disk, setup, images, past, Optional.empty());
+    }
+
+    private SimulatedBroker(
+            SimulatedDisk disk,
+            Setup setup,
+            ImageBuilder images,
+            Past past,
+            Optional<Consumer<SimulatedBroker>> earlyClients) {
         this.disk = disk;
         this.nodeId = setup.nodeId();
         this.nowMs = setup.startMs();
@@ -142,6 +152,7 @@ public final class SimulatedBroker {
         if (setup.configs().containsKey(CONTROLLERS)) {
             service.ledgers().keep(new MetricsRegistry());
         }
+        earlyClients.ifPresent(clients -> service.serveEarly(() -> clients.accept(this)));
         this.opened = service.start(published, past.topics(), past::deletedTopics);
         settle();
     }
@@ -217,6 +228,12 @@ public final class SimulatedBroker {
     SimulatedBroker startAgain(SimulatedDisk left, Set<Uuid> deletedTopics) {
         Past past = new Past(published.topics(), deletedTopics);
         return new SimulatedBroker(left, Setup.alone(shards.all().size(), Map.of(), random), images, past);
+    }
+
+    /** Starts the next broker. If it serves early, it calls {@code clients} before it opens the rest of its logs. */
+    SimulatedBroker startAgainEarly(SimulatedDisk left, Consumer<SimulatedBroker> clients) {
+        Setup setup = Setup.alone(shards.all().size(), Map.of(), random);
+        return new SimulatedBroker(left, setup, images, new Past(published.topics(), Set.of()), Optional.of(clients));
     }
 
     private LogDirs openDirs(Disk disk) {

@@ -49,7 +49,7 @@ class ClusterViewsTest {
                 BrokerConfigs.of(Map.of()),
                 ProducerSettings.DEFAULTS,
                 ClusterImage.empty("cluster"));
-        ClusterViews views = new ClusterViews(empty, failure -> {}, (topicId, partition) -> {});
+        ClusterViews views = new ClusterViews(empty, failure -> {}, (topicId, partition) -> {}, name -> {});
         ImageBuilder builder = new ImageBuilder(empty.image());
         builder.apply(new TopicRecord().name("replicated").topicId(TOPIC));
         builder.apply(new PartitionRecord()
