@@ -142,6 +142,7 @@ class LogDirsTest {
             bed.disk.createFolders(DirsTestBed.A.resolve(name));
         }
         bed.write(DirsTestBed.A.resolve("readme"), "text");
+        bed.write(DirsTestBed.A.resolve("t-2"), "a file with the name of a log");
         assertThat(FoundLogs.in(dirs)).isEmpty();
     }
 
