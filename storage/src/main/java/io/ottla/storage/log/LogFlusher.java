@@ -151,10 +151,12 @@ final class LogFlusher {
     }
 
     /**
-     * Begins a flush of the records below {@code upToOffset}. Empty when another flush is running, or when the records
+     * Begins a flush of the records below {@code wantedOffset}. Empty when another flush is running, or when the records
      * are on disk. The index files of the active segment are left out, since recovery rebuilds them.
      */
-    Optional<FlushTask> begin(long upToOffset) throws IOException {
+    Optional<FlushTask> begin(long wantedOffset) throws IOException {
+        // After a gap, the active segment begins above the log's end until its first batch is written.
+        long upToOffset = Math.min(wantedOffset, log.logEndOffset);
         if (running || upToOffset <= recoveryPoint) {
             return Optional.empty();
         }

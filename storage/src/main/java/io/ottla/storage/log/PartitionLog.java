@@ -309,7 +309,7 @@ public final class PartitionLog {
      * #dueFlush}. Empty when another flush is running, or when the records are on disk.
      */
     public Optional<FlushTask> beginFlush(long upToOffset) {
-        return guard.runRepeatable("flushing", () -> flusher.begin(Math.min(upToOffset, log.logEndOffset)));
+        return guard.runRepeatable("flushing", () -> flusher.begin(upToOffset));
     }
 
     /** Ends a flush that has run, and moves the recovery point. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
+import io.ottla.storage.producer.AppendOrigin;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -168,5 +169,19 @@ class FlushTest {
         long before = bed.simulatedDisk().operations();
         bed.log.close();
         assertThat(bed.simulatedDisk().operations()).isEqualTo(before);
+    }
+
+    @Test
+    void aFlushStopsAtTheLogsEndWhileABatchAfterAGapIsUnwritten() {
+        LogTestBed gapped = LogTestBed.simulated(1).open();
+        gapped.append("a");
+        // The segment's index cannot hold this offset, so the log rolls.
+        gapped.stage(gapped.replicated(1L << 40, 0, "b"), AppendOrigin.REPLICATION);
+
+        FlushTask task = gapped.log.dueFlush(gapped.nowMs).orElseThrow();
+        task.run();
+        gapped.log.completeFlush(task);
+
+        assertThat(gapped.log.recoveryPoint()).isEqualTo(1);
     }
 }
