@@ -77,11 +77,11 @@ final class TimerWheel implements Timers {
 
     /**
      * The wheel's time at which to call {@link #advance} next. No timer fires earlier. {@link Long#MAX_VALUE} when no
-     * timer is set.
+     * timer is set. Timers move to lower levels in the turn that fires the first of them, and need no turn for that.
      */
     long nextTurnMs() {
         int level = lowestTakenLevel();
-        return level == LEVELS ? Long.MAX_VALUE : firstTakenSlotStartMs(level);
+        return level == LEVELS ? Long.MAX_VALUE : slots[slotIndex(level, firstTakenSlotStartMs(level))].earliestMs;
     }
 
     int size() {
@@ -160,6 +160,9 @@ final class TimerWheel implements Timers {
         private final int level;
         private final int position;
 
+        /** The earliest deadline since the slot was empty. Its timer may be cancelled. */
+        private long earliestMs;
+
         private Slot(int level, int position) {
             this.level = level;
             this.position = position;
@@ -170,6 +173,7 @@ final class TimerWheel implements Timers {
         }
 
         private void append(Entry entry) {
+            earliestMs = next() == null ? entry.deadlineMs : Math.min(earliestMs, entry.deadlineMs);
             entry.slot = this;
             entry.before = before;
             entry.after = this;

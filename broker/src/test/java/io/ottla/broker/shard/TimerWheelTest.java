@@ -89,6 +89,18 @@ class TimerWheelTest {
         assertThat(fired).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 500, 5_000, 300_000})
+    void aTimerNeedsNoTurnBeforeItsDeadline(long delayMs) {
+        wheel.advance(START_MS);
+        set(START_MS + delayMs + 1, "second");
+        set(START_MS + delayMs, "first");
+
+        assertThat(wheel.nextTurnMs()).isEqualTo(START_MS + delayMs);
+        wheel.advance(START_MS + delayMs);
+        assertThat(wheel.nextTurnMs()).isEqualTo(START_MS + delayMs + 1);
+    }
+
     @Test
     void aTaskMayCancelOneThatIsDueInTheSameTurn() {
         wheel.advance(START_MS);
