@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class OutdatedLeaderTest {
     private static final int STARTED_MS = 500;
+    private static final int ELECTED_MS = 100;
     private static final int LATE_MS = 3_000;
 
     @Test
@@ -29,9 +30,11 @@ class OutdatedLeaderTest {
                     .orElseThrow();
             cluster.running(next).orElseThrow().threads().slowMetadata(LATE_MS);
             partitions.forEach(id -> cluster.operator().prefer(id, next));
-            cluster.run(LATE_MS);
-
+            cluster.run(ELECTED_MS);
             assertThat(partitions).allMatch(id -> cluster.metadata().leads(next, id));
+
+            // Waiting requests may take all its memory. Its followers then report it, and it loses the lead again.
+            cluster.run(LATE_MS - ELECTED_MS);
             new Healing(cluster).run();
         }
     }
