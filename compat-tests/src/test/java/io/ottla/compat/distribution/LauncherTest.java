@@ -105,6 +105,13 @@ class LauncherTest {
     }
 
     @Test
+    void aBrokerInlinesLessUnlessTheUserSaysOtherwise() {
+        ToolResult flags = launch("OTTLA_OPTS=-XX:InlineSmallCode=2500 -XX:+PrintFlagsFinal", "--version");
+
+        assertThat(flags.text()).containsPattern("FreqInlineSize += 150 ").containsPattern("InlineSmallCode += 2500 ");
+    }
+
+    @Test
     void aTakenPortIsReportedInOneLine(@TempDir Path folder) throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
