@@ -26,21 +26,12 @@ public record KRaftSettings(
         long uncleanElectionMs,
         MetadataLog log) {
 
-    private static final String IDLE_INTERVAL = "metadata.max.idle.interval.ms";
-
-    /**
-     * Four times Kafka's default, since each no-op record makes every node sync its disk. These syncs also reveal an
-     * active controller whose disk hangs. With a longer interval, its partitions would wait longer than those of other
-     * brokers with such a disk.
-     */
-    private static final int IDLE_INTERVAL_MS = 2_000;
-
     static KRaftSettings of(ConfigValues values, Map<String, String> given, QuorumSettings quorum) {
         return new KRaftSettings(
                 quorum,
                 values.intValue("broker.heartbeat.interval.ms"),
                 values.intValue("broker.session.timeout.ms"),
-                given.containsKey(IDLE_INTERVAL) ? values.intValue(IDLE_INTERVAL) : IDLE_INTERVAL_MS,
+                values.intValue("metadata.max.idle.interval.ms"),
                 values.longValue("metadata.log.max.record.bytes.between.snapshots"),
                 values.longValue("metadata.log.max.snapshot.interval.ms"),
                 values.booleanValue("auto.leader.rebalance.enable")

@@ -40,15 +40,6 @@ class SettingsDefaultsTest {
         assertThat(settings.warnings()).isEmpty();
     }
 
-    @Test
-    void anIdleControllerWritesRarelyUnlessAnIntervalIsGiven() {
-        Settings asKafka =
-                Settings.builder().set("metadata.max.idle.interval.ms", "500").build();
-
-        assertThat(Settings.builder().build().controller().maxIdleIntervalMs()).isEqualTo(2_000);
-        assertThat(asKafka.controller().maxIdleIntervalMs()).isEqualTo(500);
-    }
-
     /** A settings file made from a template may contain the line {@code broker.rack=}. */
     @Test
     void blankTextsCountAsUnset() {

@@ -28,14 +28,13 @@ class JoinedBrokerTest {
     private static final Duration SNAPSHOT_WITHIN = Duration.ofMinutes(2);
 
     private static final Map<String, String> MANY_SNAPSHOTS =
-            Map.of("metadata.log.max.record.bytes.between.snapshots", "1000", "metadata.max.idle.interval.ms", "500");
+            Map.of("metadata.log.max.record.bytes.between.snapshots", "1000");
 
     /** Kafka looks for old snapshots once a minute. */
     private static final Duration DELETED_WITHIN = Duration.ofMinutes(5);
 
     private static final Map<String, String> SHORT_LOG = Map.of(
             "metadata.log.max.record.bytes.between.snapshots", "1000",
-            "metadata.max.idle.interval.ms", "500",
             "metadata.max.retention.ms", "1000");
 
     @TempDir

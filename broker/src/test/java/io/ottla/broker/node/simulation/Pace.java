@@ -22,7 +22,6 @@ enum Pace {
             share.coordinator.cold.partition.snapshot.interval.ms=700
             share.coordinator.state.topic.prune.interval.ms=500
             transaction.abort.timed.out.transaction.cleanup.interval.ms=100
-            metadata.max.idle.interval.ms=500
             metadata.log.max.record.bytes.between.snapshots=6000
             ottla.scrub.interval.ms=1500
             offsets.retention.check.interval.ms=300
