@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -81,12 +80,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public List<String> list(Path folder) throws IOException {
-        // A start lists the folder of each log. File.list takes half the system calls, but does not say why it fails.
-        String[] names = folder.toFile().list();
-        if (names != null) {
-            Arrays.sort(names);
-            return List.of(names);
-        }
+        // File.list takes fewer system calls, but after a failed read it returns the names so far, without an error.
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
         } catch (UncheckedIOException interrupted) {
