@@ -65,13 +65,13 @@ final class VerificationTable {
 
     /**
      * Ends the producer's wait, because a marker has ended its transaction. The wait goes on if the waiting batch is of
-     * the next transaction. With KIP-890, each transaction has a new epoch, and the marker has the epoch of the next
-     * transaction. So a batch with the marker's epoch is of the next transaction. Older clients keep one epoch for all
+     * a later transaction. With KIP-890, each transaction has a new epoch, and the marker has the epoch of the next
+     * transaction. A lost marker that is written again may be several epochs older. Older clients keep one epoch for all
      * transactions, so their wait always ends.
      */
     void markerAppended(long producerId, short markerEpoch) {
         Pending known = pending.get(producerId);
-        if (known != null && !(known.supportsEpochBump() && known.epoch() == markerEpoch)) {
+        if (known != null && !(known.supportsEpochBump() && known.epoch() >= markerEpoch)) {
             pending.remove(producerId);
         }
     }

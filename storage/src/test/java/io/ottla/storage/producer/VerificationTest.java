@@ -53,6 +53,15 @@ class VerificationTest {
     }
 
     @Test
+    void aLateMarkerKeepsTheTicketOnlyForALaterTransaction() {
+        long ticket = ticket(0, 0, true);
+        assertThat(ticket(3, 0, true)).isEqualTo(ticket);
+        bed.end(PRODUCER, 1, true);
+        assertRejected(bed.append(bed.records(PRODUCER, 0, 0, 1, true), ticket), ErrorCode.INVALID_PRODUCER_EPOCH);
+        assertAccepted(bed.append(bed.records(PRODUCER, 3, 0, 1, true), ticket));
+    }
+
+    @Test
     void refusesToVerifyAFencedProducer() {
         bed.append(PRODUCER, 5, 0, 1);
         assertThat(verify(4, 0, false))

@@ -142,6 +142,20 @@ class OrphanedTransactionTest {
         assertThat(script.committed(script.debits)).containsExactly(commitsFirst ? 0L : 2L);
     }
 
+    @Test
+    void theWaitingBatchIsWrittenAlthoughItsProducerHasSkippedEpochs() {
+        begin(2);
+        script.write(script.debits);
+        script.commit();
+        script.failPower(script.debits, 1);
+        script.startProducer();
+        script.writeOffset();
+
+        assertThat(script.write(script.debits)).isEqualTo(ErrorCode.NONE);
+        assertThat(script.commit()).isEqualTo(ErrorCode.NONE);
+        assertThat(script.committed(script.debits)).containsExactly(0L, 2L);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theMarkerOfALaterTransactionWaitsToo(boolean commitsFirst) {
