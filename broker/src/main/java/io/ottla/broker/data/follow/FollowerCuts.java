@@ -24,6 +24,7 @@ final class FollowerCuts {
     private static final Optional<String> DONE = Optional.empty();
     private static final Optional<String> OUTDATED = Optional.of("its log or its leader changed during a truncation");
     private static final Optional<String> LOG_FAILED = Optional.of("its log could not be truncated");
+    private static final Optional<String> NO_ROOM = Optional.of("this broker's data folder has too little room");
 
     private final PartitionTable table;
     private final RecoveryPoints points;
@@ -113,14 +114,17 @@ final class FollowerCuts {
         kept.added(partition, task, turn);
     }
 
-    /** Drops all records of a log by {@code work}. That begins a new segment, and a failure would end the log's use. */
+    /**
+     * Drops all records of a log by {@code work}, since the leader has deleted them. That begins a new segment, and a
+     * failure would end the log's use. So on a full disk only the log's start moves, and retention makes room.
+     */
     void restart(Partition partition, ShardTurn turn, Runnable work, Ended then) {
+        PartitionLog log = partition.log();
         if (isAvailable(partition)
-                && CutTask.lackOfRoom(
-                                table.environment().disk(), partition.log().folder())
+                && CutTask.lackOfRoom(table.environment().disk(), log.folder())
                         .filter(Shortage.class::isInstance)
                         .isPresent()) {
-            then.ended(Optional.of("this broker's data folder has too little room"));
+            change(partition, turn, () -> log.advanceLogStartOffset(log.highWatermark()), fault -> then.ended(NO_ROOM));
         } else {
             change(partition, turn, work, then);
         }

@@ -325,6 +325,24 @@ class CopyFromLeaderTest {
     }
 
     @Test
+    void aFollowerOnAFullDiskFreesWhatItsLeaderHasDeleted() {
+        for (int offset = 0; offset < 10; offset++) {
+            answer(ScriptedLeader.records(offset, 1, "a".repeat(800)).highWatermark(offset + 1));
+        }
+        partition.log().roll(broker.nowMs());
+        leader.earliest = 40;
+        broker.disk.fillUp();
+        answer(new PartitionData().errorCode(ErrorCode.OFFSET_OUT_OF_RANGE.code()));
+
+        // Retention runs, and then the deletion of its files.
+        broker.advance(310_000);
+        broker.advance(70_000);
+        answer(new PartitionData().errorCode(ErrorCode.OFFSET_OUT_OF_RANGE.code()));
+
+        assertThat(partition.log().logEndOffset()).isEqualTo(40);
+    }
+
+    @Test
     void aFollowerThatBeginsAfterTheLeadersEndCopiesAllAndStoresItsStart() {
         answer(ScriptedLeader.records(0, 1, "a", "b", "c", "d").highWatermark(4).logStartOffset(3));
         broker.advance(61_000);
