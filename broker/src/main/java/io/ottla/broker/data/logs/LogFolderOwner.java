@@ -296,12 +296,20 @@ final class LogFolderOwner {
     void delete(TopicPartition name, Uuid topicId, long delayMs) {
         deleting.merge(name, 1, Integer::sum);
         openAfterDeletion.remove(name);
+        removeFromShard(
+                name,
+                topicId,
+                () -> keeper.execute(() -> recovery.whenIdle(name, () -> deleted(name, topicId, delayMs))));
+    }
+
+    /** Closes a partition, if it is open, and leaves its folder alone. Runs {@code then} on the shard. Called from any thread. */
+    void removeFromShard(TopicPartition name, Uuid topicId, Runnable then) {
         PartitionTable table = partitions.tableOf(name);
         table.shard().sendEvenIfFull(turn -> {
             table.lifecycle()
                     .remove(name, topicId, turn)
                     .ifPresent(partition -> partition.log().abandon());
-            keeper.execute(() -> recovery.whenIdle(name, () -> deleted(name, topicId, delayMs)));
+            then.run();
         });
     }
 

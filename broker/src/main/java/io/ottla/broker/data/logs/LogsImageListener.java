@@ -42,6 +42,9 @@ public final class LogsImageListener {
     /** The replicas whose logs are kept because of {@link #isBack}, until the image with their return is applied. */
     private final Set<TopicPartition> kept = new HashSet<>();
 
+    /** The result of {@link #start}. Used by the thread that delivers the images. */
+    private CompletableFuture<Void> started;
+
     /**
      * Creates the follower; {@link #start} gives it the first image.
      *
@@ -75,7 +78,7 @@ public final class LogsImageListener {
     CompletableFuture<Void> start(ClusterImage image, TopicsImage beforeStop, Supplier<Set<Uuid>> deletedTopics) {
         ClusterView view = views.current().follow(image, ImageDelta.ofAll(image));
         views.publish(view);
-        return CompletableFuture.runAsync(
+        started = CompletableFuture.runAsync(
                 () -> {
                     onBrokerConfigs.accept(view);
                     List<FutureFolder> unfinished = logs.openFound(view, deletedTopics);
@@ -84,6 +87,7 @@ public final class LogsImageListener {
                             view, beforeStop, () -> image.topics().all().forEach(topic -> openMissing(topic, view)));
                 },
                 worker);
+        return started;
     }
 
     /** Applies a change of the image. One thread calls this, for each change in turn. */
@@ -95,6 +99,8 @@ public final class LogsImageListener {
         for (ImageDelta.TopicDelta change : delta.topics().values()) {
             if (change instanceof ImageDelta.Changed changed) {
                 leadAtOnce(changed, after);
+            } else if (change instanceof ImageDelta.Deleted deleted && !started.isDone()) {
+                removeAtOnce(deleted.topic(), after);
             }
         }
         worker.execute(() -> apply(after, delta));
@@ -113,6 +119,18 @@ public final class LogsImageListener {
                 lead(nameOf(changed.after(), partition), changed.after().id());
             }
         }
+    }
+
+    /**
+     * Takes a deleted topic from the shards, while the keeper's thread is busy with the start. Clients may be served
+     * meanwhile, and a new topic of the same name must not show the old records.
+     */
+    private void removeAtOnce(TopicImage topic, ClusterView view) {
+        topic.partitions().forEach((id, partition) -> {
+            if (view.hosts(partition)) {
+                logs.removeFromShard(nameOf(topic, id), topic.id(), () -> {});
+            }
+        });
     }
 
     private void apply(ClusterView view, ImageDelta delta) {

@@ -9,12 +9,14 @@ import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.FetchResponse;
 import io.ottla.wire.message.ProduceResponse;
+import io.ottla.wire.record.metadata.RemoveTopicRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -122,6 +124,41 @@ class FirstUseTest {
                 }));
 
         assertThat(seen).isNotEmpty().noneMatch(Leadership::leads);
+    }
+
+    @Test
+    void aTopicThatIsCreatedAgainMeanwhileHasNoneOfTheOldRecords() {
+        createLast();
+        List<Answered<FetchResponse>> answers = new ArrayList<>();
+        AtomicBoolean isDone = new AtomicBoolean();
+
+        SimulatedBroker after = before.startAgainEarly(
+                before.disk.afterKill(),
+                broker -> broker.disk.inject((operation, path) -> {
+                    if (path.getParent().endsWith("zebra-0") && !isDone.getAndSet(true)) {
+                        fillAndReplaceTopic(broker);
+                        answers.add(new Requests(broker).sendFetch(Requests.fetchRequest(TOPIC, Requests.at(0, 0))));
+                        broker.turnShards();
+                    }
+                    return Optional.empty();
+                }));
+
+        assertThat(Records.values(Requests.only(answers.getFirst().response()).records()))
+                .isEmpty();
+        new Requests(after).appendAll(TOPIC, 0, "new");
+        assertThat(Records.values(new Requests(after).read(TOPIC, 0, 0).records()))
+                .containsExactly("0:new");
+    }
+
+    private void fillAndReplaceTopic(SimulatedBroker broker) {
+        Answered<ProduceResponse> unused = broker.send(
+                new Requests(broker).produce,
+                Requests.PRODUCE,
+                Requests.produceRequest(-1, TOPIC, 0, Records.batch(broker.nowMs(), "deleted")));
+        broker.turnShards();
+        broker.apply(new RemoveTopicRecord().topicId(id));
+        broker.publishWithoutSettling();
+        broker.createTopicWithoutSettling(TOPIC, 1);
     }
 
     /** Creates the log that makes the broker serve early, and returns its folder. It comes last there. */
