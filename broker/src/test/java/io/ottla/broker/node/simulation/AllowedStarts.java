@@ -77,11 +77,13 @@ final class AllowedStarts {
         if (isTiered && TieredPlan.isOn(image)) {
             onAt.merge(now.node.host, image.applied().offset(), Math::max);
         }
-        // A node whose clock is far off goes by that of another node, which may be a little ahead.
-        long aheadMs = now.node.cluster.hosts().stream()
-                .mapToLong(host -> host.clock.furthestSetAheadMs())
-                .max()
-                .orElseThrow();
+        // A node whose clock is far off goes by that of another node, which may be a little ahead. The question's way
+        // to that node counts as ahead too.
+        long aheadMs = SimulatedNetwork.LONG_DELAY_MAX_MS
+                + now.node.cluster.hosts().stream()
+                        .mapToLong(host -> host.clock.furthestSetAheadMs())
+                        .max()
+                        .orElseThrow();
         latestClockMs = Math.max(
                 latestClockMs, now.node.host.clock.wasEverWrong() ? now.node.steadyMs() + aheadMs : now.node.nowMs());
         long start = now.log.logStartOffset();

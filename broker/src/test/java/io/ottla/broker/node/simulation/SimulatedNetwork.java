@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  */
 final class SimulatedNetwork {
     private static final int DELAY_MAX_MS = 4;
-    private static final int LONG_DELAY_MAX_MS = 200;
+    static final int LONG_DELAY_MAX_MS = 200;
 
     private final RandomGenerator random;
     private final TaskQueue events = new TaskQueue(this::nowMs);
