@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -45,10 +46,15 @@ public final class LogCleaner {
      * #configure} and {@link #stop}.
      *
      * @param paused selects partitions that must not be compacted now; called on the shard
+     * @param storing stores a log's recovery point, and then runs a task on the shard
      * @param onProgress called on the shard when a log has been compacted further
      */
-    public void start(PartitionTable table, Predicate<Partition> paused, Runnable onProgress) {
-        ShardCleaner cleaner = new ShardCleaner(table, this, paused, onProgress);
+    public void start(
+            PartitionTable table,
+            Predicate<Partition> paused,
+            BiConsumer<Partition, Runnable> storing,
+            Runnable onProgress) {
+        ShardCleaner cleaner = new ShardCleaner(table, this, paused, storing, onProgress);
         cleaners.add(cleaner);
         table.shard().send(cleaner::start);
     }

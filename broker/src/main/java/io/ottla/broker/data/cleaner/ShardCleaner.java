@@ -14,6 +14,7 @@ import io.ottla.storage.compaction.DirtyRange;
 import io.ottla.storage.log.CompactionTask;
 import io.ottla.storage.segment.CorruptLogException;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -31,6 +32,7 @@ import java.util.function.Predicate;
 final class ShardCleaner {
     private final PartitionTable table;
     private final Predicate<Partition> paused;
+    private final BiConsumer<Partition, Runnable> storing;
     private final LogCleaner common;
     private final Runnable onProgress;
     private final CleanerFigures figures;
@@ -59,13 +61,20 @@ final class ShardCleaner {
      *
      * @param common the state that the cleaners of all shards share
      * @param paused selects partitions that must not be compacted now
+     * @param storing stores a log's recovery point, and then runs a task on the shard
      * @param onProgress called on the shard when a compaction ends, even if it was cancelled. Not called if the
      *     partition has gone offline or was removed
      */
-    ShardCleaner(PartitionTable table, LogCleaner common, Predicate<Partition> paused, Runnable onProgress) {
+    ShardCleaner(
+            PartitionTable table,
+            LogCleaner common,
+            Predicate<Partition> paused,
+            BiConsumer<Partition, Runnable> storing,
+            Runnable onProgress) {
         this.table = table;
         this.common = common;
         this.paused = paused;
+        this.storing = storing;
         this.onProgress = onProgress;
         this.figures = common.figuresOf(table.shard());
     }
@@ -161,10 +170,28 @@ final class ShardCleaner {
             state = State.COMPACTING;
             compacting = partition;
             begunMs = turn.steadyMs();
-            submit(task.get());
+            begin(task.get());
         } else {
             end();
         }
+    }
+
+    /**
+     * After a power failure, a replica ends its log at a gap above the stored recovery point. So that point must be past
+     * the gaps that the compaction will make.
+     */
+    private void begin(CompactionTask task) {
+        if (!compacting.log().health().isRepairable()) {
+            submit(task);
+            return;
+        }
+        storing.accept(compacting, () -> {
+            if (stopped) {
+                end();
+            } else {
+                submit(task);
+            }
+        });
     }
 
     private Compaction.Tools tools() {

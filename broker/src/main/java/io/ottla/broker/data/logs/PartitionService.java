@@ -173,6 +173,7 @@ public final class PartitionService {
             cleaner.start(
                     partitions.tableOf(shard),
                     shardMoves.get(shard.index())::isMoving,
+                    this::storeRecoveryPoint,
                     housekeeping::checkpointCleaner);
         }
         return imageListener
@@ -251,7 +252,7 @@ public final class PartitionService {
 
     /**
      * Stores the partition's recovery point, up to which its log is on disk, and its start. Then calls {@code stored}
-     * on the partition's shard. Called on that shard, after the log was truncated.
+     * on the partition's shard. Called on that shard, after a truncation or before a compaction.
      */
     public void storeRecoveryPoint(Partition partition, Runnable stored) {
         Shard shard = store.partitions().tableOf(partition.name()).shard();
