@@ -130,7 +130,10 @@ final class FollowerCuts {
         }
     }
 
-    /** Changes a log at once, and keeps nothing. If this moves the recovery point or lowers the start, stores both first. */
+    /**
+     * Changes a log at once, and keeps nothing. If this moves the recovery point, or lowers the start or the high
+     * watermark, they are stored first. After a kill, an old high watermark would pass the next records as committed.
+     */
     void change(Partition partition, ShardTurn turn, Runnable work, Ended then) {
         if (!isAvailable(partition)) {
             then.ended(OUTDATED);
@@ -138,13 +141,16 @@ final class FollowerCuts {
         }
         long recoveryPoint = partition.log().recoveryPoint();
         long logStartOffset = partition.log().logStartOffset();
+        long highWatermark = partition.log().highWatermark();
         table.failures().guarded(partition, turn, work);
         if (!isAvailable(partition)) {
             then.ended(LOG_FAILED);
             return;
         }
         table.touch(partition, turn);
-        if (partition.log().recoveryPoint() == recoveryPoint && partition.log().logStartOffset() >= logStartOffset) {
+        if (partition.log().recoveryPoint() == recoveryPoint
+                && partition.log().logStartOffset() >= logStartOffset
+                && partition.log().highWatermark() >= highWatermark) {
             then.ended(DONE);
             return;
         }

@@ -7,6 +7,7 @@ import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.storage.log.Shortage;
 import io.ottla.storage.log.StorageFailure;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,14 +46,15 @@ final class CheckpointWriter {
         }
     }
 
-    /** Stores the offsets of a truncated log, if necessary after several attempts. Then calls {@code stored}. */
-    void store(TopicPartition partition, long logStartOffset, long recoveryPoint, Runnable stored) {
-        dirs.note(OffsetCheckpoint.LOG_START_OFFSET, Map.of(partition, logStartOffset));
-        dirs.note(OffsetCheckpoint.RECOVERY_POINT, Map.of(partition, recoveryPoint));
-        writeFor(
-                partition,
-                OffsetCheckpoint.LOG_START_OFFSET,
-                () -> writeFor(partition, OffsetCheckpoint.RECOVERY_POINT, stored));
+    /** Stores offsets of one log in the map's order, if necessary after several attempts. Then calls {@code stored}. */
+    void store(TopicPartition partition, SequencedMap<OffsetCheckpoint, Long> offsets, Runnable stored) {
+        Runnable steps = stored;
+        for (OffsetCheckpoint checkpoint : offsets.reversed().keySet()) {
+            dirs.note(checkpoint, Map.of(partition, offsets.get(checkpoint)));
+            Runnable next = steps;
+            steps = () -> writeFor(partition, checkpoint, next);
+        }
+        steps.run();
     }
 
     /**

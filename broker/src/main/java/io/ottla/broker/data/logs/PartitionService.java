@@ -22,8 +22,10 @@ import io.ottla.storage.dirs.OffsetCheckpoint;
 import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -173,7 +175,7 @@ public final class PartitionService {
             cleaner.start(
                     partitions.tableOf(shard),
                     shardMoves.get(shard.index())::isMoving,
-                    this::storeRecoveryPoint,
+                    this::storeBeforeCompaction,
                     housekeeping::checkpointCleaner);
         }
         return imageListener
@@ -251,17 +253,27 @@ public final class PartitionService {
     }
 
     /**
-     * Stores the partition's recovery point, up to which its log is on disk, and its start. Then calls {@code stored}
-     * on the partition's shard. Called on that shard, after a truncation or before a compaction.
+     * Stores the partition's recovery point, up to which its log is on disk, its start and its high watermark. Then calls
+     * {@code stored} on the partition's shard. Called on that shard, after the log was truncated.
      */
     public void storeRecoveryPoint(Partition partition, Runnable stored) {
+        SequencedMap<OffsetCheckpoint, Long> offsets = new LinkedHashMap<>();
+        offsets.put(OffsetCheckpoint.LOG_START_OFFSET, partition.log().logStartOffset());
+        offsets.put(OffsetCheckpoint.RECOVERY_POINT, partition.log().recoveryPoint());
+        offsets.put(OffsetCheckpoint.HIGH_WATERMARK, partition.log().highWatermark());
+        storeOffsets(partition, offsets, stored);
+    }
+
+    private void storeBeforeCompaction(Partition partition, Runnable stored) {
+        Map<OffsetCheckpoint, Long> point =
+                Map.of(OffsetCheckpoint.RECOVERY_POINT, partition.log().recoveryPoint());
+        storeOffsets(partition, new LinkedHashMap<>(point), stored);
+    }
+
+    private void storeOffsets(Partition partition, SequencedMap<OffsetCheckpoint, Long> offsets, Runnable stored) {
         Shard shard = store.partitions().tableOf(partition.name()).shard();
-        long offset = partition.log().recoveryPoint();
-        long logStartOffset = partition.log().logStartOffset();
         Runnable told = () -> shard.sendEvenIfFull(turn -> stored.run());
-        store.logs()
-                .urgent()
-                .execute(() -> store.logs().checkpoints().store(partition.name(), logStartOffset, offset, told));
+        store.logs().urgent().execute(() -> store.logs().checkpoints().store(partition.name(), offsets, told));
     }
 
     /**

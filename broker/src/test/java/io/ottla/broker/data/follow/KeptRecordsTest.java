@@ -68,6 +68,21 @@ class KeptRecordsTest {
     }
 
     @Test
+    void aHighWatermarkThatACutHasLoweredStaysLowAfterAKill() {
+        broker.advance(6_000);
+        divergeAt(0);
+        broker.settle();
+        leader.answer(ScriptedLeader.records(0, 1, "a", "b").highWatermark(0));
+        broker.settle();
+
+        PartitionLog reopened = broker.startAgain(broker.disk.afterKill())
+                .partition(log.partition().topic(), 0)
+                .log();
+
+        assertThat(List.of(reopened.logEndOffset(), reopened.highWatermark())).containsExactly(2L, 0L);
+    }
+
+    @Test
     void withoutRoomNothingIsCut() {
         topic.decide(2);
         broker.disk.fillUp();
