@@ -145,7 +145,8 @@ class MessageGapsTest {
         assertThat(viewer.get("/api/topics/rotten/messages").body())
                 .contains("\"first\"", "\"last\"", "offsets 1 to 21 of partition rotten-0", "damage on its disk");
 
-        viewer.post("/api/topics/rotten/messages", "fresh");
+        // A small write would be served from memory.
+        viewer.post("/api/topics/rotten/messages", "fresh" + ".".repeat(5_000));
         rot("rotten", "fresh");
         assertThat(viewer.get("/api/topics/rotten/messages?limit=1").body())
                 .contains("\"messages\":[]", "offset 23 of partition rotten-0", "checksum");
