@@ -195,13 +195,15 @@ final class ControllerSimulation {
     }
 
     /**
-     * A first leader that crashes before its first record starts as an empty voter again. A crash in a disk operation
-     * hides the node's files until the simulation has ended the node.
+     * A first leader that has no committed record may lose its whole log, and then starts as an empty voter again. A
+     * crash in a disk operation hides the node's files until the simulation has ended the node.
      */
     private static boolean mayAbstain(SimulatedController node) throws IOException {
         return node.disk().isDead()
                 || node.disk().exists(SimulatedFolders.METADATA.catchingUp())
-                || (!node.isUp() && !node.disk().exists(SimulatedFolders.METADATA.highWatermark()));
+                || (node.isUp()
+                        ? node.loop().image().applied().offset() < 0
+                        : !node.disk().exists(SimulatedFolders.METADATA.highWatermark()));
     }
 
     /** Keeps {@link #step} from giving a voter another address or directory id. */

@@ -60,6 +60,11 @@ final class RollCallTest {
                 .isGranted();
     }
 
+    private void fetch(ReplicaKey sender, int epoch, OffsetAndEpoch logEnd) {
+        RaftMessage fetch = new RaftMessage.Fetch(epoch, sender, logEnd, 0, FetchLimits.NO_WAIT);
+        step(new RaftInput.Received(new Envelope(sender.id(), 1, fetch)));
+    }
+
     @Test
     void fetchesCountOnlyAfterAllVotersHaveAnswered() {
         start(Forgotten.MAYBE_NEW);
@@ -93,6 +98,41 @@ final class RollCallTest {
                 .isFalse();
         assertThat(votesFor(2, 6, SHORTER)).as("for the shorter log").isFalse();
         assertThat(votesFor(3, 6, LONGER)).isTrue();
+    }
+
+    /** Voter 1 has not yet copied the record that removes voter 3, which asks for no votes any more. */
+    @Test
+    void aRemovedVoterTellsItsLogByItsSearchForTheLeader() {
+        start(Forgotten.MAYBE_NEW);
+        votesFor(2, 5, LONGER);
+
+        fetch(key(3), 5, SHORTER);
+
+        assertThat(votesFor(2, 6, LONGER)).isTrue();
+    }
+
+    @Test
+    void aFetchEndsNoAbstentionIfItsSenderMayKnowMore() {
+        start(Forgotten.MAYBE_NEW);
+        votesFor(2, 5, SHORTER);
+
+        fetch(key(3), 5, LONGER);
+        fetch(key(3), 6, SHORTER);
+        fetch(new ReplicaKey(3, new Uuid(7, 7)), 5, EMPTY);
+
+        assertThat(core.abstention()).contains(new Abstention(List.of(3), false));
+    }
+
+    /** The second leap of a cluster may be lost with its disks. A broker could still have the records of that epoch. */
+    @Test
+    void twoLeapsFromOneLogReachDifferentEpochsAlthoughTheLogIsAheadOfTheClock() {
+        Random random = new Random(1);
+
+        int first = EpochLeap.after(400_000_000, 1_700_000_000_000L, random);
+        int second = EpochLeap.after(400_000_000, 1_700_000_600_000L, random);
+
+        assertThat(first).isNotEqualTo(second);
+        assertThat(Math.min(first, second)).isGreaterThanOrEqualTo(400_000_000 + EpochLeap.EPOCHS_MIN);
     }
 
     @Test
