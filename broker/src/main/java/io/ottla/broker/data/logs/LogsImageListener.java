@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * Follows the cluster's metadata image, and opens, deletes and configures this broker's partitions accordingly.
  *
  * <p>Each change has two steps. The thread that delivers the image publishes the new view at once, and tells the open
- * partitions of their leaders. The keeper's thread, which owns the data folders, then does the slow work, one change
+ * partitions of their leaders or their deletion. The keeper's thread, which owns the data folders, then does the slow work, one change
  * after the other. It repeats the leaders, for logs that were on their way to a shard. Until a partition is open,
  * requests for it can wait in the shard's table.
  */
@@ -41,9 +41,6 @@ public final class LogsImageListener {
     private final Executor worker;
     /** The replicas whose logs are kept because of {@link #isBack}, until the image with their return is applied. */
     private final Set<TopicPartition> kept = new HashSet<>();
-
-    /** The result of {@link #start}. Used by the thread that delivers the images. */
-    private CompletableFuture<Void> started;
 
     /**
      * Creates the follower; {@link #start} gives it the first image.
@@ -78,7 +75,7 @@ public final class LogsImageListener {
     CompletableFuture<Void> start(ClusterImage image, TopicsImage beforeStop, Supplier<Set<Uuid>> deletedTopics) {
         ClusterView view = views.current().follow(image, ImageDelta.ofAll(image));
         views.publish(view);
-        started = CompletableFuture.runAsync(
+        return CompletableFuture.runAsync(
                 () -> {
                     onBrokerConfigs.accept(view);
                     List<FutureFolder> unfinished = logs.openFound(view, deletedTopics);
@@ -87,7 +84,6 @@ public final class LogsImageListener {
                             view, beforeStop, () -> image.topics().all().forEach(topic -> openMissing(topic, view)));
                 },
                 worker);
-        return started;
     }
 
     /** Applies a change of the image. One thread calls this, for each change in turn. */
@@ -99,7 +95,7 @@ public final class LogsImageListener {
         for (ImageDelta.TopicDelta change : delta.topics().values()) {
             if (change instanceof ImageDelta.Changed changed) {
                 leadAtOnce(changed, after);
-            } else if (change instanceof ImageDelta.Deleted deleted && !started.isDone()) {
+            } else if (change instanceof ImageDelta.Deleted deleted) {
                 removeAtOnce(deleted.topic(), after);
             }
         }
@@ -122,8 +118,8 @@ public final class LogsImageListener {
     }
 
     /**
-     * Takes a deleted topic from the shards, while the keeper's thread is busy with the start. Clients may be served
-     * meanwhile, and a new topic of the same name must not show the old records.
+     * Takes a deleted topic from the shards, since the keeper's thread may be busy for long. Clients are served
+     * meanwhile, and those of a new topic of the same name must not reach the old logs.
      */
     private void removeAtOnce(TopicImage topic, ClusterView view) {
         topic.partitions().forEach((id, partition) -> {

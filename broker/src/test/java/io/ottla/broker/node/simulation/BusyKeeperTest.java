@@ -61,6 +61,20 @@ class BusyKeeperTest {
         assertThat(isStillCreating(node)).isTrue();
     }
 
+    /** Otherwise, it would take the records of a new topic of the same name, and be deleted with them. */
+    @Test
+    void aDeletedTopicLeavesTheShardsAtOnce() {
+        cluster.clients().stopWriting();
+
+        cluster.operator().deleteTopic(old.topic());
+
+        cluster.runUntil(
+                "no shard has the partition",
+                2_000,
+                () -> cluster.running().stream().allMatch(node -> node.partition(old) == null));
+        assertThat(cluster.running()).allMatch(this::isStillCreating);
+    }
+
     private boolean isStillCreating(SimulatedProcess node) {
         return cluster.metadata().partitions().stream().anyMatch(id -> node.partition(id) == null);
     }
