@@ -41,6 +41,22 @@ async function changeSetting (page, fits) {
   await page.getByRole('cell', { name: '7200000' }).waitFor()
 }
 
+async function deleteTopic (page, { admin, producer }, fits) {
+  const topic = 'quiet-10'
+  await producer.send({ topic, messages: [{ value: 'first' }, { value: 'second' }] })
+  await page.locator('.message summary', { hasText: 'second' }).waitFor()
+  for (const name of ['Delete topic', 'Preview']) await button(page, name).click()
+  await page.locator('.plan .figures div', { hasText: /Messages\s*up to 2/ }).waitFor()
+  await fits(page, 'deletion')
+  ok((await admin.listTopics()).includes(topic))
+  await button(page, 'Delete the topic').click()
+  await page.getByText(`Deleted the topic ${topic}`).waitFor()
+  await page.locator('main h1', { hasText: 'Topics' }).waitFor()
+  ok(!(await admin.listTopics()).includes(topic))
+  // The topic's page refreshes until the deletion is confirmed, and so may have asked for a topic that was gone.
+  page.troubles = page.troubles.filter(trouble => !trouble.includes('404'))
+}
+
 async function resetLaggard (page, { admin, producer }, fits) {
   const [groupId, topic] = ['late/<b>', 'quiet-5']
   await producer.send({ topic, messages: [{ value: 'first' }] })
@@ -80,6 +96,7 @@ export const actionCases = (load, onPage, fits) => ({
     await createByKeyboard(page, load, fits)
     await changeSetting(page, fits)
   }),
+  'a topic is deleted after a preview of what is lost': onPage('#/topics/quiet-10', page => deleteTopic(page, load, fits)),
   'the start page leads to a group that lags, and a reset applies its preview': onPage('#/', page => resetLaggard(page, load, fits)),
   'a hot key is named, and so is the member that reads its partition': onPage('#/groups/shipping', page => findHotKey(page, fits))
 })

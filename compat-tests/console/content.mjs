@@ -64,6 +64,35 @@ async function showHeavy (page, { producer }, topic) {
   }
 }
 
+async function viewBinary (page, { producer }, topic, fits) {
+  const hex = text => Buffer.from(text.replaceAll(' ', ''), 'hex')
+  const markup = Buffer.from('<b>bold</b>\u202e')
+  const value = Buffer.concat([hex('00 00000007 00  08 9601  1a 10 12 0e'), markup])
+  await producer.send({ topic, messages: [{ key: hex('7fffffffffffffff'), value, headers: { attempt: hex('0003'), source: 'web' } }] })
+  await page.locator('.message summary').click()
+  const view = async (subject, label, selector, text) => {
+    await page.getByLabel(`${subject} as`).selectOption({ label })
+    await page.locator(selector, { hasText: text }).waitFor()
+    strictEqual(await page.locator('main b').count(), 0)
+  }
+  await view('Keys', 'numbers', '.key', 'long 9223372036854775807')
+  await view('Headers', 'numbers', 'td pre', 'short 3')
+  await page.locator('td pre', { hasText: 'no number: web' }).waitFor()
+  await view('Values', 'text', '.message > pre', '\ufffd‹01›‹1a›‹10›‹12›‹0e›<b>bold</b>‹202e›')
+  await view('Values', 'hexadecimal', '.message > pre', '3c 62 3e .............<b>')
+  await fits(page, 'hexadecimal')
+  await view('Values', 'Protobuf', '.value', 'schema 7, message 0 1: 150 3 { 2: "<b>bold</b>‹202e›" }')
+  await fits(page, 'protobuf')
+  // The page of one message has the views of its topic. A large value is cut off at first.
+  await producer.send({ topic, messages: [{ value: Buffer.concat([hex('0a c0843d'), Buffer.alloc(MB, 'x')]) }] })
+  await page.evaluate(hash => { location.hash = hash }, `#/topics/${topic}/0:1`)
+  await page.locator('pre', { hasText: /^1: "x+"…/ }).waitFor()
+  await button(page, /^Show all/).click()
+  await page.waitForFunction(length => document.querySelector('pre').textContent.length === length, MB + '1: ""'.length)
+  await page.getByLabel('Values as').selectOption('hex')
+  await page.waitForFunction(() => /\nf4240 +78 78 78 78 +xxxx$/.test(document.querySelector('pre').lastChild.textContent))
+}
+
 async function openAndDelete (page, { admin }, topic) {
   await Promise.all(NAMES.map(groupId => admin.setOffsets({ groupId, topic, partitions: [{ partition: 0, offset: '0' }] })))
   const open = async name => {
@@ -94,6 +123,7 @@ async function showErrors (page, fits) {
 export const contentCases = (load, onPage, fits) => ({
   'an edit keeps each byte that the user leaves alone': onPage('#/topics/quiet-6', page => editDelicate(page, load, 'quiet-6')),
   'values that are heavy to lay out are shown in full': onPage('#/topics/quiet-7', page => showHeavy(page, load, 'quiet-7')),
+  'binary messages are shown as text, in hexadecimal, as numbers and as Protobuf': onPage('#/topics/quiet-9', page => viewBinary(page, load, 'quiet-9', fits)),
   'a group of any name has a page, and can be deleted': onPage('#/groups', page => openAndDelete(page, load, 'quiet-8')),
   'the names of errors stay whole': onPage('#/', page => showErrors(page, fits))
 })

@@ -6,9 +6,11 @@ import { runInContext } from 'node:vm'
 const FOLDER = new URL('../../broker/src/main/resources/io/ottla/broker/observe/console/', import.meta.url)
 const read = name => readFileSync(new URL(name, FOLDER), 'utf8')
 
-// Runs them in the order in which the page names them.
-export function runScripts (context) {
-  for (const [, filename] of read('console.html').matchAll(/<script src="(.+?)"/g)) {
+const ALL = Array.from(read('console.html').matchAll(/<script src="(.+?)"/g), ([, filename]) => filename)
+
+// Runs some of them, or all in the order in which the page names them.
+export function runScripts (context, filenames = ALL) {
+  for (const filename of filenames) {
     runInContext(read(filename), context, { filename })
   }
 }

@@ -1,11 +1,15 @@
 package io.ottla.broker.peer.client;
 
 import io.ottla.storage.TopicPartition;
+import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.CreateTopicsRequest;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableTopic;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.ottla.wire.message.CreateTopicsResponse;
 import io.ottla.wire.message.CreateTopicsResponse.CreatableTopicResult;
+import io.ottla.wire.message.DeleteTopicsRequest;
+import io.ottla.wire.message.DeleteTopicsRequest.DeleteTopicState;
+import io.ottla.wire.message.DeleteTopicsResponse;
 import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataRequest.MetadataRequestTopic;
 import io.ottla.wire.message.MetadataResponse;
@@ -17,7 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Describes and creates topics. Each description also lists the running brokers, and none creates a topic. */
+/** Describes, creates and deletes topics. Each description also lists the running brokers, and none creates a topic. */
 public final class Topics {
     private Topics() {}
 
@@ -89,5 +93,15 @@ public final class Topics {
                 .topics()
                 .getFirst();
         return Reply.of(result, result.errorCode(), result.errorMessage());
+    }
+
+    public static Reply<Void> delete(BrokerCalls brokers, Uuid topicId, int timeoutMs) throws IOException {
+        var request = new DeleteTopicsRequest()
+                .topics(List.of(new DeleteTopicState().name(null).topicId(topicId)))
+                .timeoutMs(timeoutMs);
+        var result = brokers.askOnce(BrokerCalls.ANY, request, DeleteTopicsResponse.class)
+                .responses()
+                .getFirst();
+        return Reply.of(result.errorCode(), result.errorMessage());
     }
 }

@@ -44,6 +44,23 @@ const topicCreation = () => ({
   outcome: done => ['Created the topic ', topicLink(done.name)]
 })
 
+/** The size and the readers come from the topic's page, and are left out if that still shows an earlier topic of the name. */
+const topicDeletion = topic => ({
+  subject: topic.name,
+  path: `topics/${part(topic.name)}/deletion`,
+  verb: 'Delete the topic',
+  next: '#/topics',
+  fields: () => [h('p', null, 'This deletes the topic with all its messages and settings, and the offsets that groups have in it. Stop its producers first.')],
+  wish: () => ({}),
+  preview: plan => [
+    figures(['Topic', plan.topic], ['Partitions', whole.format(plan.partitionCount)],
+      ['Messages', plan.recordCount === null ? 'unknown' : plan.recordCount === 0 ? 'none' : `up to ${whole.format(plan.recordCount)}`]),
+    h('div', null, plan.id === topic.id && figures([topic.tiers ? 'Local size' : 'Size', known(topic.sizeBytes, bytes)], ['Read by', readers(topic, topic)])),
+    h('p', { class: 'warning' }, 'This cannot be undone.', topic.tiers && ' The messages in the bucket are deleted, too.')
+  ],
+  outcome: done => `Deleted the topic ${done.topic}`
+})
+
 const DELETES_RECORDS = /^(log\.)?(retention\.|cleanup\.policy)/
 
 /** Changes a setting of the topic, group or broker at an address. */

@@ -8,6 +8,9 @@ const LAID_OUT_MAX = 2 ** 22
 /** The characters in a piece of a long text. */
 const PIECE = 4096
 
+/** More characters than a line in a list can show. */
+const LINE = 300
+
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[[\]{},:]|\s+|[^"[\]{},:\s]+/g
 
 /** Lays JSON out on several lines, without changing a token of it. Any other text stays, and so does JSON past the limits. */
@@ -25,9 +28,7 @@ function laidOut (text) {
 }
 
 function textOf (it, layOut) {
-  return it.text === undefined
-    ? Array.from(atob(it.base64), c => c.charCodeAt(0).toString(16).padStart(2, '0')).join(' ')
-    : plain(it.cut ? it.text : layOut(it.text))
+  return it.text === undefined ? hexOf(dataOf(it)) : plain(it.cut ? it.text : layOut(it.text))
 }
 
 const cutMark = it => (it?.cut ? quiet('…') : null)
@@ -38,7 +39,8 @@ function payload (it) {
 }
 
 /** As much of a key or value as a line can show. */
-const beginning = it => payload(it && { bytes: it.bytes, text: it.text?.slice(0, 300), base64: it.base64?.slice(0, 400) })
+const firstOf = it => ({ bytes: it.bytes, text: it.text?.slice(0, LINE), base64: it.base64?.slice(0, LINE / 3 * 4) })
+const beginning = it => payload(it && firstOf(it))
 
 /** Cuts a text after the last line that fits into a piece. Without a line, cuts between two code points. */
 function piecesOf (text) {
@@ -52,13 +54,59 @@ function piecesOf (text) {
   return pieces
 }
 
-/** The pieces of each value on the page, which is shown anew each second. */
+/**
+ * The ways to show a key or value. `read` returns its text, or null if the bytes are something else, and the page then
+ * says `misfit`. A list of messages has the first characters of that text, unless there is a `line`.
+ */
+const VIEWS = {
+  auto: { name: 'automatic', read: it => textOf(it, laidOut), line: beginning },
+  text: { name: 'text', read: it => plain(decoded(dataOf(it), it.cut)) },
+  hex: { name: 'hexadecimal', read: it => hexDump(dataOf(it)), line: it => hexOf(dataOf(firstOf(it))) },
+  number: { name: 'numbers', read: it => (it.cut ? null : numberText(dataOf(it))), misfit: 'no number' },
+  protobuf: { name: 'Protobuf', read: it => nullOr(protobufText(dataOf(it), it.bytes), plain), misfit: 'not Protobuf' }
+}
+
+const nullOr = (value, change) => (value === null ? null : change(value))
+
+/** The latest view of each key or value on the page, which is shown anew each second. */
 const shownValues = new WeakMap()
 
-/** A value in full. The browser lays out only the pieces that are in sight. */
-function fullPayload (it) {
-  if (it === null || it.bytes === 0) return payload(it)
-  if (!shownValues.has(it)) shownValues.set(it, piecesOf(textOf(it, laidOut)))
-  const pieces = shownValues.get(it)
-  return [pieces.length === 1 ? pieces : pieces.map(piece => h('span', { class: 'piece' }, piece)), cutMark(it)]
+function viewed (it, view) {
+  if (shownValues.get(it)?.view !== view) {
+    const text = VIEWS[view].read(it)
+    shownValues.set(it, { view, fits: text !== null, pieces: piecesOf(text ?? VIEWS.auto.read(it)) })
+  }
+  return shownValues.get(it)
 }
+
+/** A key or value in a list of messages. */
+function payloadLine (it, view) {
+  if (it === null || it.bytes === 0) return payload(it)
+  if (VIEWS[view].line) return VIEWS[view].line(it)
+  const { fits, pieces } = viewed(it, view)
+  return fits ? pieces[0]?.replace(/\n */g, ' ').slice(0, LINE) : beginning(it)
+}
+
+/** A key or value in full. The browser lays out only the pieces that are in sight. */
+function fullPayload (it, view) {
+  const box = (...content) => h('pre', { class: `foreign as-${view}`, tabindex: 0 }, content)
+  if (it === null || it.bytes === 0) return box(payload(it))
+  const { fits, pieces } = viewed(it, view)
+  return box(!fits && h('i', { class: 'quiet' }, `${VIEWS[view].misfit}: `),
+    pieces.length === 1 ? pieces : pieces.map(piece => h('span', { class: 'piece' }, piece)), cutMark(it))
+}
+
+const headerValue = (it, view) => (view === 'auto' ? h('span', { class: 'foreign' }, payload(it), cutMark(it)) : fullPayload(it, view))
+
+/** For each topic that the user has opened, the views of its keys, values and headers. They last until a reload. */
+const chosenViews = new Map()
+
+function viewsOf (topic) {
+  if (!chosenViews.has(topic)) chosenViews.set(topic, { Keys: 'auto', Values: 'auto', Headers: 'auto' })
+  return chosenViews.get(topic)
+}
+
+/** The form that changes `views`. */
+const viewChoice = views => h('form', { 'aria-label': 'Views' }, Object.keys(views).map(subject =>
+  h('label', null, `${subject} as`, h('select', { onchange: event => { views[subject] = event.target.value; refresh() } },
+    Object.entries(VIEWS).map(([value, { name }]) => h('option', { value, selected: value === views[subject] }, name))))))

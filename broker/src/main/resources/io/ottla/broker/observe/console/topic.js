@@ -8,9 +8,9 @@ const placeOf = message => `${message.partition}:${message.offset}`
 const canSend = () => writes !== 'none'
 const choices = (all, text) => [h('option', { value: '' }, text), all.map(it => h('option', { value: it.partition }, it.partition))]
 
-function preview ({ value, deadLetterOf }) {
+function preview ({ value, deadLetterOf }, view) {
   if (value === null && deadLetterOf) return h('i', { class: 'quiet' }, `dead letter of ${deadLetterOf.topic} ${placeOf(deadLetterOf)}`)
-  return beginning(value)
+  return payloadLine(value, view)
 }
 
 /** The offsets of each partition in the bucket and on the disk. Empty if the topic is not tiered. */
@@ -35,6 +35,7 @@ class Topic {
     const address = `topics/${part(name)}`
     Object.assign(this, { title: name, address, path: () => address, ends: '', isSettled: false, readAt: 0, settingsAt: 0, wishes: 0, notice: '' })
     this.search = new HotSearch(`${address}/hot`)
+    this.views = viewsOf(name)
   }
 
   /** Asks for the settings now and then, and for messages if there may be new ones. */
@@ -145,16 +146,18 @@ class Topic {
   }
 
   showMessage (message, open = false) {
+    const { Keys, Values, Headers } = this.views
     const isPart = message.moreHeaders > 0 || message.key?.cut || message.value?.cut
     const hasMore = isPart && !this.complete.has(placeOf(message))
     return h('details', { class: 'message', open, 'data-key': `message ${this.id} ${placeOf(message)}` },
       h('summary', null,
         h('time', null, time(message.time)), h('span', { class: 'place' }, `${message.partition}:${message.offset}`),
-        h('span', { class: 'key foreign' }, message.key === null ? null : beginning(message.key)),
-        h('span', { class: 'value foreign' }, preview(message))),
-      h('pre', { class: 'foreign', tabindex: 0 }, fullPayload(message.value)),
+        h('span', { class: 'key foreign' }, message.key === null ? null : payloadLine(message.key, Keys)),
+        h('span', { class: 'value foreign' }, preview(message, Values))),
+      h('div', null, Keys !== 'auto' && message.key !== null && [quiet('Key'), fullPayload(message.key, Keys), quiet('Value')]),
+      fullPayload(message.value, Values),
       message.headers.length === 0 ? null : table([['Header', header => [plain(header.name), cutMark(header)]],
-        ['Value', header => h('span', { class: 'foreign' }, payload(header.value), cutMark(header.value))]],
+        ['Value', header => headerValue(header.value, Headers)]],
         message.headers, header => message.headers.indexOf(header)),
       message.deadLetterOf && h('p', null, 'By its headers, this is the dead letter of ', messageLink(message.deadLetterOf)),
       h('p', { class: 'none' }, isPart && !hasMore && 'The console shows only a part of this message. A consumer can read all of it.'),
@@ -216,12 +219,13 @@ class Topic {
   show (it) {
     const { found, before } = this
     return [
-      head(this.title, this.search.button(), offer('Change a setting', () => settingChange(this.address, this.title))),
+      head(this.title, this.search.button(), offer('Change a setting', () => settingChange(this.address, this.title)),
+        !it.internal && offer('Delete topic', () => topicDeletion(it))),
       figures(['Records in', perS(it.recordsPerS)], [it.tiers ? 'Local size' : 'Size', known(it.sizeBytes, bytes)], ['Read by', readers(it, it)]),
       groupsMissing(it),
       this.search.show(),
       this.showPartitions(it),
-      section('Messages', this.showFilter(it), it.internal || !canSend() ? null : this.showSending(it),
+      section('Messages', this.showFilter(it), viewChoice(this.views), it.internal || !canSend() ? null : this.showSending(it),
         h('p', { role: 'status' }, this.notice),
         h('div', null, found.problems.map(problem => h('p', { class: 'warning' }, problem))),
         h('div', { class: 'messages' }, found.messages.map(message => this.showMessage(this.complete.get(placeOf(message)) ?? message))),
@@ -252,6 +256,7 @@ class Message extends Topic {
     const [message] = found.messages
     return [
       h('h1', null, topicLink(this.title), ' ', quiet(placeOf(place))),
+      viewChoice(this.views),
       h('p', { role: 'status' }, this.notice),
       h('div', null, found.problems.map(problem => h('p', { class: 'warning' }, problem)),
         found.problems.length === 0 && message?.offset !== place.offset && h('p', { class: 'warning' }, 'There is no message at this offset.', message && ' This is the next one.')),

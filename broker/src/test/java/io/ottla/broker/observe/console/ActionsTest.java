@@ -59,7 +59,12 @@ class ActionsTest {
         try (Ottla other = Ottla.start(withConsole().build())) {
             ConsoleUser viewer = ConsoleUser.of(other);
             for (String action : List.of(
-                    "topics", "topics/t/settings", "brokers/1/settings", "groups/g/offsets", "groups/g/deletion")) {
+                    "topics",
+                    "topics/t/deletion",
+                    "topics/t/settings",
+                    "brokers/1/settings",
+                    "groups/g/offsets",
+                    "groups/g/deletion")) {
                 assertAnswer(viewer.apply(action, "{'name':'t'}"), 403, "ottla.console.writes=all");
             }
             assertAnswer(viewer.get("/api/brokers/1/settings"), 403, "ottla.console.writes=all");

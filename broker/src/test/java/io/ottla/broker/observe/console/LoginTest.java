@@ -117,6 +117,7 @@ class LoginTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             topics                 | {'name':'new'}
+            topics/bills/deletion  | {}
             topics/bills/settings  | {'name':'retention.ms','value':'1'}
             brokers/all/settings   | {'name':'log.retention.ms','value':'1'}
             groups/readers/offsets | {'to':'latest'}
@@ -127,6 +128,14 @@ class LoginTest {
         assertThat(plan.statusCode()).as(plan.body()).isEqualTo(200);
         assertThat(alice.preview(action, wish).statusCode()).isEqualTo(403);
         assertThat(alice.apply(action, plan.body()).statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void theRightToSeeATopicIsNoRightToDeleteIt() throws Exception {
+        String plan = admin.preview("topics/bills/deletion", "{}").body();
+
+        ActionsTest.assertAnswer(bob.preview("topics/bills/deletion", "{}"), 403, "the right to delete topic bills");
+        ActionsTest.assertAnswer(bob.apply("topics/bills/deletion", plan), 403, "the right to delete topic bills");
     }
 
     @Test

@@ -46,6 +46,7 @@ public record Actions(ClusterClient client, Writes writes) {
     private Action at(Route route) throws Refusal {
         Action action = switch (route.kind()) {
             case "topics" -> new TopicCreation(client);
+            case "topics/NAME/deletion" -> new TopicDeletion(client, route.name());
             case "topics/NAME/settings" -> new SettingChange(client, Configured.topic(route.name()));
             case "groups/NAME/settings" -> new SettingChange(client, Configured.group(route.name()));
             case "brokers/NAME/settings" -> new SettingChange(client, Configured.broker(route.name()));

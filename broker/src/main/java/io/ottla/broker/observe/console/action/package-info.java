@@ -1,6 +1,6 @@
 /**
  * The changes that a user can make in the console: a new topic, another value of a setting, other offsets of a group,
- * its deletion.
+ * the deletion of a topic or a group.
  *
  * <pre>
  *   POST        a wish   ──► Action.preview ──► a plan, which the page shows

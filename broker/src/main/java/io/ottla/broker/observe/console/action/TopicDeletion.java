@@ -1,0 +1,109 @@
+package io.ottla.broker.observe.console.action;
+
+import io.ottla.broker.observe.console.request.Fields;
+import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.PartitionReads;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.json.JsonObject;
+import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Deletes a topic by its id, so that a later topic of the same name stays. The plan has the sum of the end offsets. A
+ * record that arrives after the preview changes the sum, and shows that the topic is in use.
+ */
+record TopicDeletion(ClusterClient client, String name) implements Action {
+    /** The bit for Delete among a topic's authorized operations. */
+    private static final int DELETE = 1 << 6;
+
+    /** Also covers {@code __remote_log_metadata}, which brokers do not mark as internal. */
+    private static final String INTERNAL_PREFIX = "__";
+
+    private static final int TIMEOUT_MS = 10_000;
+
+    @Override
+    public JsonObject preview(Fields wish) throws IOException, Refusal {
+        if (!wish.names().isEmpty()) {
+            throw Refusal.wrong("the body must be an empty object: {}");
+        }
+        return lossOf(deletable()).toJson();
+    }
+
+    @Override
+    public JsonObject apply(Fields plan) throws IOException, Refusal {
+        if (!name.equals(plan.textOrNull("topic"))) {
+            throw Refusal.wrong("the body must be the answer to a preview for topic " + name);
+        }
+        plan.allow("topic", "id", "partitionCount", "recordCount", "endOffsetSum", Actions.APPLIED);
+        MetadataResponseTopic topic = deletable();
+        if (!plan.text("id").equals(topic.topicId().toString())) {
+            throw outdated("the topic was created again");
+        }
+        Loss loss = lossOf(topic);
+        if (plan.number("endOffsetSum", Long.MIN_VALUE, Long.MAX_VALUE) != loss.endOffsetSum()) {
+            throw outdated("the topic's end offsets have changed, so it may have producers");
+        }
+        Refusal.check(title(), Topics.delete(client, topic.topicId(), TIMEOUT_MS));
+        return loss.toJson();
+    }
+
+    private static Refusal outdated(String cause) {
+        return new Refusal(Refusal.CONFLICT, "nothing was deleted, because " + cause + ": make a new preview");
+    }
+
+    private MetadataResponseTopic deletable() throws IOException, Refusal {
+        if (name.startsWith(INTERNAL_PREFIX)) {
+            throw Refusal.wrong(title() + " is internal, and the console deletes no such topic");
+        }
+        MetadataResponseTopic topic =
+                Topics.withRights(client, List.of(name)).topics().getFirst();
+        Refusal.check(title(), Reply.of(topic.errorCode(), null));
+        if ((topic.topicAuthorizedOperations() & DELETE) == 0) {
+            throw new Refusal(Refusal.FORBIDDEN, "you lack the right to delete " + title());
+        }
+        return topic;
+    }
+
+    /** @param recordCount by the offsets, so too high after a compaction; -1 if a partition does not tell its own */
+    private record Loss(MetadataResponseTopic topic, long recordCount, long endOffsetSum) {
+        JsonObject toJson() {
+            return new JsonObject()
+                    .put("topic", topic.name())
+                    .put("id", topic.topicId().toString())
+                    .put("partitionCount", topic.partitions().size())
+                    .putKnown("recordCount", recordCount)
+                    .put("endOffsetSum", endOffsetSum);
+        }
+    }
+
+    /** Leaves out partitions without a leader, since their topic must be deletable too. */
+    private Loss lossOf(MetadataResponseTopic topic) throws IOException {
+        Map<Integer, List<TopicPartition>> leaders = new TreeMap<>();
+        for (var partition : topic.partitions()) {
+            if (partition.leaderId() >= 0) {
+                leaders.computeIfAbsent(partition.leaderId(), unused -> new ArrayList<>())
+                        .add(new TopicPartition(name, partition.partitionIndex()));
+            }
+        }
+        Map<TopicPartition, Long> starts = PartitionReads.offsets(client, leaders, PartitionReads.EARLIEST);
+        Map<TopicPartition, Long> ends = PartitionReads.offsets(client, leaders, PartitionReads.LATEST);
+        boolean areAllKnown =
+                Math.min(starts.size(), ends.size()) == topic.partitions().size();
+        return new Loss(topic, areAllKnown ? sum(ends) - sum(starts) : -1, sum(ends));
+    }
+
+    private static long sum(Map<TopicPartition, Long> offsets) {
+        return offsets.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private String title() {
+        return "topic " + name;
+    }
+}
