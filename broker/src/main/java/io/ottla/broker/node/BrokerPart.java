@@ -1,10 +1,8 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.dispatch.ApiHandler;
-import io.ottla.broker.observe.console.Condition;
-import io.ottla.broker.observe.console.ConditionSource;
+import io.ottla.broker.observe.status.sign.Sign;
 import java.util.List;
-import java.util.Set;
 
 /**
  * One feature of a broker. Its constructor takes the parts that it needs. {@link BrokerRole} then calls the methods
@@ -32,10 +30,10 @@ interface BrokerPart {
     default void begin() {}
 
     /**
-     * The part's {@link ConditionSource}. Unlike the steps above, it is called at any time. A part does not implement
-     * that interface, so that a start without the console loads none of its classes.
+     * The part's present faults. Unlike the steps above, this is called at any time and on any thread. It waits for no
+     * shard and no disk.
      */
-    default List<Condition> conditions(Set<String> topics, boolean seesCluster) {
+    default List<Sign> signs() {
         return List.of();
     }
 }

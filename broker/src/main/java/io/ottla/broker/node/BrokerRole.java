@@ -1,24 +1,31 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.quorum.QuorumHandlers;
 import io.ottla.broker.control.membership.Membership;
 import io.ottla.broker.control.membership.RegisteredDirs;
 import io.ottla.broker.data.follow.CopiedPartitions;
+import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.data.repair.Repairs;
+import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.metrics.RequestErrors;
-import io.ottla.broker.observe.console.ConditionSource;
+import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.observe.console.Findings;
 import io.ottla.broker.observe.console.Tiers;
 import io.ottla.broker.observe.lag.GroupLags;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.client.NodeClient;
 import io.ottla.controller.Controller;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.dirs.LogDirs;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -134,6 +141,7 @@ final class BrokerRole {
                 network.nodeAddresses(),
                 network.tls(),
                 node.mutations());
+        handlers.add(DiscoveryHandlers.ofCluster(cluster.controller()::image, network.nodeAddresses(), this::signs));
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers).orElseGet(QuorumHandlers::forLoneVoter));
         return handlers.table(cluster.link());
@@ -148,11 +156,35 @@ final class BrokerRole {
     Findings.Source findings() {
         return new Findings.Source(
                 () -> stalls.trouble().isPresent(),
-                () -> repairs().map(Repairs::snapshot).orElse(List.of()),
-                () -> replication.copied().map(CopiedPartitions::kept).orElse(List.of()),
+                this::troubledReplicas,
+                this::keptOffsets,
                 tier.tiering().isPresent() ? Optional.of(tiers()) : Optional.empty(),
-                node.budget(),
-                parts.stream().<ConditionSource>map(part -> part::conditions).toList());
+                this::signs);
+    }
+
+    private List<ReplicaStatus> troubledReplicas() {
+        return repairs().map(Repairs::snapshot).orElse(List.of());
+    }
+
+    private List<KeptOffsets> keptOffsets() {
+        return replication.copied().map(CopiedPartitions::kept).orElse(List.of());
+    }
+
+    /** The faults that only this broker knows. Any thread may ask, and none waits for a disk. */
+    private List<Sign> signs() {
+        List<Sign> signs = new ArrayList<>(Signs.ofReplicas(troubledReplicas()));
+        signs.addAll(Signs.ofKept(keptOffsets()));
+        signs.addAll(Signs.ofBudget(node.budget()));
+        stalls.trouble().ifPresent(what -> signs.add(Sign.ofBroker(Sign.Type.DISK_HANGS, 1, what)));
+        tier.tiering().ifPresent(tiering -> signs.addAll(Signs.ofTier(tiering.snapshot())));
+        network.tls()
+                .map(TlsEndpoints::certificates)
+                .orElse(Map.of())
+                .forEach((listener, own) -> Signs.ofCertificate(
+                                "the listener " + listener, own, node.machine().nowMs())
+                        .ifPresent(signs::add));
+        parts.forEach(part -> signs.addAll(part.signs()));
+        return signs;
     }
 
     private Tiers tiers() {

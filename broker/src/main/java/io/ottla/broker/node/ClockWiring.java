@@ -6,13 +6,12 @@ import io.ottla.broker.control.clock.LoneClock;
 import io.ottla.broker.control.clock.Witnesses;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.logs.PartitionService;
-import io.ottla.broker.observe.console.Condition;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardClock;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** The watch over the machine's clock, which gives the time to the shards of the partitions. */
@@ -55,9 +54,8 @@ final class ClockWiring implements BrokerPart {
     }
 
     @Override
-    public List<Condition> conditions(Set<String> topics, boolean seesCluster) {
-        return watch.doubt().filter(any -> seesCluster).stream()
-                .map(sentence -> new Condition(Condition.Level.WARNING, sentence, null))
+    public List<Sign> signs() {
+        return watch.doubt().map(reason -> Sign.ofBroker(Sign.Type.CLOCK, 1, reason)).stream()
                 .toList();
     }
 }

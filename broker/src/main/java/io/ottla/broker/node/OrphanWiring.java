@@ -7,13 +7,12 @@ import io.ottla.broker.coordinator.orphan.Orphans;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.metrics.Counter;
 import io.ottla.broker.metrics.MetricName;
-import io.ottla.broker.observe.console.Condition;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.Lazy;
 import io.ottla.storage.TopicPartition;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -68,24 +67,14 @@ final class OrphanWiring implements BrokerPart {
     }
 
     @Override
-    public List<Condition> conditions(Set<String> topics, boolean seesCluster) {
+    public List<Sign> signs() {
         return Stream.concat(
-                        first(found(Orphans::hanging), topics)
-                                .map(partition -> new Condition(
-                                        Condition.Level.BAD,
-                                        "A transaction hangs in " + partition + " and stops read_committed consumers."
-                                                + " Start all brokers, or abort it by kafka-transactions.",
-                                        "topics/" + partition.topic())),
-                        first(found(Orphans::aborted), topics)
-                                .map(partition -> new Condition(
-                                        Condition.Level.WARNING,
-                                        "A transaction in " + partition + " was aborted, since no coordinator knew"
-                                                + " it. Check if its application misses the records.",
-                                        "topics/" + partition.topic())))
+                        found(Orphans::hanging).stream()
+                                .distinct()
+                                .map(one -> Sign.ofPartition(Sign.Type.TRANSACTION_HANGS, one)),
+                        found(Orphans::aborted).stream()
+                                .distinct()
+                                .map(one -> Sign.ofPartition(Sign.Type.TRANSACTION_ABORTED, one)))
                 .toList();
-    }
-
-    private static Stream<TopicPartition> first(List<TopicPartition> partitions, Set<String> topics) {
-        return partitions.stream().filter(one -> topics.contains(one.topic())).limit(1);
     }
 }

@@ -13,7 +13,7 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.SlowDisks;
 import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.Metrics;
-import io.ottla.broker.observe.console.Condition;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.ImageListener;
 import io.ottla.controller.decide.Ids;
@@ -23,6 +23,7 @@ import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.dirs.LogDirs;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.wire.io.Uuid;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -102,14 +103,15 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     }
 
     @Override
-    public List<Condition> conditions(Set<String> topics, boolean seesCluster) {
-        return slowDisks.slow().stream()
-                .filter(dir -> seesCluster)
-                .map(dir -> new Condition(
-                        Condition.Level.WARNING,
-                        "The disk of " + dir + " is slow. Check the device and its load, or move its partitions.",
-                        null))
-                .toList();
+    public List<Sign> signs() {
+        List<Sign> signs = new ArrayList<>();
+        slowDisks.slow().forEach(dir -> signs.add(Sign.ofBroker(Sign.Type.DISK_SLOW, 1, dir.toString())));
+        service()
+                .spaces()
+                .fullInMs()
+                .forEach((dir, ms) -> signs.add(Sign.ofBroker(
+                        Sign.Type.DISK_FILLS, ms, dir.toAbsolutePath().toString())));
+        return signs;
     }
 
     /** Completes when all logs that were found at the start are open, or with the exception that prevented it. */

@@ -4,13 +4,12 @@ import io.ottla.broker.config.HeartbeatSettings;
 import io.ottla.broker.control.reach.ReachWatch;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.metrics.MetricName;
-import io.ottla.broker.observe.console.Condition;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.controller.image.BrokerRegistration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The watch for other brokers that this one cannot reach. A node that no other can join has none. */
 final class ReachWiring implements BrokerPart {
@@ -58,10 +57,10 @@ final class ReachWiring implements BrokerPart {
     }
 
     @Override
-    public List<Condition> conditions(Set<String> topics, boolean seesCluster) {
-        return watch.filter(any -> seesCluster).stream()
-                .flatMap(known -> known.unreached().stream().map(known::describe))
-                .map(sentence -> new Condition(Condition.Level.WARNING, sentence, null))
+    public List<Sign> signs() {
+        return watch.stream()
+                .flatMap(known -> known.unreached().stream()
+                        .map(id -> Sign.ofBroker(Sign.Type.UNREACHED, id, known.describe(id))))
                 .toList();
     }
 }

@@ -3,7 +3,9 @@ package io.ottla.broker.node;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.node.machine.Machine;
-import io.ottla.broker.observe.console.Condition;
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.rule.Status;
+import io.ottla.broker.observe.status.sign.Sign;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,11 +30,14 @@ public final class InspectedNode {
                 .orElse(0L);
     }
 
-    /** The sentences that the broker's parts give to the console, for a viewer with these rights. */
+    /** The broker's findings about itself, each with its cause, for a viewer with these rights. */
     public List<String> conditions(Set<String> topics, boolean seesCluster) {
-        return start.broker().orElseThrow().findings().parts().stream()
-                .flatMap(part -> part.conditions(topics, seesCluster).stream())
-                .map(Condition::sentence)
+        List<Sign> signs =
+                Sign.shown(start.broker().orElseThrow().findings().signs().get(), topics::contains, seesCluster);
+        var own = new ClusterState.Broker(0, "", ClusterState.Presence.RUNNING, "", List.of(), signs);
+        var state = new ClusterState(0, "", List.of(own), Optional.empty(), List.of(), List.of(), List.of(), List.of());
+        return Status.of(state).findings().stream()
+                .map(one -> one.sentence() + ". " + one.cause())
                 .toList();
     }
 

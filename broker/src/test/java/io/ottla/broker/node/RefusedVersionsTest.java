@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.ottla.broker.api.DecidingController;
+import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.discovery.NodeAddresses;
 import io.ottla.broker.api.group.GroupHandlers;
 import io.ottla.broker.api.group.GroupRequests;
@@ -78,6 +79,7 @@ class RefusedVersionsTest {
         ClientQuotas quotas =
                 new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited());
         GroupRequests groups = new GroupRequests(null);
+        handlers.add(DiscoveryHandlers.ofCluster(controller::image, new NodeAddresses(1, Set.of()), List::of));
         handlers.add(DataHandlers.of(broker.service, null, quotas, settings, new Random(1), StateBudget.unlimited()));
         handlers.add(ShareGroupHandlers.of(groups, () -> null, null, controller::image));
         handlers.add(ShareHandlers.of(() -> null, quotas, 1));

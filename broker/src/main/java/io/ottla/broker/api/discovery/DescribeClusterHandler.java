@@ -4,23 +4,34 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.SignsField;
 import io.ottla.controller.access.Operation;
+import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * DescribeCluster, versions 0 to 2: returns the cluster's id, and its brokers or its controllers. A broker's listener
  * describes only brokers, and a controller's listener only controllers.
+ *
+ * <p>A client that may describe the cluster can also ask for the broker's own faults: see {@link SignsField}.
  */
 final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest, DescribeClusterResponse> {
     private final ClusterMembers members;
+    private final Supplier<List<Sign>> signs;
 
     /** @param members the nodes that the listener describes */
-    DescribeClusterHandler(ClusterMembers members) {
+    DescribeClusterHandler(ClusterMembers members, Supplier<List<Sign>> signs) {
         this.members = members;
+        this.signs = signs;
     }
 
     @Override
@@ -39,7 +50,19 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
     @Override
     public void handle(
             RequestContext context, DescribeClusterRequest request, Responder<DescribeClusterResponse> responder) {
-        responder.send(answer(context, request));
+        if (!SignsField.isWanted(request.unknownTaggedFields())
+                || !context.access().sees(Operation.DESCRIBE)) {
+            responder.send(answer(context, request));
+            return;
+        }
+        // Each replica may have a sign, and each topic needs a check of the rights.
+        Runnable answering = () -> responder.send(answer(context, request).unknownTaggedFields(signsFor(context)));
+        responder.offload(() -> context.access().run(answering, responder::fail));
+    }
+
+    private List<RawTaggedField> signsFor(RequestContext context) {
+        Predicate<String> seesTopic = topic -> context.access().sees(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
+        return SignsField.of(Sign.shown(signs.get(), seesTopic, true));
     }
 
     private DescribeClusterResponse answer(RequestContext context, DescribeClusterRequest request) {

@@ -2,6 +2,7 @@ package io.ottla.broker.api.discovery;
 
 import io.ottla.broker.coordinator.CoordinatorTopics;
 import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.controller.Controller;
 import io.ottla.controller.image.ClusterImage;
 import java.util.List;
@@ -21,12 +22,17 @@ public final class DiscoveryHandlers {
             int partitionsMax) {
         return List.of(
                 new MetadataHandler(images, addresses, autoCreation),
-                new DescribeClusterHandler(new BrokerMembers(images, addresses)),
                 new DescribeTopicPartitionsHandler(images, addresses, partitionsMax),
                 new FindCoordinatorHandler(images, addresses, coordinatorTopics));
     }
 
+    /** @param signs the broker's own faults, which it tells with the brokers of the cluster */
+    public static List<ApiHandler<?, ?>> ofCluster(
+            Supplier<ClusterImage> images, NodeAddresses addresses, Supplier<List<Sign>> signs) {
+        return List.of(new DescribeClusterHandler(new BrokerMembers(images, addresses), signs));
+    }
+
     public static List<ApiHandler<?, ?>> ofController(Controller controller) {
-        return List.of(new DescribeClusterHandler(new ControllerMembers(controller)));
+        return List.of(new DescribeClusterHandler(new ControllerMembers(controller), List::of));
     }
 }

@@ -20,7 +20,6 @@ import io.ottla.wire.message.DescribeQuorumResponse;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -105,16 +104,7 @@ public final class ClusterSurvey {
 
     /** DescribeQuorum needs the same right as DescribeLogDirs, so each error here is the quorum's. */
     private Optional<DescribeQuorumResponse.PartitionData> quorum(List<PeerAddress> brokers) throws IOException {
-        return connector.askAny(brokers, broker -> {
-            try {
-                return Nodes.quorum(broker).topics().stream()
-                        .flatMap(topic -> topic.partitions().stream())
-                        .filter(log -> log.errorCode() == ErrorCode.NONE.code() && log.leaderId() >= 0)
-                        .findFirst();
-            } catch (SocketTimeoutException brokerWaitsForController) {
-                return Optional.empty();
-            }
-        });
+        return connector.askAny(brokers, broker -> Nodes.activeQuorum(broker).value());
     }
 
     private static SortedMap<String, Short> levels(BrokerConnection broker) throws IOException {

@@ -47,6 +47,7 @@ public final class PartitionService {
     private final LogsImageListener imageListener;
     private final List<Housekeeping> housekeepings = new ArrayList<>();
     private final List<ShardMoves> shardMoves = new ArrayList<>();
+    private final SpaceHistory spaces = new SpaceHistory();
 
     /** Completes when the start has opened all logs, or has failed. */
     private final CompletableFuture<Void> startEnded = new CompletableFuture<>();
@@ -118,6 +119,10 @@ public final class PartitionService {
                 store.partitions(), store.views(), store.logs().dirs(), keeper, shardMoves, startEnded);
     }
 
+    public SpaceHistory spaces() {
+        return spaces;
+    }
+
     public Ledgers ledgers() {
         return store.ledgers();
     }
@@ -167,7 +172,12 @@ public final class PartitionService {
                     this::checkpoint,
                     deletion -> keeper.execute(() -> logs.run(deletion)));
             housekeepings.add(housekeeping);
-            shard.send(housekeeping::start);
+            shard.send(turn -> {
+                housekeeping.start(turn);
+                if (shard.index() == 0) {
+                    spaces.keep(turn, logs.dirs(), keeper);
+                }
+            });
             if (ledgers().areKept()) {
                 shard.sendEvenIfFull(
                         turn -> partitions.tableOf(shard).watch(new HealthWatcher(views(), ledgers(), keeper), turn));

@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.broker.net.session.Session;
 import io.ottla.broker.net.tls.CertificateTrial.Flaw;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -97,6 +98,10 @@ public final class TlsEndpoint {
         if (!library.equals(before)) {
             LOG.info("Listener {} uses {}", context.settings().listener(), library);
         }
+    }
+
+    Optional<X509Certificate> certificate() {
+        return context.ownCertificate();
     }
 
     /** The fastest handler that can serve a client with this first record. */

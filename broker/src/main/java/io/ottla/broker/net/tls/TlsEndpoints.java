@@ -1,5 +1,6 @@
 package io.ottla.broker.net.tls;
 
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -75,6 +76,13 @@ public final class TlsEndpoints implements AutoCloseable {
     /** The TLS of the listener with this name; empty if it uses none. */
     public Optional<TlsEndpoint> of(String listener) {
         return Optional.ofNullable(byListener.get(listener));
+    }
+
+    /** The certificate that each listener shows now. Called from any thread. */
+    public Map<String, X509Certificate> certificates() {
+        Map<String, X509Certificate> certificates = new LinkedHashMap<>();
+        byListener.forEach((name, endpoint) -> endpoint.certificate().ifPresent(own -> certificates.put(name, own)));
+        return certificates;
     }
 
     /**

@@ -28,6 +28,9 @@ import java.util.TreeMap;
  * answers. Owned by the thread of {@link Watch}.
  */
 final class Census implements AutoCloseable {
+    /** The reason in {@link Snapshot#unreachable} for a broker that is fenced. */
+    static final String NOT_RUNNING = "not running";
+
     private static final long SILENCE_MS = 10_000;
 
     /** The sizes are read less often than the other facts, because each broker must list all its logs. */
@@ -157,7 +160,7 @@ final class Census implements AutoCloseable {
         Map<Integer, String> reasons = new TreeMap<>();
         brokers.stream()
                 .filter(DescribeClusterResponse.DescribeClusterBroker::isFenced)
-                .forEach(broker -> reasons.put(broker.brokerId(), "not running"));
+                .forEach(broker -> reasons.put(broker.brokerId(), NOT_RUNNING));
         unreachable.forEach((broker, silence) -> reasons.put(broker, silence.why()));
         return reasons;
     }

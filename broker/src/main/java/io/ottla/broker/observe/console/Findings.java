@@ -2,7 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.data.repair.ReplicaStatus;
-import io.ottla.storage.budget.StateBudget;
+import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.storage.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -11,11 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
-/** The faults that this broker has found on its disks, in its memory and in its bucket, and its repairs. Kafka's protocol has no request for them. Immutable. */
-public record Findings(
-        boolean isDiskHanging, List<ReplicaStatus> replicas, List<KeptOffsets> kept, List<Condition> conditions) {
+/** The faults that this broker has found on its disks, in its memory and in its bucket, and its repairs. Immutable. */
+public record Findings(boolean isDiskHanging, List<ReplicaStatus> replicas, List<KeptOffsets> kept, List<Sign> signs) {
     static final Findings NONE = new Findings(false, List.of(), List.of(), List.of());
 
     private static final int ROWS_MAX = 20;
@@ -26,8 +24,7 @@ public record Findings(
             Supplier<List<ReplicaStatus>> replicas,
             Supplier<List<KeptOffsets>> kept,
             Optional<Tiers> tiers,
-            StateBudget budget,
-            List<? extends ConditionSource> parts) {
+            Supplier<List<Sign>> signs) {
         /** Returns the findings in the topics that the brokers have named to a viewer. */
         Findings in(Set<String> topics, boolean seesCluster) {
             return new Findings(
@@ -38,15 +35,7 @@ public record Findings(
                     kept.get().stream()
                             .filter(one -> topics.contains(one.partition().topic()))
                             .toList(),
-                    conditions(topics, seesCluster));
-        }
-
-        private List<Condition> conditions(Set<String> topics, boolean seesCluster) {
-            Stream<Condition> ofSources = Stream.<ConditionSource>concat(tiers.stream(), parts.stream())
-                    .flatMap(source -> source.conditions(topics, seesCluster).stream());
-            return Stream.concat(seesCluster ? Strain.memory(budget).stream() : Stream.empty(), ofSources)
-                    .sorted(Comparator.comparing(Condition::level).reversed())
-                    .toList();
+                    Sign.shown(signs.get(), topics::contains, seesCluster));
         }
 
         boolean isTiered(String topic) {
@@ -56,10 +45,6 @@ public record Findings(
 
     long count(ReplicaStatus.State state) {
         return replicas.stream().filter(replica -> replica.state() == state).count();
-    }
-
-    long committedKept() {
-        return kept.stream().mapToLong(KeptOffsets::committed).sum();
     }
 
     /** Lists the most urgent rows, and counts all. */

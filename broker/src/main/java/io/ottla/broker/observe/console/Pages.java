@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.observe.status.print.CommandLines;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
@@ -35,14 +36,15 @@ final class Pages {
     /** The start page: the most urgent problem of the cluster, if any, and this broker's findings, traffic and errors. */
     static JsonObject now(View view, Findings findings, int brokerId) {
         Snapshot snapshot = view.snapshot();
-        List<Condition> conditions = Condition.of(snapshot, findings, view.problem());
+        List<Condition> conditions = Condition.of(snapshot, findings, view.problem(), brokerId);
+        CommandLines commands = SnapshotFacts.commandLines(snapshot, brokerId);
         JsonObject json = conditions
                 .getFirst()
-                .toJson()
+                .toJson(commands)
                 .put("time", snapshot.takenAtMs())
                 .put("broker", brokerId)
                 .put("cluster", snapshot.clusterId())
-                .put("others", conditions.subList(1, conditions.size()), Condition::toJson)
+                .put("others", conditions.subList(1, conditions.size()), other -> other.toJson(commands))
                 .put("findings", findings.toJson())
                 .put(
                         "stuckGroups",

@@ -180,11 +180,6 @@ record Snapshot(
             long endOffset,
             double recordsPerS,
             long sizeBytes) {
-        /** True if a replica is out of sync, and no move explains it. */
-        boolean isBehind() {
-            return replicas.stream().anyMatch(id -> !inSync.contains(id) && !adding.contains(id));
-        }
-
         Partition withEndOffset(long newEndOffset) {
             return new Partition(index, leader, replicas, inSync, adding, newEndOffset, recordsPerS, sizeBytes);
         }

@@ -3,7 +3,9 @@ package io.ottla.broker.peer.client;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
+import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
+import io.ottla.wire.io.RawTaggedField;
 import io.ottla.wire.message.ApiVersionsRequest;
 import io.ottla.wire.message.ApiVersionsResponse;
 import io.ottla.wire.message.DescribeClusterRequest;
@@ -15,9 +17,11 @@ import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.ottla.wire.message.DescribeQuorumRequest;
 import io.ottla.wire.message.DescribeQuorumResponse;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -53,6 +57,13 @@ public final class Nodes {
         return Reply.of(answer, answer.errorCode(), answer.errorMessage());
     }
 
+    /** Sends tagged fields of Ottla's own with DescribeCluster, and returns those of the answer. */
+    public static List<RawTaggedField> ownFields(BrokerCalls broker, List<RawTaggedField> wanted) throws IOException {
+        var request = new DescribeClusterRequest().unknownTaggedFields(wanted);
+        return broker.ask(BrokerCalls.ANY, request, DescribeClusterResponse.class)
+                .unknownTaggedFields();
+    }
+
     /** @param logs the partitions whose sizes are wanted; null for all */
     public static Reply<List<DescribeLogDirsResult>> folders(
             BrokerCalls brokers, int brokerId, Collection<TopicPartition> logs) throws IOException {
@@ -85,5 +96,20 @@ public final class Nodes {
                 .partitions(List.of(new DescribeQuorumRequest.PartitionData().partitionIndex(0)));
         return brokers.ask(
                 BrokerCalls.ANY, new DescribeQuorumRequest().topics(List.of(log)), DescribeQuorumResponse.class);
+    }
+
+    /** Like {@link #quorum}, but empty if no active controller answers in time. */
+    public static Reply<Optional<DescribeQuorumResponse.PartitionData>> activeQuorum(BrokerCalls brokers)
+            throws IOException {
+        try {
+            DescribeQuorumResponse answer = quorum(brokers);
+            var active = answer.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .filter(log -> log.errorCode() == ErrorCode.NONE.code() && log.leaderId() >= 0)
+                    .findFirst();
+            return Reply.of(active, answer.errorCode(), answer.errorMessage());
+        } catch (SocketTimeoutException brokerWaitsForController) {
+            return Reply.of(Optional.empty(), ErrorCode.REQUEST_TIMED_OUT.code(), null);
+        }
     }
 }

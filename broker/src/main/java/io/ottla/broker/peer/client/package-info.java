@@ -5,7 +5,7 @@
  * <pre>
  *   Topics, Configs, Nodes, Reassignments  ─┐                  ┌─ a user's client ──► KeptConnections
  *   Groups, GroupMembers, GroupOffsets      ├──► BrokerCalls ──┤
- *   PartitionReads                         ─┘                  └─ NodeClient ───────► PeerCalls, as this node
+ *   PartitionReads, Transactions           ─┘                  └─ NodeClient ───────► PeerCalls, as this node
  * </pre>
  *
  * <p>The classes on the left build requests and read answers. A broker's error comes back in a {@link Reply}, and an

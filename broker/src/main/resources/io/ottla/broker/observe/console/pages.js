@@ -14,9 +14,12 @@ const more = (count, rest) => (count > 0 ? h('p', { class: 'none' }, `${whole.fo
 
 const sentence = it => (it.cause ? h('a', { href: `#/${it.cause}` }, plain(it.sentence)) : plain(it.sentence))
 
-/** The most urgent problem, and the others below it. Each links to its cause. */
-const conditions = it => h('div', { class: 'conditions' }, h('h1', { class: `state ${it.level}` }, sentence(it)),
-  it.others.map(other => h('p', { class: `state ${other.level}` }, sentence(other))))
+const remedy = it => (it.remedy ? h('div', { class: 'remedy' },
+  h('p', null, it.why ? quiet(plain(it.why), ' ') : null, plain(it.remedy)), it.command && h('p', null, h('code', null, it.command))) : null)
+
+/** The most urgent problem, and the others below it. Each links to its cause, and has its remedy. */
+const conditions = it => h('div', { class: 'conditions' }, h('h1', { class: `state ${it.level}` }, sentence(it)), remedy(it),
+  it.others.map(other => [h('p', { class: `state ${other.level}` }, sentence(other)), remedy(other)]))
 
 const now = () => ({
   title: 'Now',

@@ -2,6 +2,7 @@ package io.ottla.broker.cli.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.observe.status.survey.QuorumWatch;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
@@ -70,7 +71,7 @@ class ClusterHealthTest implements ClientClock {
     }
 
     private List<String> ofQuorum(Supplier<ReplicaState> third) throws Exception {
-        QuorumCheck.Source source = () -> Optional.of(new PartitionData()
+        QuorumWatch.Source source = () -> Optional.of(new PartitionData()
                 .leaderId(1)
                 .highWatermark(COMMITTED)
                 .currentVoters(List.of(voter(1, COMMITTED, nowMs), voter(2, COMMITTED, nowMs - 400), third.get())));

@@ -8,6 +8,9 @@ import io.ottla.broker.data.repair.ReplicaStatus.State;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.lag.OwnQueues;
+import io.ottla.broker.observe.status.Level;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,8 +33,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The start page tells what this broker has found and repaired. */
 class FindingsTest {
-    private static final Snapshot HEALTHY =
-            new Snapshot(0, "c", List.of(), Map.of(), Map.of(), List.of(), Map.of(), "", Snapshot.Sight.ALL);
+    private static final Snapshot HEALTHY = new Snapshot(
+            0,
+            "c",
+            List.of(new Snapshot.Broker(1, "one", 1, null)),
+            Map.of(),
+            Map.of(),
+            List.of(),
+            Map.of(),
+            "",
+            Snapshot.Sight.ALL);
 
     private static ReplicaStatus replica(String topic, int partition, State state) {
         return new ReplicaStatus(new TopicPartition(topic, partition), state, 7, List.of(new OffsetRange(10, 20)));
@@ -42,50 +54,44 @@ class FindingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            DAMAGED   | 3 | BAD     | 1 damaged replica on this broker, not repaired yet
-            FULL      | 3 | WARNING | 1 replica of this broker set aside: the disk is full
-            STALE     | 3 | WARNING | 1 stale replica on this broker, not copied anew yet
-            REPAIRING | 3 | WARNING | 1 replica of this broker under repair
-            REPAIRED  | 3 | WARNING | 3 committed records cut off, and kept on this broker
-            REPAIRED  | 0 | GOOD    | All is well: 0 brokers, 0 topics, 0 groups; 1 repair on this broker
+            DAMAGED   | 3 | BAD     | 1 damaged replica on broker 1, not repaired yet
+            FULL      | 3 | BAD     | 1 replica of broker 1 set aside: the disk is full
+            STALE     | 3 | WARNING | 1 stale replica on broker 1, not copied anew yet
+            REPAIRING | 3 | WARNING | 1 replica of broker 1 under repair
+            REPAIRED  | 3 | WARNING | 3 committed records cut off, and kept on broker 1
+            REPAIRED  | 0 | GOOD    | All is well: 1 broker, 0 topics, 0 groups; 1 repair on this broker
             """)
-    void theSentenceNamesTheMostUrgentFinding(State state, long committed, Condition.Level level, String sentence) {
-        Findings findings =
-                new Findings(false, List.of(replica("t", 0, state)), List.of(kept("t", committed)), List.of());
+    void theSentenceNamesTheMostUrgentFinding(State state, long committed, Level level, String sentence) {
+        List<ReplicaStatus> replicas = List.of(replica("t", 0, state));
+        List<KeptOffsets> kept = List.of(kept("t", committed));
+        List<Sign> signs = Stream.concat(Signs.ofReplicas(replicas).stream(), Signs.ofKept(kept).stream())
+                .toList();
 
-        assertThat(Condition.of(HEALTHY, findings, "")).startsWith(new Condition(level, sentence, null));
+        assertThat(Condition.of(HEALTHY, new Findings(false, replicas, kept, signs), "", 1)
+                        .getFirst())
+                .extracting(Condition::level, Condition::sentence)
+                .containsExactly(level, sentence);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             800000  | true  | GOOD    | All is well
-            850000  | true  | WARNING | This broker's state takes 85 % of its budget
-            999700  | true  | BAD     | This broker has no memory left for new groups, producers or topics
-            1500000 | true  | BAD     | This broker has no memory left for new groups, producers or topics
+            850000  | true  | WARNING | The state of broker 1 takes 85 % of its budget
+            999700  | true  | BAD     | There is no memory for new groups, producers or topics on broker 1
+            1500000 | true  | BAD     | There is no memory for new groups, producers or topics on broker 1
             1500000 | false | GOOD    | All is well
             """)
-    void allIsNotWellWhileTheBudgetRunsOut(long bytes, boolean seesCluster, Condition.Level level, String sentence) {
+    void allIsNotWellWhileTheBudgetRunsOut(long bytes, boolean seesCluster, Level level, String sentence) {
         StateBudget budget = new StateBudget(1_000_000, kind -> {});
         budget.open(StateKind.GROUPS).set(bytes);
-        var source = new Findings.Source(() -> false, List::of, List::of, Optional.empty(), budget, List.of());
+        var source =
+                new Findings.Source(() -> false, List::of, List::of, Optional.empty(), () -> Signs.ofBudget(budget));
 
         Condition first =
-                Condition.of(HEALTHY, source.in(Set.of(), seesCluster), "").getFirst();
+                Condition.of(HEALTHY, source.in(Set.of(), seesCluster), "", 1).getFirst();
 
         assertThat(first.level()).isEqualTo(level);
         assertThat(first.sentence()).startsWith(sentence);
-    }
-
-    @Test
-    void theConditionsOfAllPartsAreShownByUrgency() {
-        var warning = new Condition(Condition.Level.WARNING, "slow", null);
-        var bad = new Condition(Condition.Level.BAD, "broken", null);
-        List<ConditionSource> parts =
-                List.of((topics, seesCluster) -> List.of(warning), (topics, seesCluster) -> List.of(bad));
-        var source =
-                new Findings.Source(() -> false, List::of, List::of, Optional.empty(), StateBudget.unlimited(), parts);
-
-        assertThat(Condition.of(HEALTHY, source.in(Set.of(), true), "")).containsExactly(bad, warning);
     }
 
     @Test
@@ -95,8 +101,7 @@ class FindingsTest {
                 () -> List.of(replica("secret", 0, State.DAMAGED), replica("t", 1, State.REPAIRING)),
                 () -> List.of(kept("secret", 9), kept("t", 3)),
                 Optional.empty(),
-                StateBudget.unlimited(),
-                List.of());
+                List::of);
 
         assertThat(source.in(Set.of("t"), true).toJson().toString()).isEqualToIgnoringWhitespace("""
                 {"diskHanging": false, "replicaCount": 1, "replicas": [
@@ -121,8 +126,7 @@ class FindingsTest {
     void aHangingDiskIsShownAlthoughItHoldsUpTheWatch() throws Exception {
         var home =
                 new ClusterClient.Home(1, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), new LongAdder());
-        var hanging = new Findings.Source(
-                () -> true, List::of, List::of, Optional.empty(), StateBudget.unlimited(), List.of());
+        var hanging = new Findings.Source(() -> true, List::of, List::of, Optional.empty(), List::of);
         Api api = new Api(
                 home,
                 new Api.OwnFacts(new MetricsRegistry(), hanging, new OwnQueues(Optional::empty)),

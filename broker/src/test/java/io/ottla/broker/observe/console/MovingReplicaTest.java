@@ -35,7 +35,7 @@ class MovingReplicaTest {
             } while (seen.topics().get("t").partitions().getFirst().adding().isEmpty());
 
             assertThat(seen.topics().get("t").partitions().getFirst().inSync()).containsExactly(1);
-            assertThat(Condition.of(seen, Findings.NONE, "").toString()).doesNotContain("behind");
+            assertThat(Condition.of(seen, Findings.NONE, "", 1).toString()).doesNotContain("behind");
         }
     }
 

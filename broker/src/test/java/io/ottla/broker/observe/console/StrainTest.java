@@ -3,6 +3,7 @@ package io.ottla.broker.observe.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.observe.status.Level;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.io.Uuid;
@@ -40,7 +41,13 @@ class StrainTest {
         var groups = Map.of("a b/c", group("a b/c", 1, 1_200, 60_000), "old", group("old", 0, 9_000, 60_000));
         var topics = Map.of("t", topic(500, 3_000, 500));
         return Condition.of(
-                new Snapshot(0, "c", brokers, topics, groups, folders, Map.of(), "", sight), Findings.NONE, "");
+                new Snapshot(0, "c", brokers, topics, groups, folders, Map.of(), "", sight), Findings.NONE, "", 1);
+    }
+
+    private static Condition firstWith(Snapshot.Group group) {
+        var groups = Map.of(group.name(), group);
+        var snapshot = new Snapshot(0, "c", List.of(), Map.of(), groups, List.of(), Map.of(), "", Snapshot.Sight.ALL);
+        return Condition.of(snapshot, Findings.NONE, "", 1).getFirst();
     }
 
     @Test
@@ -49,6 +56,7 @@ class StrainTest {
                 .map(one -> one.cause() + " " + one.sentence())
                 .containsExactly(
                         "groups/a%20b%2Fc Group a b/c is 1,200 records behind, by a minute or more; 2 groups lag in all",
+                        "topics/t 1 topic with a single replica",
                         "cluster Replicas are out of balance: broker 1 has 3, broker 2 has 0",
                         "topics/t Partition 1 of t is hot: it gets 75 % of the records");
     }
@@ -60,7 +68,7 @@ class StrainTest {
         var topics = Map.of("t", topic(500, 3_000, 500));
         var snapshot = new Snapshot(0, "c", List.of(), topics, groups, List.of(), Map.of(), "", Snapshot.Sight.ALL);
 
-        assertThat(Condition.of(snapshot, Findings.NONE, ""))
+        assertThat(Condition.of(snapshot, Findings.NONE, "", 1))
                 .map(Condition::cause)
                 .containsExactly(first, second);
     }
@@ -69,7 +77,7 @@ class StrainTest {
     void aLongNameIsShortenedInTheSentenceButNotInTheLink() {
         String name = "n".repeat(30_000);
 
-        Condition condition = Strain.lag(List.of(group(name, 1, 1, 60_000))).orElseThrow();
+        Condition condition = firstWith(group(name, 1, 1, 60_000));
 
         assertThat(condition.sentence()).hasSizeLessThan(200).contains("nnn… is 1 record behind");
         assertThat(condition.cause()).isEqualTo("groups/" + name);
@@ -86,7 +94,7 @@ class StrainTest {
     @ParameterizedTest
     @CsvSource({"1, 900000, 59000, false", "1, 1, 60000, true", "0, 999, 5, false", "0, 1000, 5, true"})
     void youngRecordsCountOnlyWithoutMembers(int members, long lag, long lagMs, boolean isBehind) {
-        assertThat(Strain.lag(List.of(group("g", members, lag, lagMs))).isPresent())
+        assertThat(firstWith(group("g", members, lag, lagMs)).level() == Level.WARNING)
                 .isEqualTo(isBehind);
     }
 

@@ -4,40 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
-import io.ottla.broker.tier.TierSnapshot;
-import io.ottla.storage.remote.RemotePartition;
-import io.ottla.wire.io.Uuid;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The console shows both tiers of a topic, and the problems of tiered storage. */
+/** The console shows both tiers of a topic. */
 @Timeout(120)
 class TiersTest {
-    @Test
-    void aViewerLearnsOnlyOfPermittedProblems() {
-        var name = new RemotePartition("t", Uuid.ZERO, 0);
-        var led = new TierSnapshot.Led(
-                name, 0, 9, 0, 0, 0, new TierSnapshot.Backlog(1, 1, 1_000_000), true, Optional.empty());
-        Tiers tiers = new Tiers(
-                () -> new TierSnapshot(Optional.of("no bucket logs"), 0, 0, 0, 0, List.of(led)), topic -> true);
-
-        assertThat(tiers.conditions(Set.of("t"), true))
-                .extracting(Condition::sentence)
-                .containsExactly(
-                        "Some records of t are in neither tier",
-                        "no bucket logs",
-                        "A segment of t has waited over 15 minutes for its upload");
-        assertThat(tiers.conditions(Set.of(), false))
-                .extracting(Condition::sentence)
-                .containsExactly("Tiered storage cannot use its store");
-    }
-
     @Test
     @Tag("full")
     void anUploadedSegmentIsShown(@TempDir Path store) throws Exception {

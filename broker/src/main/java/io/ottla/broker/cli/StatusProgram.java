@@ -1,0 +1,235 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.cli.connect.Surveyor;
+import io.ottla.broker.observe.status.Finding;
+import io.ottla.broker.observe.status.Gap;
+import io.ottla.broker.observe.status.Kind;
+import io.ottla.broker.observe.status.print.CommandLines;
+import io.ottla.broker.observe.status.print.StatusJson;
+import io.ottla.broker.observe.status.print.StatusText;
+import io.ottla.broker.observe.status.rule.Status;
+import io.ottla.broker.observe.status.rule.StopCheck;
+import io.ottla.broker.observe.status.survey.Survey;
+import io.ottla.broker.peer.client.ClientClock;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
+
+/** The command {@code ottla status}: tells how a cluster is, or if a node may stop. */
+final class StatusProgram extends ClientCommand {
+    private static final String JSON = "--json";
+    private static final String WATCH = "--watch";
+    private static final String IGNORE = "--ignore";
+    private static final String MAY_STOP = "--may-stop";
+    private static final String WAIT = "--wait";
+
+    /** The options that printed commands repeat. The launcher has turned a profile into them. */
+    private static final List<String> CONNECTION = List.of("--bootstrap-server", "--command-config");
+
+    // The exit codes are those of Nagios and the monitors that follow it.
+    private static final int WARNING = 1;
+    private static final int BAD = 2;
+    private static final int UNKNOWN = 3;
+
+    private static final long WATCH_PAUSE_MS = 2_000;
+    private static final long WAIT_PAUSE_MS = 500;
+
+    StatusProgram(PrintStream out, PrintStream err) {
+        super(out, err);
+    }
+
+    @Override
+    CommandSpec spec(String name) {
+        CommandSpec status = CommandSpec.create();
+        status.usageMessage()
+                .description(
+                        "Tells how a cluster is: each problem with its cause and its remedy.",
+                        "Changes nothing. Works on Kafka, too.")
+                .footer(
+                        "%nExit codes: 0 all is well, 1 warnings, 2 bad, or a wrong option, 3 no answer.",
+                        "With --may-stop: 0 yes, 1 no, 2 wrong option, 3 no answer or too few rights.");
+        addOptions(status);
+        return status.addOption(flag(JSON, "Prints one line of JSON."))
+                .addOption(flag(WATCH, "Looks every 2 s, and prints again when the findings change."))
+                .addOption(CommandLineModel.option(IGNORE, "KIND", "Leaves out these findings, separated by commas.")
+                        .type(List.class)
+                        .auxiliaryTypes(Kind.class)
+                        .splitRegex(",")
+                        .converters(StatusProgram::kind)
+                        .build())
+                .addOption(CommandLineModel.option(MAY_STOP, "ID", "Tells if this node can stop without an outage.")
+                        .type(Integer.class)
+                        .build())
+                .addOption(flag(WAIT, "With --may-stop: waits until it can."));
+    }
+
+    private static OptionSpec flag(String name, String description) {
+        return OptionSpec.builder(name).description(description).build();
+    }
+
+    private static Kind kind(String id) {
+        return Kind.withId(id)
+                .orElseThrow(() -> new TypeConversionException(
+                        "'" + id + "' is not the kind of a finding, such as " + Kind.SINGLE_REPLICA.id()));
+    }
+
+    /** Writes commands with the address and the login that the user has given. */
+    static CommandLines commandLines(ParseResult parsed) {
+        List<String> words = new ArrayList<>();
+        for (String option : CONNECTION) {
+            if (parsed.hasMatchedOption(option)) {
+                words.add(option);
+                words.add(String.join(",", parsed.matchedOption(option).originalStringValues()));
+            }
+        }
+        return new CommandLines(words);
+    }
+
+    @Override
+    int execute(ParseResult parsed) throws InterruptedException {
+        Optional<Integer> nodeId = CommandLineModel.value(parsed, MAY_STOP, Integer.class);
+        if (parsed.hasMatchedOption(nodeId.isPresent() ? WATCH : WAIT)) {
+            throw new ParameterException(
+                    parsed.commandSpec().commandLine(),
+                    nodeId.isPresent()
+                            ? MAY_STOP + " takes " + WAIT + ", and not " + WATCH
+                            : WAIT + " needs " + MAY_STOP);
+        }
+        Run run = new Run(parsed);
+        try {
+            if (nodeId.isPresent()) {
+                return run.mayStop(nodeId.get(), parsed.hasMatchedOption(WAIT));
+            }
+            return parsed.hasMatchedOption(WATCH) ? run.watch() : run.once();
+        } catch (IOException e) {
+            return fail(UNKNOWN, e.getMessage());
+        }
+    }
+
+    /** One run of the command. It remembers what it has last told, so that a loop prints only news. */
+    private final class Run {
+        private final Surveyor surveyor;
+        private final Set<Kind> ignored;
+        private final boolean isJson;
+        private final StatusText text;
+        private final StatusJson json;
+        private List<?> lastTold = List.of();
+
+        Run(ParseResult parsed) {
+            surveyor = new Surveyor(security(parsed), addresses(parsed));
+            ignored = Set.copyOf(parsed.matchedOptionValue(IGNORE, List.<Kind>of()));
+            isJson = parsed.hasMatchedOption(JSON);
+            text = new StatusText(commandLines(parsed));
+            json = new StatusJson(commandLines(parsed));
+        }
+
+        private Status status() throws IOException, InterruptedException {
+            return Status.of(surveyor.survey(Survey.Purpose.STATUS)).without(ignored);
+        }
+
+        int once() throws IOException, InterruptedException {
+            Status status = status();
+            (isJson ? List.of(json.of(status).toString()) : text.lines(status)).forEach(StatusProgram.this::say);
+            return switch (status.level()) {
+                case GOOD, NOTE -> ExitCode.OK;
+                case WARNING -> WARNING;
+                case BAD -> BAD;
+            };
+        }
+
+        /** Ends when nobody reads the output any more. */
+        int watch() throws InterruptedException {
+            while (!out.checkError()) {
+                try {
+                    follow(status());
+                } catch (IOException e) {
+                    complainOnce(e);
+                }
+                ClientClock.REAL.sleep(WATCH_PAUSE_MS);
+            }
+            return ExitCode.OK;
+        }
+
+        private void follow(Status status) {
+            boolean isNews = isNews(gist(status.findings(), status.state().gaps()));
+            if (isJson) {
+                say(json.of(status).toString());
+            } else if (isNews) {
+                say("--- " + Instant.ofEpochMilli(status.state().takenAtMs()).truncatedTo(ChronoUnit.SECONDS));
+                text.lines(status).forEach(StatusProgram.this::say);
+                say("");
+            }
+        }
+
+        int mayStop(int nodeId, boolean waits) throws IOException, InterruptedException {
+            // A wrong address or login fails at once. Later, brokers may be silent because they restart.
+            Optional<StopCheck> check = check(nodeId);
+            while (waits && check.filter(StopCheck::isWorthWaiting).isPresent()) {
+                if (isNews(gist(check.get().obstacles(), check.get().gaps())) && !isJson) {
+                    Finding first = check.get().obstacles().getFirst();
+                    say("Waiting: " + first.sentence() + ". " + first.cause());
+                }
+                check = nextCheck(nodeId);
+            }
+            return check.map(this::tell)
+                    .orElseGet(
+                            () -> fail(ExitCode.WRONG_USE, "the cluster has no broker or voter with the id " + nodeId));
+        }
+
+        private Optional<StopCheck> check(int nodeId) throws IOException, InterruptedException {
+            return StopCheck.of(surveyor.survey(Survey.Purpose.STOP), nodeId, ignored);
+        }
+
+        /** Asks until a broker answers. */
+        private Optional<StopCheck> nextCheck(int nodeId) throws InterruptedException {
+            while (true) {
+                ClientClock.REAL.sleep(WAIT_PAUSE_MS);
+                try {
+                    return check(nodeId);
+                } catch (IOException e) {
+                    complainOnce(e);
+                }
+            }
+        }
+
+        private int tell(StopCheck check) {
+            (isJson ? List.of(json.of(check).toString()) : text.lines(check)).forEach(StatusProgram.this::say);
+            return switch (check.answer()) {
+                case YES -> ExitCode.OK;
+                case NO -> ExitCode.FAILED;
+                case UNKNOWN -> UNKNOWN;
+            };
+        }
+
+        private void complainOnce(IOException failure) {
+            if (isNews(List.of(IOException.class))) {
+                complain(failure.getMessage());
+            }
+        }
+
+        private boolean isNews(List<?> gist) {
+            boolean isNews = !gist.equals(lastTold);
+            lastTold = gist;
+            return isNews;
+        }
+
+        /** Leaves out the sentences, whose numbers change all the time. */
+        private static List<?> gist(List<Finding> findings, List<Gap> gaps) {
+            return List.of(
+                    findings.stream()
+                            .map(one -> List.of(one.kind(), one.subject()))
+                            .toList(),
+                    gaps.stream().map(Gap::part).distinct().toList());
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.ottla.broker.observe.status;
+
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.storage.TopicPartition;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The facts about a cluster at one time, as far as a user may see them. Immutable.
+ *
+ * @param brokers all that are registered, by rising id
+ * @param quorum empty if it is unknown
+ * @param topics in the order of their names
+ * @param transactions those that are open
+ */
+public record ClusterState(
+        long takenAtMs,
+        String clusterId,
+        List<Broker> brokers,
+        Optional<Quorum> quorum,
+        List<Topic> topics,
+        List<Group> groups,
+        List<Transaction> transactions,
+        List<Gap> gaps) {
+
+    public Stream<Partition> partitions() {
+        return topics.stream().flatMap(topic -> topic.partitions().stream());
+    }
+
+    public Optional<Broker> broker(int id) {
+        return brokers.stream().filter(broker -> broker.id() == id).findFirst();
+    }
+
+    /** The ids of the brokers that serve clients. */
+    public Set<Integer> runningIds() {
+        return brokers.stream()
+                .filter(Broker::isRunning)
+                .map(Broker::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    public boolean seesAllTopics() {
+        return gaps.stream().noneMatch(gap -> gap.part() == Gap.Part.CLUSTER || gap.part() == Gap.Part.TOPICS);
+    }
+
+    public enum Presence {
+        RUNNING,
+        /** The controller has fenced it. */
+        DOWN,
+        /** The controller counts on it, but it gives no answer. */
+        SILENT
+    }
+
+    /**
+     * @param address empty if it is unknown
+     * @param problem why it gave no answer; empty if it has answered, or was not asked
+     */
+    public record Broker(
+            int id, String address, Presence presence, String problem, List<Folder> folders, List<Sign> signs) {
+        public boolean isRunning() {
+            return presence == Presence.RUNNING;
+        }
+
+        public boolean shows(Sign.Type type) {
+            return signs.stream().anyMatch(sign -> sign.type() == type);
+        }
+
+        /** The time until the volume of a folder is full; empty if it does not fill, or if that is unknown. */
+        public OptionalLong fullInMs(Folder folder) {
+            return signs.stream()
+                    .filter(sign ->
+                            sign.type() == Sign.Type.DISK_FILLS && sign.detail().equals(folder.path()))
+                    .mapToLong(Sign::amount)
+                    .findFirst();
+        }
+    }
+
+    /**
+     * A data folder.
+     *
+     * @param totalBytes the size of its volume; -1 if it is unknown
+     * @param largestTopic empty if it is unknown
+     */
+    public record Folder(String path, boolean isOnline, long totalBytes, long usableBytes, String largestTopic) {
+        public boolean hasSize() {
+            return isOnline && totalBytes > 0;
+        }
+
+        /** Rounds down. Needs {@link #hasSize}. */
+        public int freePercent() {
+            return (int) (100.0 * usableBytes / totalBytes);
+        }
+    }
+
+    public record Topic(String name, boolean isInternal, boolean electsUnclean, List<Partition> partitions) {}
+
+    /**
+     * @param leader -1 if there is none
+     * @param adding the replicas that a move adds
+     * @param minInSync the topic's {@code min.insync.replicas}; {@link #UNKNOWN} if it was not read
+     */
+    public record Partition(
+            TopicPartition name,
+            int leader,
+            List<Integer> replicas,
+            List<Integer> inSync,
+            List<Integer> adding,
+            int minInSync) {
+        public static final int UNKNOWN = -1;
+
+        public boolean hasLeader() {
+            return leader >= 0;
+        }
+
+        /** The number of replicas, without those that a move adds. */
+        public int replicationFactor() {
+            return replicas.size() - adding.size();
+        }
+
+        /** The in-sync replicas that a write with {@code acks=all} needs. No broker demands more than there are. */
+        public int needed() {
+            return Math.max(1, Math.min(minInSync, replicas.size()));
+        }
+
+        /** The replicas that are out of sync, and that no move explains. */
+        public List<Integer> behind() {
+            return inSync.size() == replicas.size()
+                    ? List.of()
+                    : replicas.stream()
+                            .filter(id -> !inSync.contains(id) && !adding.contains(id))
+                            .toList();
+        }
+    }
+
+    /**
+     * @param type as ListGroups names it
+     * @param isEmpty true if it is known to have no members
+     * @param lag the number of records that it is known not to have committed
+     * @param isLate true if one of these is older than {@link #LATE_MS}
+     */
+    public record Group(String id, String type, boolean isEmpty, long lag, boolean isLate) {
+        /** Healthy clients commit at least twice in this time, with the defaults of consumers and of Kafka Streams. */
+        public static final long LATE_MS = 60_000;
+    }
+
+    /** @param isEnding true if its outcome is decided, and it waits for its markers */
+    public record Transaction(String id, long ageMs, boolean isEnding) {}
+}

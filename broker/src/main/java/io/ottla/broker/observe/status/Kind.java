@@ -1,0 +1,78 @@
+package io.ottla.broker.observe.status;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The kinds of findings, the most urgent first. Scripts rely on their names. */
+public enum Kind {
+    NO_CONTROLLER(Level.BAD, "docs/recovery.md#no-controller-is-active"),
+    NO_LEADER(Level.BAD, "docs/recovery.md#a-partition-has-no-leader"),
+    WRITES_REFUSED(Level.BAD, "docs/recovery.md#under-replicated-partitions"),
+    DISK_HANGS(Level.BAD, "docs/recovery.md#a-disk-that-hangs"),
+    FOLDER_OFFLINE(Level.BAD, "docs/recovery.md#a-log-directory-is-offline"),
+    BROKER_DOWN(Level.BAD, "docs/recovery.md#under-replicated-partitions"),
+    BROKER_SILENT(Level.BAD, "docs/recovery.md#a-broker-is-out-of-reach"),
+    DISK_FULL(Level.BAD, "docs/recovery.md#a-full-disk"),
+    REPLICA_DAMAGED(Level.BAD, "docs/recovery.md#damaged-records"),
+    TRANSACTION_HANGS(Level.BAD, "docs/recovery.md#a-transaction-hangs"),
+    RECORDS_MISSING(Level.BAD, "docs/tiered-storage.md#when-something-is-wrong"),
+    MEMORY_SPENT(Level.BAD, "docs/limits.md#when-the-budget-is-spent"),
+    CERTIFICATE_EXPIRED(Level.BAD, "docs/security.md#certificate-rotation"),
+
+    CONTROLLER_AWAY(Level.WARNING, "docs/recovery.md#no-controller-is-active"),
+    BROKER_UNREACHED(Level.WARNING, "docs/recovery.md#a-broker-is-out-of-reach"),
+    CLOCK_WRONG(Level.WARNING, "docs/recovery.md#a-wrong-clock"),
+    DISK_SLOW(Level.WARNING, "docs/recovery.md#a-slow-disk"),
+    REPLICA_STALE(Level.WARNING, "docs/recovery.md#a-stale-replica"),
+    REPLICA_REPAIRING(Level.WARNING, "docs/recovery.md#damaged-records"),
+    UNDER_REPLICATED(Level.WARNING, "docs/recovery.md#under-replicated-partitions"),
+    DISK_FILLS(Level.WARNING, "docs/recovery.md#a-full-disk"),
+    STORE_FAILS(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
+    UPLOADS_WAIT(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
+    MEMORY_SHORT(Level.WARNING, "docs/limits.md#when-the-budget-is-spent"),
+    RECORDS_CUT_OFF(Level.WARNING, "docs/recovery.md#records-that-were-cut-off"),
+    TRANSACTION_ABORTED(Level.WARNING, "docs/recovery.md#a-transaction-hangs"),
+    TRANSACTION_OPEN(Level.WARNING, "docs/recovery.md#a-transaction-hangs"),
+    CERTIFICATE_EXPIRES(Level.WARNING, "docs/security.md#certificate-rotation"),
+    GROUP_BEHIND(Level.WARNING, "docs/groups.md#consumer-groups"),
+    SINGLE_REPLICA(Level.WARNING, "docs/cluster.md#rebalance-partitions"),
+    UNCLEAN_ELECTIONS(Level.WARNING, "docs/recovery.md#records-that-were-cut-off"),
+
+    MOVES(Level.NOTE, "docs/cluster.md#rebalance-partitions"),
+    MIN_INSYNC_LOW(Level.NOTE, "docs/cluster.md#replication-and-failover"),
+    MIN_INSYNC_HIGH(Level.NOTE, "docs/cluster.md#replication-and-failover"),
+    GROUP_LEFT_OVER(Level.NOTE, "docs/groups.md#consumer-groups"),
+
+    // The obstacles to the stop of a node.
+    NO_SPARE_CONTROLLER(Level.BAD, "docs/cluster.md#add-or-remove-a-controller"),
+    NO_SPARE_REPLICA(Level.BAD, "docs/cluster.md#rebalance-partitions"),
+    CONTROLLER_NEEDED(Level.BAD, "docs/status.md#may-a-node-stop"),
+    REPLICA_NEEDED(Level.BAD, "docs/status.md#may-a-node-stop");
+
+    private final Level level;
+    private final String manual;
+
+    Kind(Level level, String manual) {
+        this.level = level;
+        this.manual = manual;
+    }
+
+    public Level level() {
+        return level;
+    }
+
+    /** The section of the manual that has the steps. */
+    public String manual() {
+        return manual;
+    }
+
+    /** The name in the output and in options, such as {@code no-leader}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public static Optional<Kind> withId(String id) {
+        return Arrays.stream(values()).filter(kind -> kind.id().equals(id)).findFirst();
+    }
+}

@@ -1,0 +1,75 @@
+package io.ottla.broker.observe.status;
+
+import io.ottla.wire.message.DescribeQuorumResponse.PartitionData;
+import io.ottla.wire.message.DescribeQuorumResponse.ReplicaState;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The controllers that vote, as the active one sees them.
+ *
+ * @param activeId -1 if no active controller answers. The voters are unknown then
+ */
+public record Quorum(int activeId, List<Voter> voters) {
+    public static final Quorum INACTIVE = new Quorum(-1, List.of());
+
+    /** A healthy voter fetches twice a second. */
+    private static final long SILENT_MS = 5_000;
+
+    public enum State {
+        CAUGHT_UP,
+        BEHIND,
+        SILENT
+    }
+
+    public record Voter(int id, State state) {}
+
+    /** Judges by one answer. A voter that has just died still counts as caught up. */
+    public static Quorum of(PartitionData answer) {
+        return since(timeOf(answer) - SILENT_MS, answer.highWatermark(), answer);
+    }
+
+    /** Demands of each voter that it has fetched since the first answer, and has what was committed then. */
+    public static Quorum between(PartitionData first, PartitionData latest) {
+        return since(timeOf(first), first.highWatermark(), latest);
+    }
+
+    /** The active controller gives the present time as that of its own fetch. The first version has no times: -1. */
+    private static long timeOf(PartitionData answer) {
+        return answer.currentVoters().stream()
+                .mapToLong(ReplicaState::lastFetchTimestamp)
+                .max()
+                .orElse(-1);
+    }
+
+    private static Quorum since(long sinceMs, long committedOffset, PartitionData answer) {
+        List<Voter> voters = answer.currentVoters().stream()
+                .map(voter -> new Voter(
+                        voter.replicaId(),
+                        voter.replicaId() == answer.leaderId()
+                                ? State.CAUGHT_UP
+                                : stateOf(voter, sinceMs, committedOffset)))
+                .sorted(Comparator.comparingInt(Voter::id))
+                .toList();
+        return new Quorum(answer.leaderId(), voters);
+    }
+
+    private static State stateOf(ReplicaState voter, long sinceMs, long committedOffset) {
+        boolean hasTimes = sinceMs >= 0;
+        if (hasTimes && voter.lastFetchTimestamp() <= sinceMs) {
+            return State.SILENT;
+        }
+        return voter.logEndOffset() >= committedOffset || (hasTimes && voter.lastCaughtUpTimestamp() > sinceMs)
+                ? State.CAUGHT_UP
+                : State.BEHIND;
+    }
+
+    public boolean isActive() {
+        return activeId >= 0;
+    }
+
+    /** The voters that are silent or behind. */
+    public List<Voter> away() {
+        return voters.stream().filter(voter -> voter.state() != State.CAUGHT_UP).toList();
+    }
+}

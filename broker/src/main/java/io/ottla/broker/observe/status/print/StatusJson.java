@@ -1,0 +1,89 @@
+package io.ottla.broker.observe.status.print;
+
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.ClusterState.Broker;
+import io.ottla.broker.observe.status.ClusterState.Folder;
+import io.ottla.broker.observe.status.Finding;
+import io.ottla.broker.observe.status.Gap;
+import io.ottla.broker.observe.status.Quorum;
+import io.ottla.broker.observe.status.rule.Status;
+import io.ottla.broker.observe.status.rule.StopCheck;
+import io.ottla.storage.json.JsonObject;
+import java.util.Locale;
+
+/** Writes a status for scripts. {@code docs/status.md} describes the fields. */
+public record StatusJson(CommandLines commands) {
+    public JsonObject of(Status status) {
+        ClusterState state = status.state();
+        JsonObject json = new JsonObject()
+                .put("level", status.level().id())
+                .put("verdict", status.verdict())
+                .put("time", state.takenAtMs())
+                .put("cluster", state.clusterId())
+                .put("findings", status.findings(), this::finding)
+                .put("notSeen", state.gaps(), StatusJson::gap)
+                .put("brokers", state.brokers(), StatusJson::broker);
+        state.quorum().ifPresentOrElse(quorum -> json.put("quorum", quorum(quorum)), () -> json.putNull("quorum"));
+        return json.put("topics", state.topics().size())
+                .put("partitions", state.partitions().count())
+                .put("groups", state.groups().size())
+                .put("openTransactions", state.transactions().size());
+    }
+
+    public JsonObject of(StopCheck check) {
+        return new JsonObject()
+                .put("node", check.nodeId())
+                .put("mayStop", check.answer() == StopCheck.Answer.YES)
+                .put("verdict", check.verdict())
+                .put("findings", check.obstacles(), this::finding)
+                .put("notSeen", check.gaps(), StatusJson::gap);
+    }
+
+    private JsonObject finding(Finding finding) {
+        return new JsonObject()
+                .put("kind", finding.kind().id())
+                .put("level", finding.kind().level().id())
+                .put("sentence", finding.sentence())
+                .put("cause", finding.cause())
+                .put("remedy", finding.remedy())
+                .put("command", commands.of(finding.command()).orElse(null))
+                .put("manual", finding.kind().manual())
+                .putKnown("node", finding.subject().node())
+                .put("topic", finding.subject().topic())
+                .put("group", finding.subject().group());
+    }
+
+    private static JsonObject gap(Gap gap) {
+        return new JsonObject().put("part", id(gap.part())).put("sentence", gap.sentence());
+    }
+
+    private static JsonObject broker(Broker broker) {
+        return new JsonObject()
+                .put("id", broker.id())
+                .put("address", broker.address())
+                .put("state", id(broker.presence()))
+                .put("folders", broker.folders(), folder -> folder(broker, folder));
+    }
+
+    private static JsonObject folder(Broker broker, Folder folder) {
+        return new JsonObject()
+                .put("path", folder.path())
+                .put("online", folder.isOnline())
+                .putKnown("totalBytes", folder.totalBytes())
+                .putKnown("usableBytes", folder.usableBytes())
+                .putKnown("fullInMs", broker.fullInMs(folder).orElse(-1));
+    }
+
+    private static JsonObject quorum(Quorum quorum) {
+        return new JsonObject()
+                .putKnown("active", quorum.activeId())
+                .put(
+                        "voters",
+                        quorum.voters(),
+                        voter -> new JsonObject().put("id", voter.id()).put("state", id(voter.state())));
+    }
+
+    private static String id(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,107 @@
+package io.ottla.broker.observe.status.rule;
+
+import static io.ottla.broker.observe.status.Finding.CONNECTION;
+import static io.ottla.broker.observe.status.Words.some;
+
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.ClusterState.Group;
+import io.ottla.broker.observe.status.ClusterState.Transaction;
+import io.ottla.broker.observe.status.Finding;
+import io.ottla.broker.observe.status.Kind;
+import io.ottla.broker.observe.status.Subject;
+import io.ottla.broker.observe.status.Words;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The rules for groups that fall behind, and for transactions that stay open. */
+final class ClientRules {
+    /** A group without members is behind at this many records, however young they are. */
+    private static final long UNREAD_RECORDS = 1_000;
+
+    /** Five times the default of {@code transaction.timeout.ms}. */
+    private static final Duration OPEN_MAX = Duration.ofMinutes(5);
+
+    private ClientRules() {}
+
+    static List<Finding> apply(ClusterState state) {
+        return Stream.of(
+                        ofGroups(Kind.GROUP_BEHIND, state, ClientRules::isBehind),
+                        ofGroups(Kind.GROUP_LEFT_OVER, state, group -> group.isLate() && !isBehind(group)),
+                        ofTransactions(state))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** False for a group that has stopped with few records left. It is probably abandoned, and harms nobody. */
+    private static boolean isBehind(Group group) {
+        return group.isEmpty() ? group.lag() >= UNREAD_RECORDS : group.isLate();
+    }
+
+    /** Names the group that is furthest behind. Groups with members come first, since the others may be abandoned. */
+    private static Optional<Finding> ofGroups(Kind kind, ClusterState state, Predicate<Group> isHit) {
+        List<Group> hit = state.groups().stream().filter(isHit).toList();
+        return hit.stream()
+                .min(Comparator.comparing(Group::isEmpty).thenComparingLong(group -> -group.lag()))
+                .map(group -> ofGroup(kind, group, hit.size()));
+    }
+
+    private static Finding ofGroup(Kind kind, Group group, int groupCount) {
+        Finding finding = Finding.of(
+                kind,
+                Subject.ofGroup(group.id()),
+                "Group " + Words.name(group.id()) + " is " + some(group.lag(), "record") + " behind"
+                        + (group.isEmpty() ? ", and has no members" : ", by a minute or more")
+                        + (groupCount > 1 ? "; " + groupCount + " groups lag in all" : ""));
+        String tool = switch (group.type().toLowerCase(Locale.ROOT)) {
+            case "share" -> "kafka-share-groups";
+            case "streams" -> "kafka-streams-groups";
+            default -> "groups";
+        };
+        return group.isEmpty()
+                ? finding.because("Its consumers have stopped, or assign their partitions themselves.")
+                        .remedy(
+                                "Start them. Only if the group is abandoned, delete it with its offsets:",
+                                tool,
+                                "--delete",
+                                "--group=" + group.id(),
+                                CONNECTION)
+                : finding.because("Its consumers are too slow or too few, or fail at a record.")
+                        .remedy(
+                                "Check their logs, or start more of them. This shows the partitions that lag:",
+                                tool,
+                                "--describe",
+                                "--group=" + group.id(),
+                                CONNECTION);
+    }
+
+    private static Optional<Finding> ofTransactions(ClusterState state) {
+        List<Transaction> old = state.transactions().stream()
+                .filter(one -> one.ageMs() > OPEN_MAX.toMillis())
+                .toList();
+        return old.stream().max(Comparator.comparingLong(Transaction::ageMs)).map(oldest -> open(oldest, old.size()));
+    }
+
+    private static Finding open(Transaction oldest, int count) {
+        Finding finding = Finding.of(
+                Kind.TRANSACTION_OPEN,
+                Subject.CLUSTER,
+                "Transaction " + Words.name(oldest.id()) + " has been open for " + Words.span(oldest.ageMs())
+                        + (count > 1 ? "; " + count + " are open for long" : ""));
+        String effect = " Consumers with read_committed wait for it.";
+        return oldest.isEnding()
+                ? finding.because("It has ended, but a partition does not take its marker." + effect)
+                        .remedy("Give each partition a leader, and enough replicas in sync.")
+                : finding.because("Its producer neither commits nor aborts, and has a long timeout." + effect)
+                        .remedy(
+                                "Check the producer. Only if it is gone, abort the transaction, and lose its records:",
+                                "kafka-transactions",
+                                CONNECTION,
+                                "forceTerminateTransaction",
+                                "--transactionalId=" + oldest.id());
+    }
+}

@@ -1,0 +1,123 @@
+package io.ottla.broker.observe.status.rule;
+
+import static io.ottla.broker.observe.status.Finding.CONNECTION;
+import static io.ottla.broker.observe.status.Words.some;
+
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.ClusterState.Partition;
+import io.ottla.broker.observe.status.ClusterState.Topic;
+import io.ottla.broker.observe.status.Finding;
+import io.ottla.broker.observe.status.Kind;
+import io.ottla.broker.observe.status.Subject;
+import io.ottla.broker.observe.status.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The rules for settings that endanger data or writes. A single broker has no choice in them. */
+final class SettingRules {
+    private static final int REPLICAS_ADVISED = 3;
+
+    /** A command names at most this many topics. */
+    private static final int NAMED_MAX = 10;
+
+    private SettingRules() {}
+
+    static List<Finding> apply(ClusterState state) {
+        if (state.brokers().size() < 2) {
+            return List.of();
+        }
+        return Stream.of(
+                        topics(state, one -> one.replicas().size() == 1).map(names -> singleReplica(state, names)),
+                        names(state.topics().stream().filter(Topic::electsUnclean))
+                                .map(SettingRules::unclean),
+                        topics(state, one -> one.minInSync() == 1 && one.replicationFactor() >= REPLICAS_ADVISED)
+                                .map(SettingRules::minInSyncLow),
+                        topics(
+                                        state,
+                                        one -> one.replicas().size() > 1
+                                                && one.needed()
+                                                        == one.replicas().size())
+                                .map(names -> minInSyncHigh(state, names)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<List<String>> topics(ClusterState state, Predicate<Partition> isHit) {
+        return names(state.topics().stream()
+                .filter(topic -> topic.partitions().stream().anyMatch(isHit)));
+    }
+
+    private static Optional<List<String>> names(Stream<Topic> topics) {
+        return Optional.of(topics.map(Topic::name).toList()).filter(names -> !names.isEmpty());
+    }
+
+    private static Finding about(Kind kind, List<String> names, String rest, String cause) {
+        return Finding.of(kind, Subject.ofTopic(names.getFirst()), some(names.size(), "topic") + " " + rest)
+                .because("This concerns " + Words.firstOf(names.getFirst(), names.size()) + ". " + cause);
+    }
+
+    /** The command that gives these topics three replicas, or as many as there are brokers. */
+    static String[] addReplicas(ClusterState state, List<String> topics) {
+        int replicas = Math.min(REPLICAS_ADVISED, state.brokers().size());
+        List<String> command = new ArrayList<>(List.of("balance", "--replicas", Integer.toString(replicas), "--apply"));
+        if (topics.size() <= NAMED_MAX) {
+            command.add("--topic=" + String.join(",", topics));
+        }
+        command.add(CONNECTION);
+        return command.toArray(String[]::new);
+    }
+
+    private static String[] set(String topic, String setting) {
+        return new String[] {"configs", "--alter", "--topic=" + topic, "--add-config", setting, CONNECTION};
+    }
+
+    private static Finding singleReplica(ClusterState state, List<String> names) {
+        return about(
+                        Kind.SINGLE_REPLICA,
+                        names,
+                        "with a single replica",
+                        "The loss of one disk destroys records, and each restart is an outage.")
+                .remedy("Set default.replication.factor for new topics, and add replicas:", addReplicas(state, names));
+    }
+
+    private static Finding unclean(List<String> names) {
+        return about(
+                        Kind.UNCLEAN_ELECTIONS,
+                        names,
+                        "with unclean.leader.election.enable=true",
+                        "A replica that lacks acknowledged records may become the leader.")
+                .remedy("Turn it off for each topic:", set(names.getFirst(), "unclean.leader.election.enable=false"));
+    }
+
+    private static Finding minInSyncLow(List<String> names) {
+        return about(
+                        Kind.MIN_INSYNC_LOW,
+                        names,
+                        "with min.insync.replicas=1",
+                        "While followers are away, acks=all confirms records that only one disk has.")
+                .remedy("Raise it for each topic:", set(names.getFirst(), "min.insync.replicas=2"));
+    }
+
+    private static Finding minInSyncHigh(ClusterState state, List<String> names) {
+        Finding finding = about(
+                Kind.MIN_INSYNC_HIGH,
+                names,
+                "with no replica beyond min.insync.replicas",
+                "While any of its brokers restarts, acks=all fails.");
+        int replicas = state.partitions()
+                .filter(one -> one.name().topic().equals(names.getFirst()))
+                .mapToInt(one -> one.replicas().size())
+                .min()
+                .orElseThrow();
+        if (replicas >= REPLICAS_ADVISED) {
+            return finding.remedy(
+                    "Lower it for each topic:", set(names.getFirst(), "min.insync.replicas=" + (replicas - 1)));
+        }
+        return state.brokers().size() > replicas
+                ? finding.remedy("Add replicas:", addReplicas(state, names))
+                : finding.remedy("Add a broker and replicas, or lower min.insync.replicas.");
+    }
+}

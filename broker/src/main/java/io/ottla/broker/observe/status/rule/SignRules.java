@@ -1,0 +1,202 @@
+package io.ottla.broker.observe.status.rule;
+
+import static io.ottla.broker.observe.status.Finding.CONNECTION;
+import static io.ottla.broker.observe.status.Words.some;
+
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.Finding;
+import io.ottla.broker.observe.status.Kind;
+import io.ottla.broker.observe.status.Subject;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Signs;
+import io.ottla.storage.TopicPartition;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The rule for one sign of a broker. */
+record SignRules(int brokerId, Sign sign) {
+    static final String MAKE_ROOM =
+            "Enlarge the volume, delete topics, or lower their retention.ms or retention.bytes.";
+
+    private static final String CHECK_DISK = "Check the device and its load, for example with 'iostat -x 5'.";
+    private static final String CHECK_STORE = "Check the store's mount, address and permissions.";
+
+    static List<Finding> apply(ClusterState state) {
+        return state.brokers().stream()
+                .flatMap(broker -> broker.signs().stream().map(sign -> new SignRules(broker.id(), sign)))
+                .flatMap(rule -> Stream.ofNullable(rule.finding()))
+                .toList();
+    }
+
+    /** Returns null for a sign that another rule judges. */
+    private Finding finding() {
+        return switch (sign.type()) {
+            case DISK_HANGS -> diskHangs();
+            case DISK_SLOW -> diskSlow();
+            case DISK_FILLS -> null;
+            case REPLICA_DAMAGED -> damaged();
+            case REPLICA_STALE -> stale();
+            case REPLICA_REPAIRING -> repairing();
+            case REPLICA_FULL -> setAside(Kind.DISK_FULL, "full", "Only the reserve is left.", MAKE_ROOM);
+            case REPLICA_SLOW -> setAside(Kind.DISK_SLOW, "too slow", "A write takes a second or more.", CHECK_DISK);
+            case RECORDS_CUT_OFF -> cutOff();
+            case MEMORY -> memory();
+            case CLOCK -> clock();
+            case UNREACHED -> unreached();
+            case TRANSACTION_HANGS -> hangingTransaction();
+            case TRANSACTION_ABORTED -> abortedTransaction();
+            case TIER_GAP -> gap();
+            case STORE_FAILS -> storeFails();
+            case TIER_FAILS -> tierFails();
+            case UPLOAD_WAITS -> uploadWaits();
+            case CERTIFICATE -> certificate();
+        };
+    }
+
+    private Finding of(Kind kind, String sentence) {
+        String topic = sign.partition().map(TopicPartition::topic).orElse(null);
+        return Finding.of(kind, new Subject(brokerId, topic, null), sentence);
+    }
+
+    private String broker() {
+        return "broker " + brokerId;
+    }
+
+    private String partitions() {
+        return Words.firstOf(firstPartition(), sign.amount());
+    }
+
+    private String firstPartition() {
+        return sign.partition().map(TopicPartition::toString).orElse("a partition");
+    }
+
+    private String named() {
+        return "This concerns " + partitions() + ". ";
+    }
+
+    /** Quotes the broker's own words. */
+    private String said() {
+        return "It says: " + sign.detail() + (sign.detail().endsWith(".") ? "" : ".");
+    }
+
+    private Finding diskHangs() {
+        return of(Kind.DISK_HANGS, "A disk of " + broker() + " hangs")
+                .because(said())
+                .remedy("Check the device and the kernel's log. Replace a dead disk.");
+    }
+
+    private Finding diskSlow() {
+        return of(Kind.DISK_SLOW, "The disk of " + sign.detail() + " on " + broker() + " is slow")
+                .because("One write after the other takes 10 ms or more, and producers wait for it.")
+                .remedy(CHECK_DISK + " If it stays slow, replace it.");
+    }
+
+    private Finding damaged() {
+        return of(
+                        Kind.REPLICA_DAMAGED,
+                        some(sign.amount(), "damaged replica") + " on " + broker() + ", not repaired yet")
+                .because(named() + "A segment is corrupt, and its repair needs other replicas.")
+                .remedy("Bring min.insync.replicas other replicas in sync, and make room for a second copy.");
+    }
+
+    private Finding stale() {
+        return of(
+                        Kind.REPLICA_STALE,
+                        some(sign.amount(), "stale replica") + " on " + broker() + ", not copied anew yet")
+                .because(named() + "The broker was away while the leader compacted, and may have missed tombstones.")
+                .remedy("Wait. If this lasts, make room for a second copy, and check the leader.");
+    }
+
+    private Finding repairing() {
+        return of(Kind.REPLICA_REPAIRING, some(sign.amount(), "replica") + " of " + broker() + " under repair")
+                .because(named() + "A log that was damaged or stale is copied from its leader again.")
+                .remedy("Wait until the broker logs 'Repaired'.");
+    }
+
+    private Finding setAside(Kind kind, String fault, String cause, String remedy) {
+        return of(kind, some(sign.amount(), "replica") + " of " + broker() + " set aside: the disk is " + fault)
+                .because(named() + cause)
+                .remedy(remedy);
+    }
+
+    private Finding cutOff() {
+        return of(Kind.RECORDS_CUT_OFF, some(sign.amount(), "committed record") + " cut off, and kept on " + broker())
+                .because(
+                        "A leader lacks them, as after an unclean election. The first are of " + firstPartition() + ".")
+                .remedy("Within a week, save them on that machine by 'ottla salvage --records FOLDER', and produce"
+                        + " those that you need. Then run 'ottla salvage --delete FOLDER'.");
+    }
+
+    private Finding memory() {
+        Finding finding = sign.amount() < 100
+                ? of(Kind.MEMORY_SHORT, "The state of " + broker() + " takes " + sign.amount() + " % of its budget")
+                : of(Kind.MEMORY_SPENT, "There is no memory for new groups, producers or topics on " + broker());
+        return finding.because("Topics, groups and producers fill the heap. The broker's log names the largest kind.")
+                .remedy("Delete those that you do not need, or restart the broker with a larger OTTLA_HEAP.");
+    }
+
+    private Finding clock() {
+        return of(Kind.CLOCK_WRONG, "The clock of " + broker() + " is in doubt")
+                .because(said())
+                .remedy("Compare 'date -u' on all brokers, and correct the wrong clock. No restart is needed.");
+    }
+
+    private Finding unreached() {
+        return of(Kind.BROKER_UNREACHED, "Broker " + brokerId + " cannot reach broker " + sign.amount())
+                .because(said())
+                .remedy("Connect to that address from the machine of " + broker() + ", and remove the obstacle.");
+    }
+
+    private Finding hangingTransaction() {
+        return of(Kind.TRANSACTION_HANGS, "A transaction hangs in " + partitions() + ": read_committed consumers wait")
+                .because("No coordinator has claimed it for transaction.max.timeout.ms.")
+                .remedy(
+                        "Start all brokers. If it stays, find it as follows, and end it by the same tool's 'abort':",
+                        "kafka-transactions",
+                        CONNECTION,
+                        "find-hanging",
+                        "--broker-id",
+                        Integer.toString(brokerId));
+    }
+
+    private Finding abortedTransaction() {
+        return of(Kind.TRANSACTION_ABORTED, "A transaction in " + partitions() + " was aborted within the last hour")
+                .because("No coordinator knew it, as after a power failure of all nodes.")
+                .remedy("Check if its application misses the records. It can read them with read_uncommitted.");
+    }
+
+    private Finding gap() {
+        return of(Kind.RECORDS_MISSING, "Some records of " + partitions() + " are in neither tier")
+                .because("The store of " + broker() + " lacks their segments.")
+                .remedy("Correct the store's mount or prefix, or put the objects back.");
+    }
+
+    private Finding storeFails() {
+        return of(Kind.STORE_FAILS, "Tiered storage cannot use its store on " + broker())
+                .because(sign.detail().isEmpty() ? "The broker's log has the reason." : said())
+                .remedy(CHECK_STORE + " No restart is needed.");
+    }
+
+    private Finding tierFails() {
+        return of(Kind.STORE_FAILS, "Tiered storage fails for " + partitions())
+                .because("The last work in the store has failed. The log of " + broker() + " has the reason.")
+                .remedy(CHECK_STORE);
+    }
+
+    private Finding uploadWaits() {
+        String wait = Words.span(Signs.UPLOAD_WAIT_MAX.toMillis());
+        return of(Kind.UPLOADS_WAIT, "Segments of " + partitions() + " have waited over " + wait + " for their upload")
+                .because("The store fails, the copy quota is below the rate of writes, or a transaction is open.")
+                .remedy("Look for an error in the log of " + broker() + ", or raise the quota.");
+    }
+
+    private Finding certificate() {
+        String subject = "The certificate of " + broker() + " for " + sign.detail();
+        Finding finding = sign.amount() > 0
+                ? of(Kind.CERTIFICATE_EXPIRES, subject + " expires in " + Words.span(sign.amount()))
+                : of(Kind.CERTIFICATE_EXPIRED, subject + " has expired");
+        return finding.because("It was not renewed. Clients and other nodes refuse an expired certificate.")
+                .remedy("Replace its files. Ottla uses the new ones within seconds.");
+    }
+}

@@ -1,0 +1,60 @@
+package io.ottla.broker.observe.status.rule;
+
+import static io.ottla.broker.observe.status.Words.some;
+
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.Finding;
+import io.ottla.broker.observe.status.Kind;
+import io.ottla.broker.observe.status.Level;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The judgement of a cluster.
+ *
+ * @param findings the most urgent first
+ */
+public record Status(ClusterState state, List<Finding> findings) {
+    public static Status of(ClusterState state) {
+        List<Finding> findings = Stream.of(
+                        NodeRules.apply(state),
+                        ReplicaRules.apply(state),
+                        SignRules.apply(state),
+                        ClientRules.apply(state),
+                        SettingRules.apply(state))
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(Finding::kind))
+                .toList();
+        return new Status(state, findings);
+    }
+
+    public Status without(Set<Kind> ignored) {
+        return new Status(
+                state,
+                findings.stream().filter(one -> !ignored.contains(one.kind())).toList());
+    }
+
+    /** The findings that are more than notes. */
+    public List<Finding> problems() {
+        return findings.stream().filter(one -> one.kind().level() != Level.NOTE).toList();
+    }
+
+    /** The level of the worst problem, or else {@link Level#GOOD}. */
+    public Level level() {
+        return problems().stream().findFirst().map(one -> one.kind().level()).orElse(Level.GOOD);
+    }
+
+    /** The worst problem, or that all is well. */
+    public String verdict() {
+        return problems().stream().findFirst().map(Finding::sentence).orElseGet(this::allIsWell);
+    }
+
+    private String allIsWell() {
+        long topics = state.topics().stream().filter(one -> !one.isInternal()).count();
+        return (state.gaps().isEmpty() ? "All is well: " : "All is well in what you may see: ")
+                + some(state.brokers().size(), "broker") + ", " + some(topics, "topic") + ", "
+                + state.groups().size() + (state.groups().size() == 1 ? " group" : " groups");
+    }
+}

@@ -1,0 +1,91 @@
+package io.ottla.broker.observe.status.sign;
+
+import io.ottla.broker.data.follow.KeptOffsets;
+import io.ottla.broker.data.repair.ReplicaStatus;
+import io.ottla.broker.tier.TierSnapshot;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.budget.StateBudget;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the signs in the state of a broker's parts. */
+public final class Signs {
+    /** As in the alert {@code OttlaUploadsWait}. */
+    public static final Duration UPLOAD_WAIT_MAX = Duration.ofMinutes(15);
+
+    private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(30);
+
+    /** Tools renew a short-lived certificate with a third of its time left, so only the last fifth is late. */
+    private static final int CERTIFICATE_LAST_PART = 5;
+
+    private Signs() {}
+
+    public static List<Sign> ofReplicas(List<ReplicaStatus> replicas) {
+        return replicas.stream()
+                .flatMap(replica ->
+                        typeOf(replica.state()).map(type -> Sign.ofPartition(type, replica.partition())).stream())
+                .toList();
+    }
+
+    private static Optional<Sign.Type> typeOf(ReplicaStatus.State state) {
+        return switch (state) {
+            case DAMAGED -> Optional.of(Sign.Type.REPLICA_DAMAGED);
+            case STALE -> Optional.of(Sign.Type.REPLICA_STALE);
+            case REPAIRING -> Optional.of(Sign.Type.REPLICA_REPAIRING);
+            case FULL -> Optional.of(Sign.Type.REPLICA_FULL);
+            case SLOW -> Optional.of(Sign.Type.REPLICA_SLOW);
+            case REPAIRED -> Optional.empty();
+        };
+    }
+
+    /** Unconfirmed records are no sign: they are usual after a failover. */
+    public static List<Sign> ofKept(List<KeptOffsets> kept) {
+        return kept.stream()
+                .filter(one -> one.committed() > 0)
+                .map(one -> new Sign(Sign.Type.RECORDS_CUT_OFF, Optional.of(one.partition()), one.committed(), ""))
+                .toList();
+    }
+
+    /** Refusals begin a little below the budget's limit, so this rounds up. */
+    public static List<Sign> ofBudget(StateBudget budget) {
+        long percent = Math.ceilDiv(budget.usedBytes() * 100, budget.limitBytes());
+        return percent > StateBudget.WARNING_PERCENT
+                ? List.of(Sign.ofBroker(Sign.Type.MEMORY, percent, ""))
+                : List.of();
+    }
+
+    public static List<Sign> ofTier(TierSnapshot tier) {
+        List<Sign> signs = new ArrayList<>();
+        tier.trouble().ifPresent(reason -> signs.add(Sign.ofBroker(Sign.Type.STORE_FAILS, 1, reason)));
+        for (TierSnapshot.Led led : tier.partitions()) {
+            var name = new TopicPartition(led.name().topic(), led.name().partition());
+            if (led.hasGap()) {
+                signs.add(Sign.ofPartition(Sign.Type.TIER_GAP, name));
+            } else if (led.trouble().isPresent() && tier.trouble().isEmpty()) {
+                signs.add(Sign.ofPartition(Sign.Type.TIER_FAILS, name));
+            }
+            if (led.backlog().oldestAgeMs() > UPLOAD_WAIT_MAX.toMillis()) {
+                signs.add(Sign.ofPartition(Sign.Type.UPLOAD_WAITS, name));
+            }
+        }
+        return signs;
+    }
+
+    public static Optional<Sign> ofCertificate(String listener, X509Certificate certificate, long nowMs) {
+        return ofCertificate(
+                listener,
+                certificate.getNotBefore().toInstant().toEpochMilli(),
+                certificate.getNotAfter().toInstant().toEpochMilli(),
+                nowMs);
+    }
+
+    static Optional<Sign> ofCertificate(String listener, long fromMs, long untilMs, long nowMs) {
+        long noticeMs = Math.min(CERTIFICATE_NOTICE.toMillis(), (untilMs - fromMs) / CERTIFICATE_LAST_PART);
+        return untilMs - nowMs < noticeMs
+                ? Optional.of(Sign.ofBroker(Sign.Type.CERTIFICATE, untilMs - nowMs, listener))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,206 @@
+package io.ottla.broker.observe.status.survey;
+
+import io.ottla.broker.observe.status.ClusterState.Broker;
+import io.ottla.broker.observe.status.ClusterState.Folder;
+import io.ottla.broker.observe.status.ClusterState.Presence;
+import io.ottla.broker.observe.status.ClusterState.Transaction;
+import io.ottla.broker.observe.status.Gap;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.SignsField;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.BrokerConnection;
+import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.KeptConnections;
+import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.Parts;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Transactions;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.MalformedMessage;
+import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
+import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsTopic;
+import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
+import io.ottla.wire.message.OffsetFetchResponse;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Asks one broker about itself, and keeps the answers that it gets before a failure. Used by one thread at a time. */
+final class BrokerVisit {
+    /** A request about more groups would keep other clients of their coordinators waiting. */
+    private static final int GROUPS_OF_REQUEST = 100;
+
+    private final Entry.Member member;
+    private final ClientClock clock;
+    private final Consumer<Gap> gaps;
+
+    private final List<Folder> folders = new ArrayList<>();
+    private final Set<String> storedTopics = new TreeSet<>();
+    private final List<Transaction> transactions = new ArrayList<>();
+    private final List<Commits> groups = new ArrayList<>();
+    private List<Sign> signs = List.of();
+    private boolean withholdsSigns;
+    private String problem = "";
+
+    /** A group with its offsets. */
+    record Commits(Groups.Listed group, List<GroupOffsets.Row> rows) {}
+
+    BrokerVisit(Entry.Member member, ClientClock clock, Consumer<Gap> gaps) {
+        this.member = member;
+        this.clock = clock;
+        this.gaps = gaps;
+    }
+
+    /** A fenced broker is asked too: the way in which it fails tells why it is fenced. */
+    BrokerVisit run(KeptConnections.Dialer dialer, Survey.Purpose purpose) {
+        try (BrokerConnection broker = dialer.connect(member.address())) {
+            Optional<List<Sign>> told = SignsField.in(Nodes.ownFields(broker, SignsField.WANTED));
+            signs = told.orElse(List.of());
+            if (!member.isFenced()) {
+                withholdsSigns = readFolders(broker) && told.isEmpty();
+                if (purpose == Survey.Purpose.STATUS) {
+                    readClients(broker);
+                }
+            }
+        } catch (IOException | MalformedMessage e) {
+            problem = describe(e);
+        }
+        return this;
+    }
+
+    private static String describe(Exception failure) {
+        if (failure instanceof ConnectException) {
+            return "no process accepts connections";
+        }
+        if (failure instanceof SocketTimeoutException) {
+            return "no answer comes in time: it is frozen, cut off, or still starts";
+        }
+        return failure instanceof EOFException
+                ? "it closes connections, as it does while it stops or a disk hangs"
+                : "the connection fails (" + failure.getMessage() + ")";
+    }
+
+    /** Returns false if the user may not describe the cluster. */
+    private boolean readFolders(BrokerConnection broker) throws IOException {
+        var reply = Nodes.folders(broker, BrokerCalls.ANY, null);
+        if (reply.isForbidden()) {
+            gaps.accept(Survey.CLUSTER_REFUSED);
+            return false;
+        }
+        for (DescribeLogDirsResult folder : reply.orThrow(Reply::reason)) {
+            folder.topics().forEach(topic -> storedTopics.add(topic.name()));
+            String largest = folder.topics().stream()
+                    .max(Comparator.comparingLong(BrokerVisit::sizeOf))
+                    .map(DescribeLogDirsTopic::name)
+                    .orElse("");
+            boolean isOnline = folder.errorCode() == ErrorCode.NONE.code();
+            folders.add(new Folder(folder.logDir(), isOnline, folder.totalBytes(), folder.usableBytes(), largest));
+        }
+        return true;
+    }
+
+    private static long sizeOf(DescribeLogDirsTopic topic) {
+        return topic.partitions().stream().mapToLong(log -> log.partitionSize()).sum();
+    }
+
+    /** Coordinators may wait for other brokers. So a failure here is a gap, and no fault of this broker. */
+    private void readClients(BrokerConnection broker) {
+        try {
+            readTransactions(broker);
+            readGroups(broker);
+        } catch (IOException | MalformedMessage e) {
+            noteGap(Gap.Part.GROUPS, "groups and transactions", e.getMessage());
+        }
+    }
+
+    private void noteGap(Gap.Part part, String things, String reason) {
+        gaps.accept(new Gap(part, "some " + things + " of broker " + member.id() + ": " + reason));
+    }
+
+    private void readTransactions(BrokerConnection broker) throws IOException {
+        Reply<List<Transactions.Open>> open = Transactions.open(broker, BrokerCalls.ANY);
+        if (!open.isOk()) {
+            noteGap(Gap.Part.TRANSACTIONS, "transactions", open.reason());
+        }
+        for (Transactions.Open one : open.value()) {
+            transactions.add(new Transaction(one.id(), Math.max(0, clock.nowMs() - one.startMs()), one.isEnding()));
+        }
+    }
+
+    /** Share groups come last, so the others stay if their offsets are late. */
+    private void readGroups(BrokerConnection broker) throws IOException {
+        Reply<List<Groups.Listed>> listed = Groups.list(broker, BrokerCalls.ANY);
+        if (!listed.isOk()) {
+            noteGap(Gap.Part.GROUPS, "groups", listed.reason());
+        }
+        var byIsShare = listed.value().stream().collect(Collectors.partitioningBy(Groups.Listed::isShare));
+        for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, byIsShare.get(false))) {
+            var request = GroupOffsets.commits(ids(some));
+            add(some, GroupOffsets.in(broker.ask(BrokerCalls.ANY, request, OffsetFetchResponse.class)));
+        }
+        for (List<Groups.Listed> some : Parts.ofAtMost(GROUPS_OF_REQUEST, byIsShare.get(true))) {
+            var request = GroupOffsets.starts(ids(some));
+            add(some, GroupOffsets.in(broker.ask(BrokerCalls.ANY, request, DescribeShareGroupOffsetsResponse.class)));
+        }
+    }
+
+    private static List<String> ids(List<Groups.Listed> groups) {
+        return groups.stream().map(Groups.Listed::id).toList();
+    }
+
+    private void add(List<Groups.Listed> asked, Map<String, Reply<List<GroupOffsets.Row>>> answers) {
+        for (Groups.Listed group : asked) {
+            Reply<List<GroupOffsets.Row>> reply = answers.get(group.id());
+            // A group may have been deleted since it was listed.
+            if (reply == null || reply.error() == ErrorCode.GROUP_ID_NOT_FOUND) {
+                continue;
+            }
+            if (reply.isForbidden()) {
+                gaps.accept(new Gap(Gap.Part.GROUPS, "the lag of some groups. It needs Describe on the group."));
+            } else if (!reply.isOk()) {
+                noteGap(Gap.Part.GROUPS, "groups", reply.error().text());
+            }
+            groups.add(new Commits(group, reply.value()));
+        }
+    }
+
+    Entry.Member member() {
+        return member;
+    }
+
+    Broker broker() {
+        Presence answering = problem.isEmpty() ? Presence.RUNNING : Presence.SILENT;
+        Presence presence = member.isFenced() ? Presence.DOWN : answering;
+        return new Broker(member.id(), member.address().toString(), presence, problem, List.copyOf(folders), signs);
+    }
+
+    /** True if the broker tells no signs although the user has the right. It is Kafka then, or an earlier release. */
+    boolean withholdsSigns() {
+        return withholdsSigns;
+    }
+
+    /** The topics in its data folders, also those that the user may not describe. */
+    Set<String> storedTopics() {
+        return storedTopics;
+    }
+
+    List<Transaction> transactions() {
+        return transactions;
+    }
+
+    List<Commits> groups() {
+        return groups;
+    }
+}

@@ -1,0 +1,32 @@
+package io.ottla.broker.observe.status.survey;
+
+import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.client.BrokerConnection;
+import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.wire.api.ApiKey;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The broker at which a survey begins, and the brokers that it knows.
+ *
+ * @param members by rising id
+ */
+public record Entry(PeerAddress address, List<Member> members) {
+    public record Member(int id, PeerAddress address, boolean isFenced) {}
+
+    public static Entry ask(PeerAddress address, BrokerConnection broker) throws IOException {
+        if (broker.offered(ApiKey.METADATA).isEmpty()) {
+            throw new IOException("this is a controller's port, and the command needs a broker's");
+        }
+        var registered = Nodes.registered(broker, false).orThrow(Reply::reason);
+        return new Entry(
+                address,
+                registered.brokers().stream()
+                        .map(one -> new Member(one.brokerId(), new PeerAddress(one.host(), one.port()), one.isFenced()))
+                        .sorted(Comparator.comparingInt(Member::id))
+                        .toList());
+    }
+}

@@ -1,0 +1,41 @@
+package io.ottla.broker.observe.status.survey;
+
+import io.ottla.broker.observe.status.Quorum;
+import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.wire.message.DescribeQuorumResponse.PartitionData;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Watches the metadata quorum until each voter has fetched again, and has the records that were committed when the watch
+ * began. A single look would miss a voter that has just died.
+ */
+public record QuorumWatch(Source source, ClientClock clock) {
+    private static final long PAUSE_MS = 200;
+
+    public interface Source {
+        /** The active controller's view; empty if none answers. */
+        Optional<PartitionData> describe() throws IOException;
+    }
+
+    /** Returns as soon as all voters are caught up, and otherwise the quorum at the end of the patience. */
+    public Quorum await(long patienceMs) throws IOException, InterruptedException {
+        long endMs = clock.steadyMs() + patienceMs;
+        Optional<PartitionData> first = Optional.empty();
+        while (true) {
+            boolean isLast = clock.steadyMs() >= endMs;
+            Optional<PartitionData> latest = source.describe();
+            first = first.or(() -> latest);
+            if (latest.isEmpty() && clock.steadyMs() >= endMs) {
+                return Quorum.INACTIVE;
+            }
+            if (latest.isPresent()) {
+                Quorum quorum = Quorum.between(first.orElseThrow(), latest.get());
+                if (quorum.away().isEmpty() || isLast) {
+                    return quorum;
+                }
+            }
+            clock.sleep(PAUSE_MS);
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package io.ottla.broker.observe.status.survey;
+
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.ClusterState.Broker;
+import io.ottla.broker.observe.status.ClusterState.Group;
+import io.ottla.broker.observe.status.ClusterState.Presence;
+import io.ottla.broker.observe.status.ClusterState.Topic;
+import io.ottla.broker.observe.status.Gap;
+import io.ottla.broker.observe.status.Quorum;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.BrokerConnection;
+import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.KeptConnections;
+import io.ottla.broker.peer.client.Nodes;
+import io.ottla.broker.peer.client.Reassignments;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.MalformedMessage;
+import io.ottla.wire.message.DescribeQuorumResponse.PartitionData;
+import io.ottla.wire.message.MetadataResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+
+/** One look at a cluster. See the description of the package for its steps. */
+public final class Survey {
+    /** The longest wait for one answer. The dialer has to set it. */
+    public static final int ANSWER_TIMEOUT_MS = 2_500;
+
+    static final Gap CLUSTER_REFUSED = new Gap(
+            Gap.Part.CLUSTER,
+            "controllers, disks, moves and the brokers' own faults. They need Describe on the cluster. Topics, groups"
+                    + " and transactions that you may not describe are left out too.");
+
+    /** A healthy voter fetches four times in this time. */
+    private static final long VOTERS_PATIENCE_MS = 2_000;
+
+    private final KeptConnections.Dialer dialer;
+    private final Entry entry;
+    private final Purpose purpose;
+    private final ClientClock clock;
+    private final Set<Gap> gaps = ConcurrentHashMap.newKeySet();
+
+    public enum Purpose {
+        STATUS,
+        /** Leaves out groups and transactions, and waits until each voter has proved to be alive. */
+        STOP
+    }
+
+    public Survey(KeptConnections.Dialer dialer, Entry entry, Purpose purpose, ClientClock clock) {
+        this.dialer = dialer;
+        this.entry = entry;
+        this.purpose = purpose;
+        this.clock = clock;
+    }
+
+    /** @throws IOException when the entry does not describe the topics; the message is for the user */
+    public ClusterState take() throws IOException, InterruptedException {
+        long nowMs = clock.nowMs();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<TopicSurvey> described =
+                    threads.submit(() -> askEntry(broker -> TopicSurvey.ask(broker, gaps::add)));
+            Future<Optional<Quorum>> quorum = threads.submit(this::quorum);
+            Future<Map<TopicPartition, List<Integer>>> adding = threads.submit(this::addedReplicas);
+            List<BrokerVisit> visits = all(
+                    threads, entry.members(), member -> new BrokerVisit(member, clock, gaps::add).run(dialer, purpose));
+            TopicSurvey listed = resultOf(described);
+            List<Group> groups = groups(threads, visits, listed.metadata(), nowMs);
+            noteHiddenTopics(listed.unlisted(visits.stream().flatMap(visit -> visit.storedTopics().stream())));
+            noteWithheldSigns(visits);
+            List<Topic> topics = listed.topics(resultOf(adding));
+            return new ClusterState(
+                    nowMs,
+                    listed.metadata().clusterId(),
+                    brokers(visits, topics),
+                    resultOf(quorum),
+                    topics,
+                    groups,
+                    visits.stream()
+                            .flatMap(visit -> visit.transactions().stream())
+                            .toList(),
+                    gaps.stream()
+                            .sorted(Comparator.comparing(Gap::part).thenComparing(Gap::sentence))
+                            .toList());
+        } catch (IOException | MalformedMessage e) {
+            throw new IOException("the broker at " + entry.address() + " has stopped answering: " + e.getMessage(), e);
+        }
+    }
+
+    private static <T, R> List<R> all(ExecutorService threads, List<T> things, Function<T, R> task)
+            throws IOException, InterruptedException {
+        List<Callable<R>> tasks = things.stream()
+                .<Callable<R>>map(thing -> () -> task.apply(thing))
+                .toList();
+        List<R> results = new ArrayList<>();
+        for (Future<R> result : threads.invokeAll(tasks)) {
+            results.add(resultOf(result));
+        }
+        return results;
+    }
+
+    private static <R> R resultOf(Future<R> task) throws IOException, InterruptedException {
+        try {
+            return task.get();
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause().getMessage(), e.getCause());
+        }
+    }
+
+    private <R> R askEntry(BrokerCalls.Question<R> question) throws IOException {
+        try (BrokerConnection broker = dialer.connect(entry.address())) {
+            return question.ask(broker);
+        }
+    }
+
+    private Optional<Quorum> quorum() throws IOException, InterruptedException {
+        Quorum quorum = purpose == Purpose.STOP
+                ? new QuorumWatch(this::describeQuorum, clock).await(VOTERS_PATIENCE_MS)
+                : describeQuorum().map(Quorum::of).orElse(Quorum.INACTIVE);
+        return Optional.of(quorum).filter(any -> !gaps.contains(CLUSTER_REFUSED));
+    }
+
+    private Optional<PartitionData> describeQuorum() throws IOException {
+        if (gaps.contains(CLUSTER_REFUSED)) {
+            return Optional.empty();
+        }
+        return askEntry(broker -> {
+            Reply<Optional<PartitionData>> reply = Nodes.activeQuorum(broker);
+            if (reply.isForbidden()) {
+                gaps.add(CLUSTER_REFUSED);
+            }
+            return reply.value();
+        });
+    }
+
+    /** Returns none without an active controller, and without the right. Both are told by the question for the quorum. */
+    private Map<TopicPartition, List<Integer>> addedReplicas() {
+        Map<TopicPartition, List<Integer>> added = new HashMap<>();
+        try {
+            askEntry(broker -> Reassignments.ongoing(broker, ANSWER_TIMEOUT_MS))
+                    .value()
+                    .forEach((name, move) -> added.put(name, move.addingReplicas()));
+            return added;
+        } catch (IOException noController) {
+            return Map.of();
+        }
+    }
+
+    private List<Group> groups(ExecutorService threads, List<BrokerVisit> visits, MetadataResponse metadata, long nowMs)
+            throws IOException, InterruptedException {
+        var commits = visits.stream().flatMap(visit -> visit.groups().stream()).toList();
+        LagSurvey lags = new LagSurvey(commits, metadata, nowMs, gaps::add);
+        List<Entry.Member> leaders = visits.stream()
+                .filter(visit ->
+                        visit.broker().isRunning() && lags.needs(visit.member().id()))
+                .map(BrokerVisit::member)
+                .toList();
+        return lags.groups(all(threads, leaders, leader -> lagsAt(leader, lags)).stream()
+                .flatMap(Collection::stream)
+                .toList());
+    }
+
+    private Collection<LagSurvey.Lag> lagsAt(Entry.Member leader, LagSurvey lags) {
+        try (BrokerConnection broker = dialer.connect(leader.address())) {
+            return lags.at(leader.id(), broker);
+        } catch (IOException | MalformedMessage e) {
+            gaps.add(new Gap(
+                    Gap.Part.GROUPS, "the lag in the partitions of broker " + leader.id() + ": " + e.getMessage()));
+            return List.of();
+        }
+    }
+
+    private void noteHiddenTopics(List<String> unlisted) throws IOException {
+        if (!unlisted.isEmpty()
+                && askEntry(broker -> Topics.named(broker, unlisted)).topics().stream()
+                        .anyMatch(topic -> topic.errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code())) {
+            gaps.add(new Gap(Gap.Part.TOPICS, "some topics. They need Describe on the topic."));
+        }
+    }
+
+    private void noteWithheldSigns(List<BrokerVisit> visits) {
+        List<Integer> ids = visits.stream()
+                .filter(BrokerVisit::withholdsSigns)
+                .map(visit -> visit.member().id())
+                .toList();
+        if (!ids.isEmpty()) {
+            gaps.add(new Gap(
+                    Gap.Part.FAULTS,
+                    "damage, slow disks, clocks and uploads on " + Words.numbered("broker", ids)
+                            + ". Kafka and earlier releases do not tell them."));
+        }
+    }
+
+    /** Before Kafka 4.0, only their replicas tell of brokers that are down. */
+    private static List<Broker> brokers(List<BrokerVisit> visits, List<Topic> topics) {
+        Map<Integer, Broker> brokers = new TreeMap<>();
+        visits.forEach(visit -> brokers.put(visit.member().id(), visit.broker()));
+        topics.stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .flatMap(partition -> partition.replicas().stream())
+                .distinct()
+                .forEach(id -> brokers.putIfAbsent(id, new Broker(id, "", Presence.DOWN, "", List.of(), List.of())));
+        return List.copyOf(brokers.values());
+    }
+}

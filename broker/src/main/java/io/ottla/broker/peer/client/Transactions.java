@@ -1,0 +1,49 @@
+package io.ottla.broker.peer.client;
+
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.DescribeTransactionsRequest;
+import io.ottla.wire.message.DescribeTransactionsResponse;
+import io.ottla.wire.message.ListTransactionsRequest;
+import io.ottla.wire.message.ListTransactionsResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists the transactions of a coordinator. */
+public final class Transactions {
+    private static final String ONGOING = "Ongoing";
+    private static final List<String> OPEN_STATES = List.of(ONGOING, "PrepareCommit", "PrepareAbort");
+    private static final int IDS_OF_REQUEST_MAX = 500;
+
+    private Transactions() {}
+
+    /**
+     * @param startMs by the coordinator's clock
+     * @param isEnding true if its outcome is decided, and it waits for its markers
+     */
+    public record Open(String id, long startMs, boolean isEnding) {}
+
+    /** Returns the open transactions that the user may describe. */
+    public static Reply<List<Open>> open(BrokerCalls brokers, int coordinator) throws IOException {
+        var listed = brokers.ask(
+                coordinator, new ListTransactionsRequest().stateFilters(OPEN_STATES), ListTransactionsResponse.class);
+        List<String> ids = listed.transactionStates().stream()
+                .map(ListTransactionsResponse.TransactionState::transactionalId)
+                .toList();
+        List<Open> open = new ArrayList<>();
+        for (List<String> some : Parts.ofAtMost(IDS_OF_REQUEST_MAX, ids)) {
+            var request = new DescribeTransactionsRequest().transactionalIds(some);
+            for (var one : brokers.ask(coordinator, request, DescribeTransactionsResponse.class)
+                    .transactionStates()) {
+                // It may have ended since it was listed.
+                if (one.errorCode() == ErrorCode.NONE.code()
+                        && OPEN_STATES.contains(one.transactionState())
+                        && one.transactionStartTimeMs() >= 0) {
+                    boolean isEnding = !one.transactionState().equals(ONGOING);
+                    open.add(new Open(one.transactionalId(), one.transactionStartTimeMs(), isEnding));
+                }
+            }
+        }
+        return Reply.of(open, listed.errorCode(), null);
+    }
+}

@@ -1,0 +1,86 @@
+package io.ottla.broker.observe.status.rule;
+
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.ClusterState.Broker;
+import io.ottla.broker.observe.status.ClusterState.Folder;
+import io.ottla.broker.observe.status.ClusterState.Group;
+import io.ottla.broker.observe.status.ClusterState.Partition;
+import io.ottla.broker.observe.status.ClusterState.Presence;
+import io.ottla.broker.observe.status.ClusterState.Topic;
+import io.ottla.broker.observe.status.ClusterState.Transaction;
+import io.ottla.broker.observe.status.Finding;
+import io.ottla.broker.observe.status.Gap;
+import io.ottla.broker.observe.status.Kind;
+import io.ottla.broker.observe.status.Quorum;
+import io.ottla.broker.observe.status.print.CommandLines;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.storage.TopicPartition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** For tests: the facts about a healthy cluster of three nodes, for a test to change. */
+final class Facts {
+    static final List<Integer> ALL = List.of(1, 2, 3);
+
+    final List<Topic> topics = new ArrayList<>();
+    final List<Group> groups = new ArrayList<>();
+    final List<Transaction> transactions = new ArrayList<>();
+    final List<Gap> gaps = new ArrayList<>();
+    Optional<Quorum> quorum = voters(Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP);
+
+    private final Map<Integer, Broker> brokers = new TreeMap<>();
+
+    Facts() {
+        ALL.forEach(id -> broker(id, Presence.RUNNING));
+    }
+
+    /** Voters with ids from 1, of which the first is active. */
+    static Optional<Quorum> voters(Quorum.State... states) {
+        var voters = IntStream.range(0, states.length).mapToObj(index -> new Quorum.Voter(index + 1, states[index]));
+        return Optional.of(new Quorum(1, voters.toList()));
+    }
+
+    Facts broker(int id, Presence presence) {
+        brokers.put(id, new Broker(id, "host:" + id, presence, "", List.of(), List.of()));
+        return this;
+    }
+
+    /** Gives broker 2 a folder and signs. */
+    Facts second(Folder folder, Sign... signs) {
+        brokers.put(2, new Broker(2, "host:2", Presence.RUNNING, "", List.of(folder), List.of(signs)));
+        return this;
+    }
+
+    /** Adds a topic with one partition, which the first replica in sync leads. */
+    Facts topic(String name, List<Integer> replicas, List<Integer> inSync, int minInSync) {
+        int leader = inSync.isEmpty() ? -1 : inSync.getFirst();
+        var partition = new Partition(new TopicPartition(name, 0), leader, replicas, inSync, List.of(), minInSync);
+        topics.add(new Topic(name, false, false, List.of(partition)));
+        return this;
+    }
+
+    ClusterState state() {
+        return new ClusterState(0, "c", List.copyOf(brokers.values()), quorum, topics, groups, transactions, gaps);
+    }
+
+    List<Finding> findings() {
+        return Status.of(state()).findings();
+    }
+
+    List<Kind> kinds() {
+        return findings().stream().map(Finding::kind).toList();
+    }
+
+    /** The command of the finding of this kind; empty if it has none. */
+    String command(Kind kind) {
+        Finding finding = findings().stream()
+                .filter(one -> one.kind() == kind)
+                .findFirst()
+                .orElseThrow();
+        return new CommandLines(List.of("--at")).of(finding.command()).orElse("");
+    }
+}

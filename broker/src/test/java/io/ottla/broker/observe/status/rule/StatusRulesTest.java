@@ -1,0 +1,170 @@
+package io.ottla.broker.observe.status.rule;
+
+import static io.ottla.broker.observe.status.rule.Facts.ALL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.observe.status.ClusterState.Folder;
+import io.ottla.broker.observe.status.ClusterState.Group;
+import io.ottla.broker.observe.status.ClusterState.Partition;
+import io.ottla.broker.observe.status.ClusterState.Presence;
+import io.ottla.broker.observe.status.ClusterState.Topic;
+import io.ottla.broker.observe.status.ClusterState.Transaction;
+import io.ottla.broker.observe.status.Gap;
+import io.ottla.broker.observe.status.Kind;
+import io.ottla.broker.observe.status.Level;
+import io.ottla.broker.observe.status.Quorum;
+import io.ottla.broker.observe.status.Quorum.State;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.storage.TopicPartition;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Each fault of a cluster leads to its finding, with the cause and a command that fits. */
+class StatusRulesTest {
+    private static final Folder ROOMY = new Folder("/a", true, 100, 90, "");
+
+    private final Facts facts = new Facts();
+
+    @Test
+    void aHealthyClusterHasNoFinding() {
+        facts.topic("t", ALL, ALL, 2).second(ROOMY);
+        facts.groups.add(new Group("busy", "classic", false, 900_000, false));
+        facts.transactions.add(new Transaction("young", 59_000, false));
+
+        assertThat(facts.findings()).isEmpty();
+        assertThat(Status.of(facts.state()).verdict()).isEqualTo("All is well: 3 brokers, 1 topic, 1 group");
+    }
+
+    @Test
+    void aDeadNodeIsTheCauseOfEachFindingAboutItsPartitions() {
+        facts.broker(3, Presence.DOWN)
+                .topic("lost", List.of(3, 2), List.of(), 1)
+                .topic("refusing", ALL, List.of(1, 2), 3)
+                .topic("thin", ALL, List.of(1, 2), 2);
+        facts.quorum = Facts.voters(State.CAUGHT_UP, State.CAUGHT_UP, State.SILENT);
+
+        assertThat(facts.kinds())
+                .containsExactly(
+                        Kind.NO_LEADER,
+                        Kind.WRITES_REFUSED,
+                        Kind.BROKER_DOWN,
+                        Kind.UNDER_REPLICATED,
+                        Kind.MIN_INSYNC_HIGH);
+        assertThat(facts.findings().get(1).cause()).isEqualTo("This concerns refusing-0. Broker 3 is down.");
+        assertThat(facts.command(Kind.NO_LEADER)).contains("--election-type unclean");
+        assertThat(facts.command(Kind.BROKER_DOWN)).isEmpty();
+        assertThat(facts.command(Kind.MIN_INSYNC_HIGH)).contains("--topic=refusing --add-config min.insync.replicas=2");
+    }
+
+    @Test
+    void noElectionIsAdvisedWithoutARunningReplica() {
+        facts.broker(3, Presence.DOWN).topic("t", List.of(3), List.of(), 1);
+
+        assertThat(facts.command(Kind.NO_LEADER)).isEmpty();
+    }
+
+    @Test
+    void aDeadBrokerIsDrainedOrRemovedOnlyIfAllTopicsAreKnown() {
+        facts.broker(4, Presence.DOWN);
+        assertThat(facts.command(Kind.BROKER_DOWN)).isEqualTo("ottla kafka-cluster unregister --at --id 4");
+
+        facts.topic("t", List.of(1, 2, 4), List.of(1, 2), 2);
+        assertThat(facts.command(Kind.BROKER_DOWN)).isEqualTo("ottla drain 4 --apply --at");
+
+        facts.gaps.add(new Gap(Gap.Part.TOPICS, ""));
+        assertThat(facts.command(Kind.BROKER_DOWN)).isEmpty();
+    }
+
+    @Test
+    void aQuorumNeedsItsLeaderAndItsVoters() {
+        facts.quorum = Facts.voters(State.CAUGHT_UP, State.BEHIND, State.SILENT);
+        assertThat(facts.kinds()).containsExactly(Kind.CONTROLLER_AWAY, Kind.CONTROLLER_AWAY);
+
+        facts.quorum = Optional.of(Quorum.INACTIVE);
+        assertThat(facts.kinds()).containsExactly(Kind.NO_CONTROLLER);
+    }
+
+    @Test
+    void aMoveIsOnlyANote() {
+        var moving = new Partition(new TopicPartition("t", 0), 1, ALL, List.of(1, 2), List.of(3), 1);
+        facts.topics.add(new Topic("t", false, false, List.of(moving)));
+
+        assertThat(facts.kinds()).containsExactly(Kind.MOVES);
+        assertThat(Status.of(facts.state()).level()).isEqualTo(Level.GOOD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10, 100, ''",
+        "9, 100, 'has 9 % left, and is full in about 4 days'",
+        "40, 5, ''",
+        "39, 5, about 5 hours"
+    })
+    void aDiskCountsWhenItIsNearlyFullOrFillsFast(int freePercent, int hours, String sentence) {
+        facts.second(
+                new Folder("/a", true, 100, freePercent, "big"),
+                Sign.ofBroker(Sign.Type.DISK_FILLS, Duration.ofHours(hours).toMillis(), "/a"));
+
+        assertThat(facts.findings())
+                .hasSize(sentence.isEmpty() ? 0 : 1)
+                .allMatch(
+                        one -> one.sentence().endsWith(sentence) && one.cause().endsWith(" is big."));
+    }
+
+    @Test
+    void aFailedFolderExplainsItsReplicas() {
+        facts.second(new Folder("/a", false, -1, -1, "")).topic("t", ALL, List.of(1, 3), 2);
+
+        assertThat(facts.kinds()).containsExactly(Kind.FOLDER_OFFLINE, Kind.UNDER_REPLICATED);
+        assertThat(facts.findings().getLast().cause()).endsWith("Broker 2 has a data folder that is offline.");
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Sign.Type.class, mode = EnumSource.Mode.EXCLUDE, names = "DISK_FILLS")
+    void eachSignHasACauseAndARemedy(Sign.Type type) {
+        facts.second(ROOMY, new Sign(type, Optional.of(new TopicPartition("t", 0)), 1, "detail"));
+
+        assertThat(facts.findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.subject().node()).isEqualTo(2);
+            assertThat(finding.cause()).isNotEmpty();
+            assertThat(finding.remedy()).isNotEmpty();
+        });
+    }
+
+    @Test
+    void riskySettingsAreNamedWithTheirCommands() {
+        facts.topic("alone", List.of(1), List.of(1), 2).topic("lax", ALL, ALL, 1);
+        facts.topics.add(new Topic("rash", false, true, List.of()));
+
+        assertThat(facts.kinds()).containsExactly(Kind.SINGLE_REPLICA, Kind.UNCLEAN_ELECTIONS, Kind.MIN_INSYNC_LOW);
+        assertThat(facts.command(Kind.SINGLE_REPLICA))
+                .isEqualTo("ottla balance --replicas 3 --apply --topic=alone --at");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "classic, false, 1, true, GROUP_BEHIND, groups --describe",
+        "Share, true, 1000, false, GROUP_BEHIND, kafka-share-groups --delete",
+        "consumer, true, 999, true, GROUP_LEFT_OVER, groups --delete"
+    })
+    void aGroupGetsTheToolOfItsType(String type, boolean isEmpty, long lag, boolean isLate, Kind kind, String command) {
+        facts.groups.add(new Group("g", type, isEmpty, lag, isLate));
+
+        assertThat(facts.command(kind)).isEqualTo("ottla " + command + " --group=g --at");
+    }
+
+    @Test
+    void anOldTransactionIsAbortedOnlyWhileItIsUndecided() {
+        facts.transactions.add(new Transaction("old", 600_000, false));
+        assertThat(facts.command(Kind.TRANSACTION_OPEN))
+                .endsWith("--at forceTerminateTransaction --transactionalId=old");
+
+        facts.transactions.add(new Transaction("older", 700_000, true));
+        assertThat(facts.command(Kind.TRANSACTION_OPEN)).isEmpty();
+    }
+}

@@ -1,0 +1,95 @@
+package io.ottla.broker.observe.status.rule;
+
+import static io.ottla.broker.observe.status.rule.Facts.ALL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.observe.status.ClusterState.Partition;
+import io.ottla.broker.observe.status.ClusterState.Presence;
+import io.ottla.broker.observe.status.Finding;
+import io.ottla.broker.observe.status.Gap;
+import io.ottla.broker.observe.status.Kind;
+import io.ottla.broker.observe.status.Quorum;
+import io.ottla.broker.observe.status.Quorum.State;
+import io.ottla.broker.observe.status.rule.StopCheck.Answer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** A node may stop only if the others keep the quorum and each partition writable. */
+class StopCheckTest {
+    private final Facts facts = new Facts();
+
+    private StopCheck check(int nodeId, Kind... ignored) {
+        return StopCheck.of(facts.state(), nodeId, Set.of(ignored)).orElseThrow();
+    }
+
+    private List<Kind> obstacles(int nodeId) {
+        return check(nodeId).obstacles().stream().map(Finding::kind).toList();
+    }
+
+    @Test
+    void onlyTheNodeThatIsOutOfSyncMayStop() {
+        facts.topic("t", ALL, List.of(1, 2), 2);
+
+        assertThat(check(3).answer()).isEqualTo(Answer.YES);
+        assertThat(obstacles(1)).containsExactly(Kind.REPLICA_NEEDED);
+        assertThat(check(1).isWorthWaiting()).isTrue();
+    }
+
+    @Test
+    void aReplicaInSyncCountsOnlyIfItsBrokerAnswers() {
+        facts.topic("t", ALL, ALL, 2);
+        assertThat(check(1).answer()).isEqualTo(Answer.YES);
+
+        facts.broker(3, Presence.SILENT);
+        assertThat(check(1).obstacles())
+                .singleElement()
+                .extracting(Finding::cause)
+                .asString()
+                .endsWith("Broker 3 does not answer.");
+    }
+
+    @Test
+    void anUnknownSettingNeedsAllOtherReplicas() {
+        facts.topic("t", ALL, List.of(1, 2), Partition.UNKNOWN);
+
+        assertThat(obstacles(1)).containsExactly(Kind.REPLICA_NEEDED);
+    }
+
+    @Test
+    void aVoterIsNeededWhileAnotherIsAway() {
+        facts.broker(4, Presence.RUNNING).quorum = Facts.voters(State.CAUGHT_UP, State.CAUGHT_UP, State.BEHIND);
+
+        assertThat(obstacles(2)).containsExactly(Kind.CONTROLLER_NEEDED);
+        assertThat(obstacles(3)).isEmpty();
+        assertThat(obstacles(4)).isEmpty();
+
+        facts.quorum = Optional.of(Quorum.INACTIVE);
+        assertThat(obstacles(4)).containsExactly(Kind.NO_CONTROLLER);
+    }
+
+    @Test
+    void noWaitHelpsWithoutASpare() {
+        facts.topic("t", List.of(1), List.of(1), 2).quorum = Facts.voters(State.CAUGHT_UP, State.CAUGHT_UP);
+
+        assertThat(obstacles(1)).containsExactly(Kind.NO_SPARE_CONTROLLER, Kind.NO_SPARE_REPLICA);
+        assertThat(check(1).isWorthWaiting()).isFalse();
+        assertThat(check(1, Kind.NO_SPARE_CONTROLLER, Kind.NO_SPARE_REPLICA).answer())
+                .isEqualTo(Answer.YES);
+    }
+
+    @Test
+    void hiddenTopicsLeaveTheAnswerOpen() {
+        facts.gaps.add(new Gap(Gap.Part.FAULTS, ""));
+        assertThat(check(1).answer()).isEqualTo(Answer.YES);
+
+        facts.gaps.add(new Gap(Gap.Part.TOPICS, ""));
+        assertThat(check(1).answer()).isEqualTo(Answer.UNKNOWN);
+    }
+
+    @Test
+    void aMistypedIdIsNoYes() {
+        assertThat(StopCheck.of(facts.state(), 7, Set.of())).isEmpty();
+    }
+}

@@ -1,0 +1,65 @@
+package io.ottla.broker.observe.status.sign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.tier.TierSnapshot;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.remote.RemotePartition;
+import io.ottla.wire.io.RawTaggedField;
+import io.ottla.wire.io.Uuid;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A broker finds its signs, and tells a viewer those that the viewer may see. */
+class SignsTest {
+    private static Sign damaged(String topic, int partition) {
+        return Sign.ofPartition(Sign.Type.REPLICA_DAMAGED, new TopicPartition(topic, partition));
+    }
+
+    @Test
+    void hiddenTopicsAreNeitherNamedNorCounted() {
+        List<Sign> all = List.of(damaged("hidden", 0), damaged("t", 5), damaged("t", 2));
+
+        assertThat(Sign.shown(all, "t"::equals, true))
+                .containsExactly(new Sign(Sign.Type.REPLICA_DAMAGED, Optional.of(new TopicPartition("t", 2)), 2, ""));
+    }
+
+    @Test
+    void onlyAViewerOfTheClusterLearnsWhyTheStoreFails() {
+        var backlog = new TierSnapshot.Backlog(1, 1, 1_000_000);
+        var led = new TierSnapshot.Led(
+                new RemotePartition("t", Uuid.ZERO, 0), 0, 9, 0, 0, 0, backlog, true, Optional.empty());
+        List<Sign> all = Signs.ofTier(new TierSnapshot(Optional.of("no bucket logs"), 0, 0, 0, 0, List.of(led)));
+
+        assertThat(Sign.shown(all, topic -> true, true))
+                .map(sign -> sign.type() + " " + sign.detail())
+                .containsExactly("STORE_FAILS no bucket logs", "TIER_GAP ", "UPLOAD_WAITS ");
+        assertThat(Sign.shown(all, topic -> false, false)).containsExactly(Sign.ofBroker(Sign.Type.STORE_FAILS, 1, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"365, 31, false", "365, 29, true", "90, 29, false", "90, 17, true", "90, -1, true"})
+    void aCertificateCountsNearItsEnd(long lifeDays, long leftDays, boolean isSign) {
+        long untilMs = TimeUnit.DAYS.toMillis(lifeDays);
+
+        assertThat(Signs.ofCertificate("SSL", 0, untilMs, untilMs - TimeUnit.DAYS.toMillis(leftDays))
+                        .isPresent())
+                .isEqualTo(isSign);
+    }
+
+    @Test
+    void theFieldCarriesSignsAndSkipsThoseOfLaterReleases() {
+        List<Sign> signs = List.of(Sign.ofBroker(Sign.Type.CLOCK, -7, "März"), damaged("t", 2));
+        RawTaggedField field = SignsField.of(signs).getFirst();
+        assertThat(SignsField.in(List.of(field))).contains(signs);
+
+        byte[] later = field.data().clone();
+        later[1] = 'B';
+        assertThat(SignsField.in(List.of(new RawTaggedField(field.tag(), later))))
+                .contains(signs.subList(1, 2));
+    }
+}
