@@ -6,6 +6,7 @@ import io.ottla.broker.net.tls.HttpsSockets;
 import io.ottla.broker.net.tls.TlsSettings;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerConnection;
+import io.ottla.broker.peer.client.NoBrokerException;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
 import io.ottla.wire.io.MalformedMessage;
@@ -71,7 +72,7 @@ public final class Connector {
                 return attempt.at(address);
             } catch (UnknownHostException e) {
                 problems.add(address + ": the host is unknown");
-            } catch (ConnectException | NoRouteToHostException e) {
+            } catch (ConnectException | NoRouteToHostException | NoBrokerException e) {
                 problems.add(address + ": " + e.getMessage());
             } catch (SSLHandshakeException e) {
                 mayHaveConnected = true;

@@ -39,6 +39,12 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 3_000;
     private static final int ANSWER_BYTES_MAX = 64 << 20;
 
+    /** Two line ends. With them in the request, a server for HTTP answers at once, and does not wait for more. */
+    private static final int CORRELATION_ID = 0x0D0A0D0A;
+
+    /** The letters "HTTP", in place of an answer's size. */
+    private static final int HTTP = 0x48545450;
+
     private final Socket socket;
     private final InputStream in;
     private final LongAdder answerBytes;
@@ -152,12 +158,17 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
         RequestHeader header = new RequestHeader()
                 .requestApiKey(api.id())
                 .requestApiVersion((short) version)
+                .correlationId(CORRELATION_ID)
                 .clientId(RequestErrors.CONSOLE_CLIENT_ID);
         EncodedMessage message =
                 Encoder.frame(header, HeaderVersions.request(api, version), request, version, ByteBuffer::allocate);
         ByteBuffer frame = message.bytes();
         socket.getOutputStream().write(frame.array(), frame.arrayOffset() + frame.position(), frame.remaining());
         int size = read(Integer.BYTES, api).getInt();
+        // Some servers answer a wrong request with a page that has no head.
+        if (size == HTTP || size >> 24 == '<') {
+            throw new NoBrokerException();
+        }
         if (size < 0 || size > ANSWER_BYTES_MAX) {
             throw new IOException("a broker's answer to " + api.apiName() + " cannot have " + size + " bytes");
         }
