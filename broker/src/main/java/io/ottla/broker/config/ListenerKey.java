@@ -1,6 +1,7 @@
 package io.ottla.broker.config;
 
 import io.ottla.broker.security.sasl.SaslMechanism;
+import io.ottla.broker.text.Typos;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -69,7 +70,7 @@ record ListenerKey(String scope, String general) {
         String name = dotted(listener.toLowerCase(Locale.ROOT));
         String written = dotted(scope.toLowerCase(Locale.ROOT).split("\\.", 2)[0]);
         // Two wrong letters are too many: they turn "internal" into "external".
-        return UnknownKeys.typos(written, name) <= 1
+        return Typos.count(written, name) <= 1
                 || Arrays.equals(
                         written.chars().sorted().toArray(),
                         name.chars().sorted().toArray());

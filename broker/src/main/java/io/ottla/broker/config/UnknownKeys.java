@@ -1,9 +1,9 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.text.Typos;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,8 +17,6 @@ import java.util.stream.Stream;
  * prefix. All other unknown keys share one line.
  */
 final class UnknownKeys {
-
-    private static final int MAX_TYPOS = 2;
 
     /**
      * Patterns for the beginnings of keys that Ottla has no use for, each with the reason. Many configuration files and container images
@@ -128,28 +126,6 @@ final class UnknownKeys {
 
     private static Optional<String> closest(String given, Stream<String> names) {
         String key = given.toLowerCase(Locale.ROOT).replace('_', '.').replace('-', '.');
-        return names.filter(name -> typos(key, name) <= MAX_TYPOS)
-                .min(Comparator.comparingInt(name -> typos(key, name)));
-    }
-
-    /** The number of letters to change, add or remove to turn one text into the other. */
-    static int typos(String from, String to) {
-        if (Math.abs(from.length() - to.length()) > MAX_TYPOS) {
-            return Integer.MAX_VALUE;
-        }
-        int[] row = new int[to.length() + 1];
-        for (int j = 0; j <= to.length(); j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= from.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= to.length(); j++) {
-                int replaced = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
-            }
-        }
-        return row[to.length()];
+        return Typos.closest(key, names);
     }
 }
