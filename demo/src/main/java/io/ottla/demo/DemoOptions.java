@@ -34,17 +34,18 @@ record DemoOptions(
         Sends cricket matches ball by ball through a broker, kills a consumer meanwhile, and checks at the end that
         order within every match held and nothing was lost.
 
-          --queue                   another demo: competing workers pay, pack and send orders, with retries and a dead
-                                    letter. Of the other options, it takes --bootstrap, --prefix and --keep
-          --bootstrap HOST:PORT     the broker; by default, the demo starts one
-          --matches N               the number of simultaneous matches, 1 to 4 (4)
-          --overs N                 overs of an innings (5)
-          --balls-a-second N        the pace, or 0 for no pauses (30)
-          --seed N                  the seed for the matches (1)
-          --prefix TEXT             a prefix for the names of topics and groups (none)
-          --session-timeout-ms N    when a group notices a killed consumer (6000, or 3000 on the demo's own broker)
-          --keep                    keep the topics and groups on the broker given by --bootstrap
-          --help                    this
+          --queue                       another demo: competing workers pay, pack and send orders, with retries and a
+                                        dead letter. It takes only the options for the broker, --prefix and --keep
+          --bootstrap-server HOST:PORT  the broker; by default, the demo starts one. --bootstrap is the same
+          --profile NAME                the broker of this profile, which must have neither TLS nor a login
+          --matches N                   the number of simultaneous matches, 1 to 4 (4)
+          --overs N                     overs of an innings (5)
+          --balls-a-second N            the pace, or 0 for no pauses (30)
+          --seed N                      the seed for the matches (1)
+          --prefix TEXT                 a prefix for the names of topics and groups (none)
+          --session-timeout-ms N        when a group notices a killed consumer (6000, or 3000 on the demo's own broker)
+          --keep                        keep the topics and groups on a given broker
+          --help                        this
 
         Exit codes: 0 all checks hold, 1 a check or the demo failed, 2 wrong option.
         """;
@@ -72,7 +73,8 @@ record DemoOptions(
         private static final int PACE_MAX = 100_000;
         private static final int SESSION_MAX_MS = 60_000;
 
-        private static final Set<String> OF_QUEUE = Set.of("--queue", "--bootstrap", "--prefix", "--keep");
+        private static final Set<String> OF_QUEUE =
+                Set.of("--queue", "--bootstrap-server", "--bootstrap", "--prefix", "--keep");
 
         private final Deque<String> left;
         private String bootstrap;
@@ -92,10 +94,10 @@ record DemoOptions(
         void takeAll() {
             List<String> given = new ArrayList<>();
             while (!left.isEmpty()) {
-                String option = left.remove();
+                String option = nextOption();
                 given.add(option);
                 switch (option) {
-                    case "--bootstrap" -> bootstrap = value(option);
+                    case "--bootstrap-server", "--bootstrap" -> bootstrap = value(option);
                     case "--matches" -> matches = number(option, 1, 4);
                     case "--overs" -> overs = number(option, 1, OVERS_MAX);
                     case "--balls-a-second" -> ballsASecond = number(option, 0, PACE_MAX);
@@ -111,6 +113,15 @@ record DemoOptions(
             if (queue && !given.isEmpty()) {
                 throw new IllegalArgumentException(given.getFirst() + " is for the cricket, and not for --queue");
             }
+        }
+
+        /** Takes {@code --option=value} as two arguments. */
+        private String nextOption() {
+            String[] parts = left.remove().split("=", 2);
+            if (parts.length == 2) {
+                left.addFirst(parts[1]);
+            }
+            return parts[0];
         }
 
         private String value(String option) {

@@ -58,7 +58,7 @@ public final class Main {
         String launcher = System.getProperty("ottla.launcher");
         if (launcher == null) {
             return report(
-                    "cannot start a broker without bin/ottla; give the address of one by --bootstrap HOST:PORT",
+                    "cannot start a broker without bin/ottla; give the address of one by --bootstrap-server HOST:PORT",
                     WRONG_USE);
         }
         try (OwnBroker broker = OwnBroker.start(Path.of(launcher))) {

@@ -28,6 +28,13 @@ class DemoOptionsTest {
     }
 
     @Test
+    void theAddressIsGivenAsForOtherCommands() {
+        assertThat(DemoOptions.parse(List.of("--queue", "--bootstrap-server=a:1"))
+                        .bootstrap())
+                .contains("a:1");
+    }
+
+    @Test
     void wrongOptionsAreExplained() {
         assertThatThrownBy(() -> DemoOptions.parse(List.of("--overs", "2", "--queue")))
                 .hasMessage("--overs is for the cricket, and not for --queue");

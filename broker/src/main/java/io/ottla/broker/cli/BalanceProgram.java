@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.balance.Balancer;
 import io.ottla.broker.cli.balance.Goal;
+import io.ottla.broker.cli.balance.Plan;
 import io.ottla.broker.control.balance.ClusterAdmin;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.controller.balance.BalanceException;
@@ -30,7 +31,7 @@ final class BalanceProgram extends ClientCommand {
 
     @Override
     CommandSpec spec(String name) {
-        return name.equals("drain") ? drain() : balance();
+        return (name.equals("drain") ? drain() : balance()).addOption(output.jsonOption());
     }
 
     private static CommandSpec balance() {
@@ -69,12 +70,13 @@ final class BalanceProgram extends ClientCommand {
         return command.addOption(OptionSpec.builder(APPLY)
                         .description("Makes the moves. After Ctrl-C, the same command goes on.")
                         .build())
-                .addOption(number(
-                        THROTTLE,
-                        "BYTES_PER_SECOND",
-                        1,
-                        Long.MAX_VALUE,
-                        "Limits the copies that each broker sends, and those that it receives; no limit by default."))
+                .addOption(CommandLineModel.option(
+                                THROTTLE,
+                                "BYTES_PER_SECOND",
+                                "Limits the copies that each broker sends, and those that it receives, such as 50MB; no limit by default.")
+                        .type(Long.class)
+                        .converters(ByteSize::parse)
+                        .build())
                 .addOption(number(
                         KEEP_FREE,
                         "PERCENT",
@@ -91,8 +93,8 @@ final class BalanceProgram extends ClientCommand {
                         .filter(digits -> digits.matches("\\d{1,18}"))
                         .map(Long::valueOf)
                         .filter(value -> value >= min && value <= max)
-                        .orElseThrow(() -> new TypeConversionException("'" + text + "' is not a whole number from "
-                                + min + (max == Long.MAX_VALUE ? " on" : " to " + max))))
+                        .orElseThrow(() -> new TypeConversionException(
+                                "'" + text + "' is not a whole number from " + min + " to " + max)))
                 .build();
     }
 
@@ -120,11 +122,10 @@ final class BalanceProgram extends ClientCommand {
                     addresses(parsed),
                     parsed.matchedOptionValue(KEEP_FREE, ClusterAdmin.KEEP_FREE_PERCENT));
             Balancer balancer = new Balancer(cluster, ClientClock.REAL, this::say);
-            if (parsed.matchedOptionValue(APPLY, false)) {
-                balancer.apply(goal, CommandLineModel.value(parsed, THROTTLE, Long.class));
-            } else {
-                balancer.show(goal);
-            }
+            Plan plan = parsed.matchedOptionValue(APPLY, false)
+                    ? balancer.apply(goal, CommandLineModel.value(parsed, THROTTLE, Long.class))
+                    : balancer.show(goal);
+            output.json(plan::toJson);
             return ExitCode.OK;
         } catch (BalanceException e) {
             return fail(ExitCode.FAILED, e.getMessage());

@@ -2,16 +2,20 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.certificate.CertificateFolder;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.text.ShellWord;
+import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -61,7 +65,7 @@ final class CertificatesProgram extends Command {
         certificates.addOption(OptionSpec.builder(REPLACE)
                 .description("Replaces the files of an earlier run. All clients then need their new ones.")
                 .build());
-        return certificates;
+        return certificates.addOption(output.jsonOption());
     }
 
     private static OptionSpec names(String option, String description) {
@@ -95,15 +99,13 @@ final class CertificatesProgram extends Command {
         Set<String> hosts = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
         Stream.of(machine).filter(CertificateFolder::isHost).forEach(hosts::add);
         hosts.addAll(names(parsed, HOST, CertificateFolder::isHost, "is not a host name or address"));
-        List<String> clients = names(
+        List<String> named = names(
                 parsed,
                 CLIENT,
                 CertificateFolder::isClient,
                 "cannot be a client; use letters, digits, '.', '_' and '-'");
-        checkFiles(clients);
-        if (clients.isEmpty()) {
-            clients = List.of("client");
-        }
+        checkFiles(named);
+        List<String> clients = named.isEmpty() ? List.of("client") : named;
         int days = CommandLineModel.value(parsed, DAYS, Integer.class).orElse(DAYS_DEFAULT);
         if (days < 1 || days > DAYS_MAX) {
             throw new SettingsException(DAYS + " " + days + " is not a number from 1 to " + DAYS_MAX);
@@ -111,7 +113,8 @@ final class CertificatesProgram extends Command {
         Path given = CommandLineModel.value(parsed, OUTPUT, Path.class).orElse(Path.of("certificates"));
         CertificateFolder folder = new CertificateFolder(given);
         folder.make(List.copyOf(hosts), clients, Duration.ofDays(days), parsed.hasMatchedOption(REPLACE));
-        explain(given, folder.brokerSettings(), hosts, clients);
+        output.text(explanation(given, folder.brokerSettings(), hosts, clients));
+        output.json(() -> toJson(given, hosts, clients));
     }
 
     private static List<String> names(ParseResult parsed, String option, Predicate<String> isRight, String fault) {
@@ -141,24 +144,41 @@ final class CertificatesProgram extends Command {
     }
 
     /** @param folder the path that the user gave. The printed commands contain it */
-    private void explain(Path folder, String settings, Set<String> hosts, List<String> clients) {
-        Path client = folder.resolve(clients.getFirst() + ".pem");
-        out.println("Made certificates in " + folder + " for brokers at " + String.join(", ", hosts) + ".");
-        out.println();
-        out.println("Start a broker that lets in only clients with such a certificate:");
-        out.println("  ottla start --config " + folder.resolve("broker.properties"));
-        out.println("Or put these lines into the settings of another broker, in place of its own 'listeners':");
-        settings.lines().map("  "::concat).forEach(out::println);
-        out.println();
-        out.println("Give each client ca.pem, and its own key with its certificate:");
-        for (String each : clients) {
-            out.println("  User:CN=" + each + "  " + each + ".pem, " + each + ".properties");
-        }
-        out.println("For example:");
-        out.println(
-                "  ottla topics --command-config " + folder.resolve(clients.getFirst() + ".properties") + " --list");
-        out.println(
-                "  kcat -L -b localhost:9092 -X security.protocol=ssl -X ssl.ca.location=" + folder.resolve("ca.pem")
-                        + " -X ssl.certificate.location=" + client + " -X ssl.key.location=" + client);
+    private static List<String> explanation(Path folder, String settings, Set<String> hosts, List<String> clients) {
+        UnaryOperator<String> file = name -> ShellWord.of(folder.resolve(name).toString());
+        String client = file.apply(clients.getFirst() + ".pem");
+        List<String> lines = new ArrayList<>(List.of(
+                "Made certificates in " + folder + " for brokers at " + String.join(", ", hosts) + ".",
+                "",
+                "Start a broker that lets in only clients with such a certificate:",
+                "  ottla start --config " + file.apply("broker.properties"),
+                "Or put these lines into the settings of another broker, in place of its own 'listeners':"));
+        settings.lines().map("  "::concat).forEach(lines::add);
+        lines.add("");
+        lines.add("Give each client ca.pem, and its own key with its certificate:");
+        clients.forEach(each -> lines.add("  User:CN=" + each + "  " + each + ".pem, " + each + ".properties"));
+        lines.add("For example:");
+        lines.add("  ottla topics --command-config " + file.apply(clients.getFirst() + ".properties") + " --list");
+        lines.add("  kcat -L -b localhost:9092 -X security.protocol=ssl -X ssl.ca.location=" + file.apply("ca.pem")
+                + " -X ssl.certificate.location=" + client + " -X ssl.key.location=" + client);
+        return lines;
+    }
+
+    private static JsonObject toJson(Path folder, Set<String> hosts, List<String> clients) {
+        return new JsonObject()
+                .putTexts("hosts", hosts)
+                .put("authority", folder.resolve("ca.pem").toString())
+                .put("brokerConfig", folder.resolve("broker.properties").toString())
+                .put(
+                        "clients",
+                        clients,
+                        each -> new JsonObject()
+                                .put("user", "User:CN=" + each)
+                                .put(
+                                        "certificate",
+                                        folder.resolve(each + ".pem").toString())
+                                .put(
+                                        "commandConfig",
+                                        folder.resolve(each + ".properties").toString()));
     }
 }

@@ -9,12 +9,16 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
 
-/** The common parts of the commands that ask a running cluster. */
+/** The common parts of the commands that ask a running cluster. The launcher turns a profile into their options. */
 abstract class ClientCommand extends Command {
-    private static final String SERVERS = "--bootstrap-server";
-    private static final String COMMAND_CONFIG = "--command-config";
+    static final String SERVERS = "--bootstrap-server";
+    static final String COMMAND_CONFIG = "--command-config";
+
+    private static final List<Endpoint> DEFAULT_SERVERS = List.of(new Endpoint("localhost", 9092));
 
     ClientCommand(PrintStream out, PrintStream err) {
         super(out, err);
@@ -22,18 +26,32 @@ abstract class ClientCommand extends Command {
 
     static void addOptions(CommandSpec command) {
         command.usageMessage().abbreviateSynopsis(true);
-        command.addOption(CommandLineModel.option(
-                        SERVERS, "HOST:PORT", "Brokers of the cluster, separated by commas. Required.")
-                .required(true)
+        command.addOption(serversOption("Brokers of the cluster, separated by commas. By default, those of the profile"
+                + " in use, or else localhost:9092."));
+        command.addOption(settingsOption("A client's settings for TLS and the login, as for Kafka's tools."));
+        // The launcher takes this option off the command line. It gets here only from a file of arguments.
+        command.addOption(
+                CommandLineModel.option("--profile", "NAME", "Takes the address and the login from this profile.")
+                        .type(String.class)
+                        .converters(name -> {
+                            throw new TypeConversionException("it works only on the command line itself");
+                        })
+                        .build());
+    }
+
+    static OptionSpec serversOption(String description) {
+        return CommandLineModel.option(SERVERS, "HOST:PORT", description)
                 .type(List.class)
                 .auxiliaryTypes(Endpoint.class)
                 .splitRegex(",")
                 .converters(text -> CommandLineModel.endpoint(text.strip().replaceFirst("^\\w+://", "")))
-                .build());
-        command.addOption(CommandLineModel.option(
-                        COMMAND_CONFIG, "FILE", "A client's settings for TLS and the login, as for Kafka's tools.")
+                .build();
+    }
+
+    static OptionSpec settingsOption(String description) {
+        return CommandLineModel.option(COMMAND_CONFIG, "FILE", description)
                 .type(Path.class)
-                .build());
+                .build();
     }
 
     static ClientSecurity security(ParseResult parsed) {
@@ -43,7 +61,7 @@ abstract class ClientCommand extends Command {
     }
 
     static List<PeerAddress> addresses(ParseResult parsed) {
-        List<Endpoint> servers = parsed.matchedOption(SERVERS).getValue();
+        List<Endpoint> servers = parsed.matchedOptionValue(SERVERS, DEFAULT_SERVERS);
         return servers.stream()
                 .map(each -> new PeerAddress(each.host(), each.port()))
                 .toList();
@@ -54,16 +72,6 @@ abstract class ClientCommand extends Command {
     }
 
     final void say(String line) {
-        out.println(printable(line));
-    }
-
-    @Override
-    final void complain(String message) {
-        super.complain(printable(message));
-    }
-
-    /** Keeps the cluster's texts from controlling the terminal. */
-    private static String printable(String line) {
-        return line.replaceAll("\\p{Cc}", "?");
+        output.say(line);
     }
 }

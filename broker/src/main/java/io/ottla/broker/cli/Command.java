@@ -15,10 +15,12 @@ import picocli.CommandLine.ParseResult;
 abstract class Command {
     final PrintStream out;
     final PrintStream err;
+    final Output output;
 
     Command(PrintStream out, PrintStream err) {
         this.out = out;
         this.err = err;
+        this.output = new Output(out, err);
     }
 
     /** Returns the description and the options of the command with this name. The frame adds {@code --help}. */
@@ -65,7 +67,7 @@ abstract class Command {
         return exitCode;
     }
 
-    void complain(String message) {
-        err.println("ottla: " + message);
+    final void complain(String message) {
+        err.println("ottla: " + Output.printable(message));
     }
 }

@@ -2,11 +2,13 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Secrets;
+import io.ottla.broker.text.Typos;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,6 +23,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * reflection would slow down the broker's start.
  */
 final class CommandLineModel {
+    private static final int BEGINNING_LENGTH_MIN = 4;
 
     private final CommandLine commandLine;
 
@@ -171,7 +174,27 @@ final class CommandLineModel {
                 reason = reason.replace("'" + argument + "'", "'" + Secrets.HIDDEN + "'");
             }
         }
-        return Secrets.hiddenIn(reason);
+        return Secrets.hiddenIn(reason) + optionMeant(e);
+    }
+
+    private static String optionMeant(ParameterException e) {
+        if (e instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()) {
+            return suggestion(
+                    unmatched.getUnmatched().getFirst().replaceFirst("(?s)=.*", ""),
+                    e.getCommandLine().getCommandSpec().options().stream().map(OptionSpec::longestName));
+        }
+        return "";
+    }
+
+    /** Returns {@code " (did you mean NAME?)"} if a name is close to the typed one or begins with it; else nothing. */
+    static String suggestion(String typed, Stream<String> names) {
+        List<String> all = names.toList();
+        return Typos.closest(typed, all.stream())
+                .or(() -> all.stream()
+                        .filter(name -> typed.length() >= BEGINNING_LENGTH_MIN && name.startsWith(typed))
+                        .findFirst())
+                .map(meant -> " (did you mean " + meant + "?)")
+                .orElse("");
     }
 
     private static String withArguments(ParameterException e) {

@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The main class of each {@link Command}. A broker starts by {@link Main}, which loads none of them. */
 public final class Commands {
@@ -9,7 +10,12 @@ public final class Commands {
 
     public static void main(String[] args) {
         StandardOutputLogging.use();
-        System.exit(run(args, System.out, System.err));
+        PrintStream out = System.out;
+        if (List.of(args).contains(Output.JSON)) {
+            // Log lines must not get between the program that reads the result and its JSON.
+            System.setOut(System.err);
+        }
+        System.exit(run(args, out, System.err));
     }
 
     private static int run(String[] args, PrintStream out, PrintStream err) {
@@ -20,15 +26,22 @@ public final class Commands {
             case "format", "random-uuid" -> FormatProgram.withoutLog(out, err).run(args);
             case "hot" -> new HotProgram(out, err).run(args);
             case "move-check" -> new MoveCheckProgram(out, err).run(args);
+            case "profile" -> new ProfileProgram(profiles(), System.getenv(), out, err).run(args);
             case "remote" -> new RemoteProgram(out, err).run(args);
             case "repair" -> new RepairProgram(out, err).run(args);
             case "restore" -> new RestoreProgram(System.getenv(), out, err).run(args);
             case "salvage" -> new SalvageProgram(out, err).run(args);
+            case "version" -> new VersionProgram(out, err).run(args);
+            case "__names" -> new NamesProgram(out, err).run(args);
             default -> {
                 err.println("ottla: there is no command '" + args[0] + "'; see 'ottla --help'");
                 yield ExitCode.WRONG_USE;
             }
         };
+    }
+
+    private static Path profiles() {
+        return Path.of(System.getProperty("ottla.profiles", "profiles"));
     }
 
     private static Path launcher() {

@@ -6,9 +6,12 @@ import io.ottla.broker.node.format.FolderFormat;
 import io.ottla.controller.decide.Ids;
 import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.disk.FileDisk;
+import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -36,7 +39,7 @@ final class FormatProgram extends Command {
         CommandSpec command = name.equals(RANDOM_UUID) ? randomUuid() : FormatCommandLine.spec();
         // Kafka's tool takes the beginning of an option's name, and the last value of a repeated option.
         command.parser().abbreviatedOptionsAllowed(true).overwrittenOptionsAllowed(true);
-        return command;
+        return command.addOption(output.jsonOption());
     }
 
     private static CommandSpec randomUuid() {
@@ -48,13 +51,18 @@ final class FormatProgram extends Command {
     @Override
     int execute(ParseResult parsed) {
         if (parsed.commandSpec().name().equals(RANDOM_UUID)) {
-            out.println(Ids.random(random));
+            String id = Ids.random(random).toString();
+            output.text(List.of(id));
+            output.json(() -> new JsonObject().put("id", id));
             return ExitCode.OK;
         }
         try {
             FolderFormat format = new FolderFormat(FormatCommandLine.options(parsed), random);
             format.warnings().forEach(this::complain);
-            format.run(new FileDisk(), System.currentTimeMillis(), out::println);
+            List<String> formatted = format.run(new FileDisk(), System.currentTimeMillis(), output::say).stream()
+                    .map(Path::toString)
+                    .toList();
+            output.json(() -> new JsonObject().putTexts("formatted", formatted));
             return ExitCode.OK;
         } catch (DataFolderException | IOException e) {
             return fail(ExitCode.FAILED, "cannot format: " + Program.reason(e));

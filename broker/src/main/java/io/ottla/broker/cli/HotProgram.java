@@ -32,6 +32,7 @@ final class HotProgram extends ClientCommand {
                         "Takes about 5 s, and changes nothing. On Kafka, it names no clients.")
                 .footer("%nExit codes: 0 success, 1 refused or failed, 2 wrong option or setting.");
         addOptions(hot);
+        hot.addOption(output.jsonOption());
         return hot.addOption(CommandLineModel.option(TOPIC, "NAME", "Looks only at this topic.")
                 .type(String.class)
                 .build());
@@ -67,7 +68,8 @@ final class HotProgram extends ClientCommand {
                     ExitCode.FAILED,
                     "found no traffic, but could not ask all partitions. " + String.join(" ", report.notes()));
         }
-        HotText.lines(report).forEach(this::say);
+        output.text(HotText.lines(report));
+        output.json(() -> HotJson.of(report));
         return ExitCode.OK;
     }
 }

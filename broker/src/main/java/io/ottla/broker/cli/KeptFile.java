@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -48,6 +49,21 @@ final class KeptFile {
     /** One line about the file. */
     String describe() {
         return path + ": " + facts.map(KeptFile::describeCut).orElse("cut off by a start, after damage");
+    }
+
+    /** The facts of {@link #describe}, for programs. */
+    JsonObject summary() {
+        JsonObject json = new JsonObject()
+                .put("path", path.toString())
+                .put(
+                        "reason",
+                        facts.map(file -> file.reason().name().toLowerCase(Locale.ROOT))
+                                .orElse("damage"));
+        facts.ifPresent(file -> json.put("firstOffset", file.firstOffset())
+                .put("lastOffset", file.endOffset() - 1)
+                .put("committedOffsets", file.committedOffsets())
+                .put("cutMs", file.cutMs()));
+        return json;
     }
 
     private static String describeCut(CutFile file) {

@@ -36,7 +36,7 @@ final class MoveCheckProgram extends ClientCommand {
         check.addOption(CommandLineModel.option(CONFIG, "FILE", "The server.properties of the node on this machine.")
                 .type(Path.class)
                 .build());
-        return check;
+        return check.addOption(output.jsonOption());
     }
 
     /** The exit code 1 stands for obstacles, so a check that fails ends with 2. */
@@ -72,7 +72,8 @@ final class MoveCheckProgram extends ClientCommand {
                 report.add(new StoreCheck(settings, clusterId, tiered).findings());
             }
         }
-        report.lines().forEach(this::say);
+        output.text(report.lines());
+        output.json(report::toJson);
         return report.hasObstacles() ? ExitCode.FAILED : ExitCode.OK;
     }
 

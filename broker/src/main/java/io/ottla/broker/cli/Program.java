@@ -81,7 +81,7 @@ final class Program {
         out.print(
                 request instanceof CommandLineModel.Request.Help help
                         ? help.text()
-                        : "Ottla " + Version.text() + " (Java " + Runtime.version() + ")" + System.lineSeparator());
+                        : Version.withJava() + System.lineSeparator());
         return new Outcome.Done(ExitCode.OK);
     }
 

@@ -8,6 +8,7 @@ import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.broker.tier.export.KafkaSegmentTopic;
 import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteKeys;
@@ -36,6 +37,7 @@ final class RemoteProgram extends ClientCommand {
                 .footer("%nExit codes: 0 Kafka can take over, 1 not yet, 2 wrong option or setting.");
         addOptions(export);
         BucketOptions.addTo(export);
+        export.addOption(output.jsonOption());
         return CommandSpec.create().addSubcommand(EXPORT, export.addOption(CommandLineModel.helpOption()));
     }
 
@@ -65,7 +67,15 @@ final class RemoteProgram extends ClientCommand {
             var bucket = new Bucket(
                     store,
                     new RemoteKeys(KeyPrefix.settle(settings, store, this::say).keyPrefix()));
-            new Export(bucket, settings.configs().given(), connections, ClientClock.REAL).run(this::say);
+            var segments = new Export(bucket, settings.configs().given(), connections, ClientClock.REAL).run(this::say);
+            output.json(() -> new JsonObject()
+                    .put(
+                            "exported",
+                            segments.keySet(),
+                            each -> new JsonObject()
+                                    .put("topic", each.topic())
+                                    .put("partition", each.partition())
+                                    .put("segments", segments.get(each))));
         }
     }
 }

@@ -8,12 +8,14 @@ import io.ottla.storage.dirs.StrayLog;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.FileDisk;
 import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.log.StorageFailure;
 import io.ottla.wire.io.Uuid;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,6 +37,7 @@ final class RepairProgram extends Command {
     private static final String ALL_NODES = "--all-nodes";
 
     private final Disk disk = new FileDisk();
+    private final List<String> changes = new ArrayList<>();
 
     /** The kinds of folders that a step works on. */
     private enum Target {
@@ -119,7 +122,7 @@ final class RepairProgram extends Command {
                 .splitRegex(",")
                 .description("For adopt: all data folders of the node, if it has several.")
                 .build());
-        return repair;
+        return repair.addOption(output.jsonOption());
     }
 
     @Override
@@ -147,9 +150,15 @@ final class RepairProgram extends Command {
                                 + ". Nothing was changed");
             }
         }
-        for (Path folder : folders) {
+        int exitCode = runAll(tasks);
+        output.json(() -> new JsonObject().putTexts("changes", changes));
+        return exitCode;
+    }
+
+    private int runAll(Map<Path, Task> tasks) {
+        for (Path folder : tasks.keySet()) {
             try {
-                out.println(tasks.get(folder).run());
+                tell(tasks.get(folder).run());
             } catch (IOException refused) {
                 return fail(ExitCode.FAILED, "cannot change " + folder + ": " + RefusalReason.of(refused));
             } catch (StorageFailure refused) {
@@ -157,6 +166,11 @@ final class RepairProgram extends Command {
             }
         }
         return ExitCode.OK;
+    }
+
+    private void tell(String change) {
+        changes.add(change);
+        output.text(List.of(change));
     }
 
     /** Keeps the names of links, but follows one before {@code ..}, as the kernel does. */
@@ -174,8 +188,11 @@ final class RepairProgram extends Command {
         Step step = Arrays.stream(Step.values())
                 .filter(one -> one.word().equals(word))
                 .findFirst()
-                .orElseThrow(() ->
-                        new ParameterException(parsed.commandSpec().commandLine(), "there is no step '" + word + "'"));
+                .orElseThrow(() -> new ParameterException(
+                        parsed.commandSpec().commandLine(),
+                        "there is no step '" + word + "'"
+                                + CommandLineModel.suggestion(
+                                        word, Arrays.stream(Step.values()).map(Step::word))));
         if (step != Step.ROLLED_BACK && parsed.hasMatchedOption(ALL_NODES)) {
             throw new ParameterException(parsed.commandSpec().commandLine(), ALL_NODES + " is only for rolled-back");
         }
@@ -270,7 +287,7 @@ final class RepairProgram extends Command {
         });
         return () -> {
             for (Path holder : plan.holders()) {
-                out.println(whileStopped(holder, stopped -> setAside(stopped, partition))
+                tell(whileStopped(holder, stopped -> setAside(stopped, partition))
                         .run());
             }
             return adoption.run();

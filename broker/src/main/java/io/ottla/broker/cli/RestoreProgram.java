@@ -8,12 +8,14 @@ import io.ottla.broker.node.machine.ObjectStores;
 import io.ottla.broker.peer.client.ClientClock;
 import io.ottla.broker.tier.TierSettings;
 import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.json.JsonObject;
 import io.ottla.storage.object.ObjectStore;
 import io.ottla.storage.remote.Bucket;
 import io.ottla.storage.remote.RemoteKeys;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -45,6 +47,7 @@ final class RestoreProgram extends ClientCommand {
                 .footer("%nExit codes: 0 success, 1 something is not restored, 2 wrong option or setting.");
         addOptions(restore);
         BucketOptions.addTo(restore);
+        restore.addOption(output.jsonOption());
         return restore.addOption(CommandLineModel.option(TOPIC, "NAME", "Topics, separated by commas; all by default.")
                         .type(List.class)
                         .auxiliaryTypes(String.class)
@@ -58,8 +61,10 @@ final class RestoreProgram extends ClientCommand {
 
     @Override
     int execute(ParseResult parsed) throws InterruptedException {
-        List<String> problems = restore(topics(parsed), BucketOptions.settings(parsed, variables), parsed);
+        List<String> restored = new ArrayList<>();
+        List<String> problems = restore(topics(parsed), BucketOptions.settings(parsed, variables), parsed, restored);
         problems.forEach(this::complain);
+        output.json(() -> new JsonObject().putTexts("restored", restored).putTexts("problems", problems));
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
@@ -73,7 +78,8 @@ final class RestoreProgram extends ClientCommand {
         return topics.stream().map(String::strip).toList();
     }
 
-    private List<String> restore(List<String> topics, Settings settings, ParseResult parsed)
+    /** Returns the problems, and adds the topics that are back to {@code restored}. */
+    private List<String> restore(List<String> topics, Settings settings, ParseResult parsed, List<String> restored)
             throws InterruptedException {
         RandomGenerator random = new SecureRandom();
         try (var connections = connect(parsed);
@@ -82,8 +88,12 @@ final class RestoreProgram extends ClientCommand {
             TierSettings tier = KeyPrefix.settle(settings, store, this::say);
             say("Restoring from " + tier.store() + (tier.keyPrefix().isEmpty() ? "" : ", prefix " + tier.keyPrefix()));
             var bucket = new Bucket(store, new RemoteKeys(tier.keyPrefix()));
-            return new Restore(bucket, new Target(connections, ClientClock.REAL), random, this::say)
-                    .run(topics, parsed.matchedOptionValue(TAKE_OVER, false));
+            Restore restore = new Restore(bucket, new Target(connections, ClientClock.REAL), random, this::say);
+            try {
+                return restore.run(topics, parsed.matchedOptionValue(TAKE_OVER, false));
+            } finally {
+                restored.addAll(restore.restoredTopics());
+            }
         } catch (IOException e) {
             return List.of("the restore has stopped, and can be repeated: " + RefusalReason.of(e));
         }

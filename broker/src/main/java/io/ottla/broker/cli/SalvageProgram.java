@@ -1,10 +1,12 @@
 package io.ottla.broker.cli;
 
 import io.ottla.storage.disk.RefusalReason;
+import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -21,6 +23,9 @@ final class SalvageProgram extends Command {
 
     /** Enough for the folder of {@code ottla cluster}, which has the data folders of its nodes. */
     private static final int DEPTH_MAX = 4;
+
+    /** The files that were listed, or deleted. */
+    private final List<KeptFile> handled = new ArrayList<>();
 
     private int exitCode = ExitCode.OK;
 
@@ -48,7 +53,7 @@ final class SalvageProgram extends Command {
         salvage.addOption(OptionSpec.builder(DELETE)
                 .description("Deletes the files, except those of a repair.")
                 .build());
-        return salvage;
+        return salvage.addOption(output.jsonOption());
     }
 
     @Override
@@ -70,6 +75,9 @@ final class SalvageProgram extends Command {
             return fail(ExitCode.WRONG_USE, "nothing was deleted");
         }
         usable.forEach(path -> salvage(path, action));
+        if (!parsed.hasMatchedOption(RECORDS)) {
+            output.json(() -> new JsonObject().put("files", handled, KeptFile::summary));
+        }
         return exitCode;
     }
 
@@ -77,7 +85,7 @@ final class SalvageProgram extends Command {
         if (!parsed.hasMatchedOption(DELETE)) {
             return parsed.hasMatchedOption(RECORDS)
                     ? this::printRecords
-                    : file -> out.println(new KeptFile(file).describe());
+                    : file -> tell(file, new KeptFile(file).describe());
         }
         if (parsed.hasMatchedOption(RECORDS)) {
             throw new ParameterException(
@@ -112,10 +120,15 @@ final class SalvageProgram extends Command {
         }
         try {
             Files.deleteIfExists(file);
-            out.println("Deleted " + file);
+            tell(file, "Deleted " + file);
         } catch (IOException refused) {
             exitCode = fail(ExitCode.FAILED, "cannot delete " + file + ": " + RefusalReason.of(refused));
         }
+    }
+
+    private void tell(Path file, String line) {
+        handled.add(new KeptFile(file));
+        output.text(List.of(line));
     }
 
     private static boolean isKeptFile(Path path) {

@@ -11,4 +11,8 @@ final class Version {
         return Optional.ofNullable(Version.class.getPackage().getImplementationVersion())
                 .orElse("(unpackaged)");
     }
+
+    static String withJava() {
+        return "Ottla " + text() + " (Java " + Runtime.version() + ")";
+    }
 }

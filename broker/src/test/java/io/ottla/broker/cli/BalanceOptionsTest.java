@@ -14,7 +14,7 @@ class BalanceOptionsTest {
         "drain, ID",
         "drain 1 2, unexpected argument",
         "balance --throttle 0, from 1 on",
-        "balance --throttle 10MB, not a whole number",
+        "balance --throttle 10M, not a number of bytes",
         "balance --keep-free 101, from 0 to 100",
         "balance --topic one, needs --replicas"
     })

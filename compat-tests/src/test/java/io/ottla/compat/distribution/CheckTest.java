@@ -2,12 +2,15 @@ package io.ottla.compat.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.ottla.compat.Installation;
 import io.ottla.compat.OnBothTargets;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
 import io.ottla.testkit.Await;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +42,8 @@ class CheckTest extends OnBothTargets {
     private Path folder;
 
     private static List<String> command(List<String> variables, String... options) {
-        List<String> command = new ArrayList<>(List.of("env", "OTTLA_JAVA_HOME=/none"));
+        List<String> command =
+                new ArrayList<>(List.of("env", "OTTLA_JAVA_HOME=/none", "OTTLA_PROFILE=", "XDG_CONFIG_HOME=/none"));
         command.addAll(variables);
         command.addAll(
                 List.of("sh", Installation.ottlaHome().resolve("bin/ottla").toString(), "check"));
@@ -122,6 +126,32 @@ class CheckTest extends OnBothTargets {
                     check(List.of(), "--bootstrap-server=localhost:" + refusing.port()),
                     refusing.port(),
                     "its controllers answer with error 41");
+        }
+    }
+
+    @Test
+    void anAddressThatSpeaksHttpIsNamed() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.start();
+        try {
+            int port = server.getAddress().getPort();
+            assertLacking(
+                    check(List.of(), "--bootstrap-server=localhost:" + port),
+                    port,
+                    "it speaks HTTP, and not Kafka's protocol");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void theTextOfAPageStaysTextInJson() throws IOException {
+        byte[] page = "HTTP/1.1 503 No\r\n\r\n\"a\" \\ & \33[2J\n".getBytes(StandardCharsets.US_ASCII);
+        try (ScriptedServer endpoint = new ScriptedServer(page)) {
+            ToolResult result = check(List.of("KAFKA_OTTLA_METRICS_LISTENER=:" + endpoint.port()), "--json");
+
+            assertThat(result.text()).endsWith("\"ready\":false,\"reason\":\"\\\"a\\\" \\\\ & ?[2J\"}\n");
+            assertThat(result.exitCode()).isEqualTo(1);
         }
     }
 

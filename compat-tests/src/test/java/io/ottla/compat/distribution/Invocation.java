@@ -57,9 +57,17 @@ record Invocation(String tool, List<String> options, String input) {
                 parts.length == 1 ? "" : parts[1].replace("\\n", "\n"));
     }
 
+    /** Runs a tool with a long name by a link of that name. Like Kafka's script, a link has no default address. */
     Seen byOttla(String server, Path folder) throws IOException {
-        List<String> command = new ArrayList<>(
-                List.of("sh", Installation.ottlaHome().resolve("bin/ottla").toString(), tool));
+        Path launcher = Installation.ottlaHome().resolve("bin/ottla");
+        List<String> command =
+                new ArrayList<>(List.of("env", "-u", "OTTLA_PROFILE", "XDG_CONFIG_HOME=" + folder, "sh"));
+        if (tool.startsWith("kafka-")) {
+            Files.deleteIfExists(folder.resolve(tool));
+            command.add(Files.createSymbolicLink(folder.resolve(tool), launcher).toString());
+        } else {
+            command.addAll(List.of(launcher.toString(), tool));
+        }
         command.addAll(arguments(server));
         return seen(ToolProcess.run(command, inputFile(folder), AT_MOST), server);
     }

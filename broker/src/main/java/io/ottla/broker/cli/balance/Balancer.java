@@ -35,18 +35,22 @@ public final class Balancer {
     }
 
     /** Changes nothing. */
-    public void show(Goal goal) throws IOException {
+    public Plan show(Goal goal) throws IOException {
         Snapshot now = Snapshot.of(cluster);
         if (!now.moving().isEmpty()) {
             PlanReport.lines(now, now.moving()).forEach(out);
             out.accept("These moves are under way. With --apply, the command waits for them, and plans the rest.");
-        } else if (!plan(goal, now).isEmpty()) {
+            return new Plan(Plan.State.MOVING, now, now.moving());
+        }
+        List<Move> moves = plan(goal, now);
+        if (!moves.isEmpty()) {
             out.accept("Nothing was changed. Add --apply to make these moves.");
         }
+        return new Plan(Plan.State.PLANNED, now, moves);
     }
 
     /** Waits for the moves that are under way, and then plans and makes the rest. */
-    public void apply(Goal goal, Optional<Long> bytesPerSecond) throws IOException, InterruptedException {
+    public Plan apply(Goal goal, Optional<Long> bytesPerSecond) throws IOException, InterruptedException {
         Snapshot now = Snapshot.of(cluster);
         Throttle throttle = new Throttle(cluster, bytesPerSecond);
         Mover mover = new Mover(cluster, throttle, clock, out);
@@ -89,6 +93,7 @@ public final class Balancer {
             mover.make(moves);
             out.accept("Done.");
         }
+        return new Plan(Plan.State.DONE, now, moves);
     }
 
     /** Only a running broker takes settings, and a cluster needs one that is open to create topics. */
@@ -126,7 +131,7 @@ public final class Balancer {
         }
     }
 
-    private static List<Move> even(Snapshot now) {
+    private List<Move> even(Snapshot now) {
         List<Integer> missed = now.absent().stream()
                 .filter(id -> now.layout().partitions().stream()
                         .anyMatch(each -> each.replicas().contains(id)))
@@ -139,7 +144,7 @@ public final class Balancer {
     }
 
     /** Plans the drains of these brokers, one after the other, and advises them only if all would work. */
-    private static String adviceOnDrains(Snapshot now, List<Integer> brokerIds) {
+    private String adviceOnDrains(Snapshot now, List<Integer> brokerIds) {
         Layout layout = now.layout();
         try {
             for (int id : brokerIds) {
@@ -151,7 +156,7 @@ public final class Balancer {
             return ". They cannot be drained yet: " + refused.getMessage();
         }
         return brokerIds.stream()
-                .map(id -> "'ottla drain " + id + " --apply'")
+                .map(id -> "'ottla drain " + id + " --apply " + cluster.bootstrapOption() + "'")
                 .collect(Collectors.joining(" and ", ", or empty them by ", ""));
     }
 

@@ -4,6 +4,7 @@ import io.ottla.broker.control.balance.Snapshot;
 import io.ottla.controller.balance.Layout;
 import io.ottla.controller.balance.Move;
 import io.ottla.storage.TopicPartition;
+import io.ottla.storage.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,13 @@ final class PlanReport {
 
         Load plus(Load other) {
             return new Load(leaders + other.leaders, replicas + other.replicas, bytes + other.bytes);
+        }
+
+        JsonObject toJson() {
+            return new JsonObject()
+                    .put("leaders", leaders)
+                    .put("replicas", replicas)
+                    .put("bytes", bytes);
         }
     }
 
@@ -48,6 +56,27 @@ final class PlanReport {
                         : "Partitions to change: " + moves.size() + ". Replicas to copy: " + Move.replicasToCopy(moves)
                                 + ", with " + size(Move.bytesToCopy(moves)) + ".");
         return lines;
+    }
+
+    static List<JsonObject> brokers(Snapshot now, List<Move> moves) {
+        PlanReport report = new PlanReport(now, moves);
+        return now.layout().brokers().stream()
+                .map(broker -> new JsonObject()
+                        .put("id", broker.id())
+                        .put("rack", broker.rack().orElse(null))
+                        .put("running", !now.absent().contains(broker.id()))
+                        .putKnown("roomBytes", broker.roomBytes())
+                        .put(
+                                "before",
+                                report.before
+                                        .getOrDefault(broker.id(), Load.NONE)
+                                        .toJson())
+                        .put(
+                                "after",
+                                report.after
+                                        .getOrDefault(broker.id(), Load.NONE)
+                                        .toJson()))
+                .toList();
     }
 
     private List<String> table(Snapshot now) {

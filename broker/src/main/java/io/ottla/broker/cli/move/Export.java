@@ -13,6 +13,7 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +35,12 @@ public record Export(Bucket bucket, Map<String, String> keys, BrokerCalls calls,
     private static final long PATIENCE_MS = 120_000;
     private static final long PAUSE_MS = 500;
 
-    /** @throws IOException with a message for the user, if Kafka must not start yet */
-    public void run(Consumer<String> say) throws IOException, InterruptedException {
+    /**
+     * Returns the number of exported segments of each partition.
+     *
+     * @throws IOException with a message for the user, if Kafka must not start yet
+     */
+    public Map<RemotePartition, Integer> run(Consumer<String> say) throws IOException, InterruptedException {
         MetadataResponse cluster = Topics.all(calls);
         if (!bucket.owner().equals(Optional.of(cluster.clusterId().strip()))) {
             throw new IOException("the bucket is not that of this cluster; check the store and rsm.config.key.prefix");
@@ -44,6 +49,7 @@ public record Export(Bucket bucket, Map<String, String> keys, BrokerCalls calls,
         Set<Uuid> live = cluster.topics().stream()
                 .map(MetadataResponse.MetadataResponseTopic::topicId)
                 .collect(Collectors.toSet());
+        Map<RemotePartition, Integer> segments = new LinkedHashMap<>();
         for (Map.Entry<Uuid, String> topic : bucket.topics().entrySet()) {
             if (!live.contains(topic.getKey())) {
                 say.accept("Not checked: " + topic.getValue() + "-" + topic.getKey()
@@ -51,11 +57,12 @@ public record Export(Bucket bucket, Map<String, String> keys, BrokerCalls calls,
                 continue;
             }
             for (RemotePartition partition : bucket.partitions(topic.getValue(), topic.getKey())) {
-                say.accept("Exported " + partition + ". Segments: "
-                        + await(new ExportNote(bucket, partition, kafkasTopicId)));
+                segments.put(partition, await(new ExportNote(bucket, partition, kafkasTopicId)));
+                say.accept("Exported " + partition + ". Segments: " + segments.get(partition));
             }
         }
         say.accept("Kafka can take over. The brokers keep " + KafkaSegmentTopic.NAME + " up to date.");
+        return segments;
     }
 
     private Uuid findOrCreateTopic(MetadataResponse cluster) throws IOException {

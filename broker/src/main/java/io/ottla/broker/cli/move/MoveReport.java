@@ -7,10 +7,12 @@ import io.ottla.controller.decide.FeaturePolicy;
 import io.ottla.controller.image.FeatureRange;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.quorum.FetchMessages;
+import io.ottla.storage.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Tells if Ottla can take the place of a cluster's nodes. Brokers or topics with the same finding share an entry. */
@@ -18,10 +20,13 @@ public final class MoveReport {
     private static final int SUBJECTS_SHOWN = 10;
     private static final String CLUSTER = Finding.CLUSTER;
 
-    private final Map<List<String>, List<String>> obstacles = new LinkedHashMap<>();
-    private final Map<List<String>, List<String>> notes = new LinkedHashMap<>();
+    private final Map<Text, List<String>> obstacles = new LinkedHashMap<>();
+    private final Map<Text, List<String>> notes = new LinkedHashMap<>();
     private final ClusterFacts cluster;
     private boolean hasFile;
+
+    /** A finding without its subject. */
+    private record Text(String finding, Optional<String> step) {}
 
     public MoveReport(ClusterFacts cluster) {
         this.cluster = cluster;
@@ -126,12 +131,13 @@ public final class MoveReport {
 
     private void obstacle(String subject, String problem, String step) {
         obstacles
-                .computeIfAbsent(List.of(problem, "To do: " + step), any -> new ArrayList<>())
+                .computeIfAbsent(new Text(problem, Optional.of(step)), any -> new ArrayList<>())
                 .add(subject);
     }
 
     private void note(String subject, String text) {
-        notes.computeIfAbsent(List.of(text), any -> new ArrayList<>()).add(subject);
+        notes.computeIfAbsent(new Text(text, Optional.empty()), any -> new ArrayList<>())
+                .add(subject);
     }
 
     /** The report for the user. Its last line is the verdict. */
@@ -154,13 +160,28 @@ public final class MoveReport {
         return lines;
     }
 
-    private static void list(String kind, Map<List<String>, List<String>> findings, List<String> lines) {
+    public JsonObject toJson() {
+        return new JsonObject()
+                .put("canMove", !hasObstacles())
+                .put("fileChecked", hasFile)
+                .put("obstacles", obstacles.entrySet(), each -> toJson(each.getKey(), each.getValue()))
+                .put("notes", notes.entrySet(), each -> toJson(each.getKey(), each.getValue()));
+    }
+
+    private static JsonObject toJson(Text text, List<String> subjects) {
+        JsonObject json = new JsonObject().putTexts("subjects", subjects).put("text", text.finding());
+        text.step().ifPresent(step -> json.put("toDo", step));
+        return json;
+    }
+
+    private static void list(String kind, Map<Text, List<String>> findings, List<String> lines) {
         findings.forEach((text, subjects) -> {
             int shown = Math.min(subjects.size(), SUBJECTS_SHOWN);
             lines.add("");
             lines.add(kind + " for " + String.join(", ", subjects.subList(0, shown))
                     + (shown < subjects.size() ? " and " + (subjects.size() - shown) + " more:" : ":"));
-            text.forEach(line -> lines.add("  " + line));
+            lines.add("  " + text.finding());
+            text.step().ifPresent(step -> lines.add("  To do: " + step));
         });
     }
 }

@@ -69,6 +69,11 @@ public final class Restore {
         return report.problems();
     }
 
+    /** The topics that {@link #run} has brought back, also if it has failed afterwards. */
+    public List<String> restoredTopics() {
+        return restored.stream().map(StoredTopic::name).toList();
+    }
+
     private void createTopics(List<String> named, TopicChoice choice, TopicCreation creation)
             throws IOException, InterruptedException {
         List<String> names =

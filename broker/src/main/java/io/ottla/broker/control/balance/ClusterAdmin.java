@@ -256,7 +256,7 @@ public final class ClusterAdmin {
     private ApiMessage send(int brokerId, BrokerCalls.Call call) throws IOException {
         if (brokerId != BrokerCalls.ANY && !running.containsKey(brokerId)) {
             throw new IOException("broker " + brokerId + " is not running; start it, or let 'ottla drain " + brokerId
-                    + " --apply' cancel the moves to it");
+                    + " --apply " + bootstrapOption() + "' cancel the moves to it");
         }
         return calls.send(brokerId, new BrokerCalls.Call(call.api(), call.request(), true));
     }

@@ -116,10 +116,11 @@ public final class FolderFormat {
     /**
      * Formats the folders that belong to no cluster yet, and passes a line about each to {@code report}.
      *
+     * @return the folders that were formatted now
      * @throws DataFolderException when a folder belongs to another node or cluster, or cannot be used. A folder that is
      *     formatted already is also an error, unless the options ignore such folders
      */
-    public void run(Disk disk, long nowMs, Consumer<String> report) throws DataFolderException, IOException {
+    public List<Path> run(Disk disk, long nowMs, Consumer<String> report) throws DataFolderException, IOException {
         OpenRequest request = new OpenRequest(
                 settings.logDirs(),
                 settings.metadataLogDir(),
@@ -142,6 +143,7 @@ public final class FolderFormat {
             if (unformatted.isEmpty()) {
                 report.accept("All data folders are formatted already");
             }
+            return unformatted;
         }
     }
 

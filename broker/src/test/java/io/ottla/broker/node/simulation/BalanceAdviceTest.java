@@ -84,7 +84,7 @@ class BalanceAdviceTest {
         assertThat(grown.run(EVEN).result()).contains("too few brokers").doesNotContain("ottla drain");
 
         grown.start(4);
-        assertThat(grown.run(EVEN).result()).contains("'ottla drain 3 --apply'");
+        assertThat(grown.run(EVEN).result()).contains("'ottla drain 3 --apply --bootstrap-server ");
         assertThat(grown.run(new Goal.Drain(3)).result()).startsWith("Broker 3 has no replicas");
         assertThat(grown.run(EVEN).result()).isIn("Done.", "Nothing to do.");
     }

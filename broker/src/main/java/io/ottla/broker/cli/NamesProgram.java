@@ -1,0 +1,73 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.cli.connect.CommandClient;
+import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Prints the names of a cluster's topics or groups, for the completion in shells. It is no command for users. */
+final class NamesProgram extends ClientCommand {
+    /** The user's shell waits meanwhile. */
+    private static final int ANSWER_TIMEOUT_MS = 3_000;
+
+    private enum Kind {
+        TOPICS,
+        GROUPS
+    }
+
+    NamesProgram(PrintStream out, PrintStream err) {
+        super(out, err);
+    }
+
+    @Override
+    CommandSpec spec(String name) {
+        CommandSpec names = CommandSpec.create();
+        names.parser().caseInsensitiveEnumValuesAllowed(true);
+        addOptions(names);
+        return names.addPositional(PositionalParamSpec.builder()
+                .index("0")
+                .paramLabel("KIND")
+                .required(true)
+                .type(Kind.class)
+                .build());
+    }
+
+    @Override
+    int execute(ParseResult parsed) throws IOException {
+        try (var client = new CommandClient(new Connector(security(parsed), ANSWER_TIMEOUT_MS), addresses(parsed))) {
+            List<String> names = switch (parsed.matchedPositionalValue(0, Kind.TOPICS)) {
+                case TOPICS ->
+                    Topics.all(client).topics().stream()
+                            .map(MetadataResponseTopic::name)
+                            .toList();
+                case GROUPS -> groups(client);
+            };
+            // A name with a control code cannot be typed, and with "?" in its place it would be another name.
+            names.stream()
+                    .filter(name -> name.equals(Output.printable(name)))
+                    .sorted()
+                    .forEach(this::say);
+        }
+        return ExitCode.OK;
+    }
+
+    private List<String> groups(CommandClient client) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (var broker : Topics.none(client).brokers()) {
+            try {
+                Groups.list(client.impatient(), broker.nodeId()).value().forEach(group -> names.add(group.id()));
+            } catch (IOException e) {
+                complain("the groups of broker " + broker.nodeId() + " are left out: " + e.getMessage());
+            }
+        }
+        return names;
+    }
+}

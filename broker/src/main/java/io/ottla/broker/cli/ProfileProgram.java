@@ -1,0 +1,208 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.cli.profile.Profile;
+import io.ottla.broker.cli.profile.ProfileFile;
+import io.ottla.broker.cli.profile.ProfileStore;
+import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.SettingsException;
+import io.ottla.storage.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** The command {@code ottla profile}: keeps the addresses and logins of clusters under names. */
+final class ProfileProgram extends Command {
+    private static final String NONE = "--none";
+    private static final String VARIABLE = "OTTLA_PROFILE";
+    private static final List<String> STEPS = List.of("add", "use", "list", "remove");
+
+    private final ProfileStore store;
+    private final Optional<String> ofVariable;
+
+    ProfileProgram(Path file, Map<String, String> variables, PrintStream out, PrintStream err) {
+        super(out, err);
+        this.store = new ProfileStore(file);
+        this.ofVariable = Optional.ofNullable(variables.get(VARIABLE)).filter(name -> !name.isEmpty());
+    }
+
+    @Override
+    CommandSpec spec(String name) {
+        CommandSpec profile = CommandSpec.create();
+        profile.usageMessage()
+                .abbreviateSynopsis(true)
+                .description("Keeps the addresses and logins of clusters under names, for all commands and Kafka's"
+                        + " tools. A command takes the profile of --profile, or else of " + VARIABLE
+                        + ", or else of 'ottla profile use'.")
+                .footerHeading("%nSteps:%n")
+                .footer(
+                        "  add      Stores a profile, or replaces the one with this name.",
+                        "  use      Makes it the profile of later commands.",
+                        "  list     Prints the profiles, with * at the one in use.",
+                        "  remove   Forgets a profile. Its settings file stays.",
+                        "%nExample:",
+                        "  ottla profile add prod --bootstrap-server kafka:9092 --command-config my.conf");
+        return profile.addPositional(word(0, "STEP", "One of the steps below.")
+                        .required(true)
+                        .build())
+                .addPositional(
+                        word(1, "NAME", "The profile's name.").arity("0..1").build())
+                .addOption(ClientCommand.serversOption("For add: brokers of the cluster, separated by commas."))
+                .addOption(ClientCommand.settingsOption("For add: a client's settings for TLS and the login."))
+                .addOption(OptionSpec.builder(NONE)
+                        .description("For use: later commands take no profile.")
+                        .build())
+                .addOption(output.jsonOption());
+    }
+
+    private static PositionalParamSpec.Builder word(int index, String label, String description) {
+        return PositionalParamSpec.builder()
+                .index(Integer.toString(index))
+                .paramLabel(label)
+                .type(String.class)
+                .description(description);
+    }
+
+    @Override
+    int execute(ParseResult parsed) throws IOException {
+        String step = parsed.matchedPositionalValue(0, "");
+        Optional<String> name = checkedName(parsed, step);
+        ProfileFile file = switch (step) {
+            case "add" -> add(profile(name.orElseThrow(), parsed));
+            case "use" -> use(name);
+            case "remove" -> remove(name.orElseThrow());
+            default -> list();
+        };
+        output.json(() -> toJson(file));
+        return ExitCode.OK;
+    }
+
+    /** Checks that the arguments fit the step. */
+    private static Optional<String> checkedName(ParseResult parsed, String step) {
+        check(
+                STEPS.contains(step),
+                parsed,
+                "there is no step '" + step + "'" + CommandLineModel.suggestion(step, STEPS.stream()));
+        for (String option : List.of(ClientCommand.SERVERS, ClientCommand.COMMAND_CONFIG)) {
+            check(step.equals("add") || !parsed.hasMatchedOption(option), parsed, option + " is only for add");
+        }
+        check(step.equals("use") || !parsed.hasMatchedOption(NONE), parsed, NONE + " is only for use");
+        Optional<String> name = Optional.ofNullable(parsed.matchedPositionalValue(1, (String) null));
+        if (step.equals("list") || parsed.hasMatchedOption(NONE)) {
+            check(name.isEmpty(), parsed, (step.equals("list") ? step : NONE) + " takes no name");
+        } else {
+            check(name.isPresent(), parsed, step + " needs the name of a profile");
+            check(Profile.isName(name.orElseThrow()), parsed, Profile.NAME_RULE);
+        }
+        return name;
+    }
+
+    private static void check(boolean isRight, ParseResult parsed, String problem) {
+        if (!isRight) {
+            throw new ParameterException(parsed.commandSpec().commandLine(), problem);
+        }
+    }
+
+    private static Profile profile(String name, ParseResult parsed) {
+        List<Endpoint> servers = parsed.matchedOptionValue(ClientCommand.SERVERS, List.of());
+        check(!servers.isEmpty(), parsed, "add needs " + ClientCommand.SERVERS);
+        String addresses = servers.stream().map(Endpoint::toString).collect(Collectors.joining(","));
+        check(addresses.matches("\\[?[\\w:][\\w.:,%\\[\\]-]*"), parsed, "'" + addresses + "' is not HOST:PORT");
+        Optional<Path> settings = CommandLineModel.value(parsed, ClientCommand.COMMAND_CONFIG, Path.class);
+        return new Profile(name, addresses, settings.map(ProfileProgram::storedPath));
+    }
+
+    /** The file is not parsed here. It may be for Kafka's tools only, which know more kinds of logins. */
+    private static String storedPath(Path given) {
+        Path path = given.toAbsolutePath();
+        if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
+            throw new SettingsException("cannot read the file " + path + "; check its name and folder");
+        }
+        if (!path.toString().matches("[^\\p{C}\\p{Z}]+( +[^#\\p{C}\\p{Z}][^\\p{C}\\p{Z}]*)*")) {
+            throw new SettingsException("a profile cannot store the path '" + path + "'; give the file a plainer name");
+        }
+        return path.toString();
+    }
+
+    private ProfileFile add(Profile profile) throws IOException {
+        boolean replaces = names(store.read()).contains(profile.name());
+        ProfileFile file = store.change(old -> old.with(profile));
+        output.say((replaces ? "Replaced" : "Added") + " the profile " + profile.name() + " in " + store.path() + ".");
+        if (!inUse(file).equals(Optional.of(profile.name()))) {
+            output.say("Give a command --profile " + profile.name() + ", or run 'ottla profile use " + profile.name()
+                    + "'.");
+        }
+        return file;
+    }
+
+    private ProfileFile use(Optional<String> name) throws IOException {
+        ProfileFile file = store.change(old -> old.using(name.map(chosen -> existing(old, chosen))));
+        output.say(name.map(chosen -> "Commands now use the profile " + chosen + ".")
+                .orElse("Commands now use no profile."));
+        if (!inUse(file).equals(name)) {
+            complain(VARIABLE + "=" + ofVariable.orElseThrow() + " overrides this; unset it");
+        }
+        return file;
+    }
+
+    private ProfileFile remove(String name) throws IOException {
+        boolean wasUsed = store.read().used().equals(Optional.of(name));
+        ProfileFile file = store.change(old -> old.without(existing(old, name)));
+        output.say("Removed the profile " + name + "." + (wasUsed ? " Commands now use no profile." : ""));
+        return file;
+    }
+
+    private ProfileFile list() throws IOException {
+        ProfileFile file = store.read();
+        if (file.profiles().isEmpty() && !output.isJson()) {
+            err.println("There are no profiles; see 'ottla profile --help'");
+        }
+        int width = names(file).stream().mapToInt(String::length).max().orElse(1);
+        output.text(file.profiles().stream()
+                .map(each -> (inUse(file).equals(Optional.of(each.name())) ? "* " : "  ")
+                        + each.name()
+                        + " ".repeat(width - each.name().length() + 2)
+                        + each.bootstrapServer()
+                        + each.commandConfig().map("  "::concat).orElse(""))
+                .toList());
+        return file;
+    }
+
+    private static String existing(ProfileFile file, String name) {
+        if (!names(file).contains(name)) {
+            throw new SettingsException("there is no profile '" + name + "'"
+                    + CommandLineModel.suggestion(name, names(file).stream()) + "; see 'ottla profile list'");
+        }
+        return name;
+    }
+
+    private static List<String> names(ProfileFile file) {
+        return file.profiles().stream().map(Profile::name).toList();
+    }
+
+    private Optional<String> inUse(ProfileFile file) {
+        return ofVariable.or(file::used);
+    }
+
+    private JsonObject toJson(ProfileFile file) {
+        return new JsonObject()
+                .put("file", store.path().toString())
+                .put("inUse", inUse(file).orElse(null))
+                .put(
+                        "profiles",
+                        file.profiles(),
+                        each -> new JsonObject()
+                                .put("name", each.name())
+                                .put("bootstrapServer", each.bootstrapServer())
+                                .put("commandConfig", each.commandConfig().orElse(null)));
+    }
+}

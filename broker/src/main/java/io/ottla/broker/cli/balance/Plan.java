@@ -1,0 +1,43 @@
+package io.ottla.broker.cli.balance;
+
+import io.ottla.broker.control.balance.Snapshot;
+import io.ottla.controller.balance.Move;
+import io.ottla.storage.json.JsonObject;
+import java.util.List;
+
+/**
+ * The moves that a command has shown or made.
+ *
+ * @param before the cluster before these moves
+ */
+public record Plan(State state, Snapshot before, List<Move> moves) {
+    /** How far the moves are. */
+    public enum State {
+        PLANNED("planned"),
+        MOVING("moving"),
+        DONE("done");
+
+        private final String word;
+
+        State(String word) {
+            this.word = word;
+        }
+    }
+
+    public JsonObject toJson() {
+        return new JsonObject()
+                .put("state", state.word)
+                .put("bytesToCopy", Move.bytesToCopy(moves))
+                .put("moves", moves, Plan::move)
+                .put("brokers", PlanReport.brokers(before, moves), broker -> broker);
+    }
+
+    private static JsonObject move(Move move) {
+        return new JsonObject()
+                .put("topic", move.partition().topic())
+                .put("partition", move.partition().partition())
+                .putNumbers("from", move.from())
+                .putNumbers("to", move.to())
+                .put("bytes", move.bytes());
+    }
+}

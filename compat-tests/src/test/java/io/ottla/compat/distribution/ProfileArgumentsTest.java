@@ -1,0 +1,167 @@
+package io.ottla.compat.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.compat.tool.ToolResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests which address and settings the launcher gives to a command. A script stands in for Java, and prints the
+ * arguments after the main class.
+ */
+class ProfileArgumentsTest {
+    private static final String PRINT_ARGUMENTS = "while [ \"$1\" != -cp ]; do shift; done; shift 3; echo \"$@\"";
+
+    private final Map<String, String> variables = new HashMap<>();
+
+    @TempDir
+    private Path home;
+
+    private ServerScripts scripts;
+    private Path profiles;
+
+    @BeforeEach
+    void install() throws IOException {
+        scripts = ServerScripts.withStandIn(home, PRINT_ARGUMENTS);
+        Files.createDirectory(home.resolve("demo"));
+        variables.put("HOME", home.toString());
+        Files.createFile(home.resolve("login"));
+        profiles = Files.writeString(
+                Files.createDirectories(home.resolve(".config/ottla")).resolve("profiles"), """
+                use = prod
+                [prod]
+                bootstrap-server = p:1
+                command-config = ~/login
+                [qa]
+                bootstrap-server = q:1
+                """);
+    }
+
+    private ToolResult run(String line) {
+        return scripts.ottla(variables, line.split(" ", -1));
+    }
+
+    private String arguments(String line) {
+        ToolResult result = run(line);
+        assertThat(result.exitCode()).as(result.toString()).isZero();
+        return result.text()
+                .strip()
+                .replace("--bootstrap-server p:1 --command-config " + home.resolve("login"), "PROD")
+                .replace("--bootstrap-server ", "@");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "topics --list,                          PROD --list",
+        "topics --list --profile qa,             @q:1 --list",
+        "--profile qa topics --list,             @q:1 --list",
+        "drain 4 --profile=qa,                   drain @q:1 4",
+        "remote export --config c,               remote export PROD --config c",
+        "kafka-features describe,                PROD describe",
+        "kafka-cluster unregister --id 4,        unregister PROD --id 4",
+        "kafka-storage random-uuid,              random-uuid",
+        "topics --list --command-config c,       @p:1 --list --command-config c",
+        "consume --consumer.config=c,            @p:1 --consumer.config=c",
+        "kafka-cluster cluster-id -c c,          cluster-id @p:1 -c c",
+        "topics --create --config a=1,           PROD --create --config a=1",
+        "demo --keep,                            --keep",
+        "demo --profile qa,                      @q:1",
+        "help remote export,                     remote export --help"
+    })
+    void aProfileBecomesOptions(String line, String expected) {
+        assertThat(arguments(line)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "topics --bootstrap-server x:1",
+        "topics --bootstrap-server=x:1 --profile prod",
+        "topics --boot x:1",
+        "topics -bootstrap-server x:1",
+        "balance --bootstrap-server x:1",
+        "kafka-features --b x:1 describe",
+        "kafka-configs --bootstrap-controller x:1",
+        "kafka-cluster cluster-id -b x:1",
+        "kafka-cluster cluster-id -Cx:1",
+        "kafka-e2e-latency x:1 topic 1 all 1",
+        "kafka-producer-perf-test --producer-props acks=1 bootstrap.servers=x:1"
+    })
+    void anAddressOfTheUserGetsNothingFromTheProfile(String line) {
+        assertThat(arguments(line)).contains("x:1").doesNotContain("PROD", "p:1", "login", "localhost", "--profile");
+    }
+
+    @Test
+    void theAddressInTheSettingsOfTheProducersTestStays() throws IOException {
+        Path own = Files.writeString(home.resolve("own"), "bootstrap.servers=x:1\n");
+
+        assertThat(arguments("kafka-producer-perf-test --command-config " + own))
+                .isEqualTo("--command-config " + own);
+    }
+
+    @Test
+    void theVariableOverridesTheFileAndTheOptionOverridesBoth() {
+        variables.put("OTTLA_PROFILE", "qa");
+
+        assertThat(arguments("hot")).isEqualTo("hot @q:1");
+        assertThat(arguments("hot --profile prod")).isEqualTo("hot PROD");
+    }
+
+    @Test
+    void withoutAProfileToolsGetTheDefaultAddress() throws IOException {
+        Files.delete(profiles);
+
+        assertThat(arguments("topics --list")).isEqualTo("@localhost:9092 --list");
+        assertThat(arguments("kafka-log-dirs --describe")).isEqualTo("@localhost:9092 --describe");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "topics --delete --topic list, true",
+        "produce --topic a, true",
+        "drain 4 --apply, true",
+        "restore, true",
+        "kafka-features upgrade, true",
+        "topics --list, false",
+        "drain 4, false",
+        "kafka-features describe, false"
+    })
+    void aCommandThatMayChangeSomethingNamesItsProfile(String line, boolean isNamed) {
+        assertThat(run(line).errors()).isEqualTo(isNamed ? "ottla: using the profile prod at p:1\n" : "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "topics --profile prd, (did you mean prod?)",
+        "topics --profile=, needs a name",
+        "topics --list --profile, needs a name",
+        "topics --profile *, the name of a profile has letters",
+        "demo --profile prod, no TLS and no login",
+        "topcis, (did you mean topics?)",
+        "log-dirs, (did you mean kafka-log-dirs?)",
+        "kafka-acl, (did you mean kafka-acls?)"
+    })
+    void aWrongNameRunsNothing(String line, String message) {
+        ToolResult result = run(line);
+
+        assertThat(result.exitCode()).isEqualTo(2);
+        assertThat(result.errors()).contains(message);
+        assertThat(result.text()).isEmpty();
+    }
+
+    @Test
+    void aDamagedFileStopsOnlyTheCommandsThatNeedIt() throws IOException {
+        Files.writeString(profiles, "use = prod\n[prod\n");
+
+        assertThat(run("topics --list").errors()).contains(profiles + ", line 2");
+        assertThat(arguments("topics --bootstrap-server x:1")).isEqualTo("@x:1");
+    }
+}
