@@ -31,6 +31,7 @@ public final class Commands {
             case "repair" -> new RepairProgram(out, err).run(args);
             case "restore" -> new RestoreProgram(System.getenv(), out, err).run(args);
             case "salvage" -> new SalvageProgram(out, err).run(args);
+            case "status" -> new StatusProgram(out, err).run(args);
             case "version" -> new VersionProgram(out, err).run(args);
             case "__names" -> new NamesProgram(out, err).run(args);
             default -> {
