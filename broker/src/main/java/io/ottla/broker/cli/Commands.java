@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.cli.report.LocalParts;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class Commands {
             case "profile" -> new ProfileProgram(profiles(), System.getenv(), out, err).run(args);
             case "remote" -> new RemoteProgram(out, err).run(args);
             case "repair" -> new RepairProgram(out, err).run(args);
+            case "report" -> new ReportProgram(LocalParts.ofThisProcess(), out, err).run(args);
             case "restore" -> new RestoreProgram(System.getenv(), out, err).run(args);
             case "salvage" -> new SalvageProgram(out, err).run(args);
             case "status" -> new StatusProgram(out, err).run(args);

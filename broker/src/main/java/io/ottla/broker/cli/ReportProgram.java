@@ -1,0 +1,130 @@
+package io.ottla.broker.cli;
+
+import io.ottla.broker.cli.connect.CommandClient;
+import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.cli.connect.Surveyor;
+import io.ottla.broker.cli.report.Archive;
+import io.ottla.broker.cli.report.Censor;
+import io.ottla.broker.cli.report.ClusterParts;
+import io.ottla.broker.cli.report.LocalParts;
+import io.ottla.broker.config.ClientSecurity;
+import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.observe.status.print.CommandLines;
+import io.ottla.broker.observe.status.print.StatusJson;
+import io.ottla.broker.observe.status.print.StatusText;
+import io.ottla.broker.observe.status.rule.Status;
+import io.ottla.broker.observe.status.survey.Survey;
+import io.ottla.storage.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TimeZone;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** The command {@code ottla report}: writes one archive for a bug report, with all that can be had. */
+final class ReportProgram extends ClientCommand {
+    private static final String OUTPUT = "--output";
+    private static final String CONFIG = "--config";
+    private static final String LOG = "--log";
+    private static final String METRICS = "--metrics";
+    private static final int ANSWER_TIMEOUT_MS = 10_000;
+
+    private final LocalParts local;
+
+    ReportProgram(LocalParts local, PrintStream out, PrintStream err) {
+        super(out, err);
+        this.local = local;
+    }
+
+    @Override
+    CommandSpec spec(String name) {
+        CommandSpec report = CommandSpec.create();
+        report.usageMessage()
+                .description(
+                        "Writes an archive for a bug report: status, settings, versions, metrics and this node's log.",
+                        "Leaves out secrets and records, and sends nothing. Also works while the cluster is down.")
+                .footer("%nExit codes: 0 written, even if parts are missing, 1 not written, 2 wrong option.");
+        addOptions(report);
+        return report.addOption(file(OUTPUT, "The new zip file; by default ottla-report-TIME.zip."))
+                .addOption(file(CONFIG, "The server.properties of the node on this machine."))
+                .addOption(file(LOG, "Its log; /dev/stdin reads a pipe."))
+                .addOption(CommandLineModel.option(
+                                METRICS, "HOST:PORT", "Metrics endpoints, separated by commas; by default this node's.")
+                        .type(List.class)
+                        .auxiliaryTypes(Endpoint.class)
+                        .splitRegex(",")
+                        .converters(CommandLineModel::endpoint)
+                        .build())
+                .addOption(output.jsonOption());
+    }
+
+    private static OptionSpec file(String name, String description) {
+        return CommandLineModel.option(name, "FILE", description)
+                .type(Path.class)
+                .build();
+    }
+
+    @Override
+    int execute(ParseResult parsed) throws IOException, InterruptedException {
+        Instant now = Instant.now();
+        String time = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").format(now.atOffset(ZoneOffset.UTC));
+        Path file = CommandLineModel.value(parsed, OUTPUT, Path.class).orElse(Path.of("ottla-report-" + time + ".zip"));
+        Censor censor = new Censor();
+        List<String> missing;
+        try (Archive archive = Archive.create(file, censor)) {
+            archive.add("versions.txt", () -> versions(now));
+            Map<String, String> settings =
+                    local.addSettings(archive, CommandLineModel.value(parsed, CONFIG, Path.class), censor);
+            local.addMetrics(archive, parsed.matchedOptionValue(METRICS, List.of()), settings);
+            local.addLog(archive, CommandLineModel.value(parsed, LOG, Path.class), censor);
+            addCluster(archive, parsed);
+            missing = archive.missing();
+        }
+        output.text(missing.stream().map(line -> "missing " + line).toList());
+        say("Wrote " + file + ". It names hosts, topics, groups and users: read it before you send it.");
+        output.json(() -> new JsonObject().put("file", file.toString()).putTexts("missing", missing));
+        return ExitCode.OK;
+    }
+
+    private static void addCluster(Archive archive, ParseResult parsed) throws IOException, InterruptedException {
+        Optional<ClientSecurity> security = archive.attempt("all about the cluster", () -> security(parsed));
+        if (security.isEmpty()) {
+            return;
+        }
+        Surveyor surveyor = new Surveyor(security.get(), addresses(parsed));
+        Optional<Status> status = archive.attempt("status", () -> Status.of(surveyor.survey(Survey.Purpose.STATUS)));
+        if (status.isPresent()) {
+            CommandLines commands = StatusProgram.commandLines(parsed);
+            archive.add(
+                    "status.txt",
+                    () -> new StatusText(commands)
+                            .lines(status.get()).stream().map(Output::printable).toList());
+            archive.add(
+                    "status.json",
+                    () -> List.of(new StatusJson(commands).of(status.get()).toString()));
+        }
+        try (var client = new CommandClient(new Connector(security.get(), ANSWER_TIMEOUT_MS), addresses(parsed))) {
+            new ClusterParts(client, client.impatient()).addTo(archive);
+        }
+    }
+
+    /** The time zone is that of the log's times. */
+    private static List<String> versions(Instant now) {
+        return List.of(
+                "Written at " + now + ", in the time zone "
+                        + TimeZone.getDefault().getID(),
+                "Ottla " + Version.text(),
+                "Java " + Runtime.version() + " of " + System.getProperty("java.vendor"),
+                System.getProperty("os.name") + " " + System.getProperty("os.version") + " on "
+                        + System.getProperty("os.arch") + " with "
+                        + Runtime.getRuntime().availableProcessors() + " cores");
+    }
+}
