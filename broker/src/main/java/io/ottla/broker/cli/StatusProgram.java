@@ -27,14 +27,13 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The command {@code ottla status}: tells how a cluster is, or if a node may stop. */
 final class StatusProgram extends ClientCommand {
-    private static final String JSON = "--json";
     private static final String WATCH = "--watch";
     private static final String IGNORE = "--ignore";
     private static final String MAY_STOP = "--may-stop";
     private static final String WAIT = "--wait";
 
     /** The options that printed commands repeat. The launcher has turned a profile into them. */
-    private static final List<String> CONNECTION = List.of("--bootstrap-server", "--command-config");
+    private static final List<String> CONNECTION = List.of(SERVERS, COMMAND_CONFIG);
 
     // The exit codes are those of Nagios and the monitors that follow it.
     private static final int WARNING = 1;
@@ -59,7 +58,7 @@ final class StatusProgram extends ClientCommand {
                         "%nExit codes: 0 all is well, 1 warnings, 2 bad, or a wrong option, 3 no answer.",
                         "With --may-stop: 0 yes, 1 no, 2 wrong option, 3 no answer or too few rights.");
         addOptions(status);
-        return status.addOption(flag(JSON, "Prints one line of JSON."))
+        return status.addOption(output.jsonOption())
                 .addOption(flag(WATCH, "Looks every 2 s, and prints again when the findings change."))
                 .addOption(CommandLineModel.option(IGNORE, "KIND", "Leaves out these findings, separated by commas.")
                         .type(List.class)
@@ -120,7 +119,6 @@ final class StatusProgram extends ClientCommand {
     private final class Run {
         private final Surveyor surveyor;
         private final Set<Kind> ignored;
-        private final boolean isJson;
         private final StatusText text;
         private final StatusJson json;
         private List<?> lastTold = List.of();
@@ -128,7 +126,6 @@ final class StatusProgram extends ClientCommand {
         Run(ParseResult parsed) {
             surveyor = new Surveyor(security(parsed), addresses(parsed));
             ignored = Set.copyOf(parsed.matchedOptionValue(IGNORE, List.<Kind>of()));
-            isJson = parsed.hasMatchedOption(JSON);
             text = new StatusText(commandLines(parsed));
             json = new StatusJson(commandLines(parsed));
         }
@@ -139,7 +136,8 @@ final class StatusProgram extends ClientCommand {
 
         int once() throws IOException, InterruptedException {
             Status status = status();
-            (isJson ? List.of(json.of(status).toString()) : text.lines(status)).forEach(StatusProgram.this::say);
+            output.text(text.lines(status));
+            output.json(() -> json.of(status));
             return switch (status.level()) {
                 case GOOD, NOTE -> ExitCode.OK;
                 case WARNING -> WARNING;
@@ -161,12 +159,10 @@ final class StatusProgram extends ClientCommand {
         }
 
         private void follow(Status status) {
-            boolean isNews = isNews(gist(status.findings(), status.state().gaps()));
-            if (isJson) {
-                say(json.of(status).toString());
-            } else if (isNews) {
+            output.json(() -> json.of(status));
+            if (isNews(gist(status.findings(), status.state().gaps())) && !output.isJson()) {
                 say("--- " + Instant.ofEpochMilli(status.state().takenAtMs()).truncatedTo(ChronoUnit.SECONDS));
-                text.lines(status).forEach(StatusProgram.this::say);
+                output.text(text.lines(status));
                 say("");
             }
         }
@@ -175,7 +171,7 @@ final class StatusProgram extends ClientCommand {
             // A wrong address or login fails at once. Later, brokers may be silent because they restart.
             Optional<StopCheck> check = check(nodeId);
             while (waits && check.filter(StopCheck::isWorthWaiting).isPresent()) {
-                if (isNews(gist(check.get().obstacles(), check.get().gaps())) && !isJson) {
+                if (isNews(gist(check.get().obstacles(), check.get().gaps()))) {
                     Finding first = check.get().obstacles().getFirst();
                     say("Waiting: " + first.sentence() + ". " + first.cause());
                 }
@@ -203,7 +199,8 @@ final class StatusProgram extends ClientCommand {
         }
 
         private int tell(StopCheck check) {
-            (isJson ? List.of(json.of(check).toString()) : text.lines(check)).forEach(StatusProgram.this::say);
+            output.text(text.lines(check));
+            output.json(() -> json.of(check));
             return switch (check.answer()) {
                 case YES -> ExitCode.OK;
                 case NO -> ExitCode.FAILED;

@@ -29,10 +29,13 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSocket;
 
 /** A connection to a broker's listener, for one request at a time. For use by one thread. */
 public final class BrokerConnection implements BrokerCalls, AutoCloseable {
@@ -142,6 +145,18 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     /** The versions of an API that the broker knows. */
     public VersionRange offered(ApiKey api) {
         return offered.getOrDefault(api, VersionRange.EMPTY);
+    }
+
+    /** The certificate that the broker has shown; empty without TLS. */
+    public Optional<X509Certificate> certificate() {
+        try {
+            return socket instanceof SSLSocket tls
+                            && tls.getSession().getPeerCertificates()[0] instanceof X509Certificate own
+                    ? Optional.of(own)
+                    : Optional.empty();
+        } catch (SSLPeerUnverifiedException anonymous) {
+            return Optional.empty();
+        }
     }
 
     /** Sends each request to this broker, whatever the id. */

@@ -6,6 +6,7 @@ import io.ottla.broker.observe.status.ClusterState.Presence;
 import io.ottla.broker.observe.status.ClusterState.Transaction;
 import io.ottla.broker.observe.status.Gap;
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.observe.status.sign.SignsField;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
@@ -67,7 +68,7 @@ final class BrokerVisit {
     BrokerVisit run(KeptConnections.Dialer dialer, Survey.Purpose purpose) {
         try (BrokerConnection broker = dialer.connect(member.address())) {
             Optional<List<Sign>> told = SignsField.in(Nodes.ownFields(broker, SignsField.WANTED));
-            signs = told.orElse(List.of());
+            signs = told.orElseGet(() -> signsOf(broker));
             if (!member.isFenced()) {
                 withholdsSigns = readFolders(broker) && told.isEmpty();
                 if (purpose == Survey.Purpose.STATUS) {
@@ -78,6 +79,15 @@ final class BrokerVisit {
             problem = describe(e);
         }
         return this;
+    }
+
+    /** Any broker shows the certificate of this listener. */
+    private List<Sign> signsOf(BrokerConnection broker) {
+        return broker
+                .certificate()
+                .flatMap(shown -> Signs.ofCertificate(member.address().toString(), shown, clock.nowMs()))
+                .stream()
+                .toList();
     }
 
     private static String describe(Exception failure) {
