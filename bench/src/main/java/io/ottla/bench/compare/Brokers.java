@@ -4,7 +4,6 @@ import io.ottla.bench.load.BrokerClient;
 import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.process.BrokerNetwork;
 import io.ottla.compat.process.Target;
-import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ReferenceJvm;
 import java.io.IOException;
@@ -35,19 +34,15 @@ final class Brokers {
         }
     }
 
+    /** Creates a broker, and does not start it. */
+    static Started create(Contestant contestant, TargetSettings settings) {
+        return new Started(contestant.create(settings), settings.workFolder());
+    }
+
     /**
-     * Creates a broker with an empty folder below {@code parent}, and does not start it. Ottla and Kafka get the same
-     * properties: those of {@link #STOCK_PROPERTIES} and {@code more}.
+     * The settings of a broker with an empty folder below {@code parent}, on ports that are free now. Ottla and Kafka get
+     * the same properties: those of {@link #STOCK_PROPERTIES} and {@code more}.
      */
-    static Started create(TargetKind kind, Path parent, Map<String, String> more) throws IOException {
-        return create(kind, settings(parent, more));
-    }
-
-    static Started create(TargetKind kind, TargetSettings settings) {
-        return new Started(kind.create(settings), settings.workFolder());
-    }
-
-    /** The settings of a broker with an empty folder below {@code parent}, on ports that are free now. */
     static TargetSettings settings(Path parent, Map<String, String> more) throws IOException {
         Map<String, String> properties = new LinkedHashMap<>(STOCK_PROPERTIES);
         properties.putAll(more);

@@ -1,17 +1,19 @@
 package io.ottla.bench.compare;
 
-import io.ottla.compat.process.TargetKind;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * One benchmark of a {@link Comparison} between Ottla and Kafka.
+ * One benchmark of a {@link Comparison}.
  *
  * @param name a unique name, under which the results are kept
  * @param when the runs that include it
  * @param step how it is measured
  * @param rows the measures that the table shows. The file of raw values has all measures
+ * @param roles the brokers on which it is measured, if the run has them
  */
-record Case(String name, When when, Step step, List<Row> rows) {
+record Case(String name, When when, Step step, List<Row> rows, Set<Role> roles) {
     /** The runs that include a case. */
     enum When {
         /** Quick runs and full runs. */
@@ -22,8 +24,18 @@ record Case(String name, When when, Step step, List<Row> rows) {
         BY_NAME
     }
 
-    /** True if the case is measured on this kind of broker. */
-    boolean isFor(TargetKind kind) {
-        return kind == TargetKind.OTTLA || step.withoutReference().isEmpty();
+    /** A case for all brokers. */
+    Case(String name, When when, Step step, List<Row> rows) {
+        this(name, when, step, rows, EnumSet.allOf(Role.class));
+    }
+
+    Case without(Role role) {
+        Set<Role> fewer = EnumSet.copyOf(roles);
+        fewer.remove(role);
+        return new Case(name, when, step, rows, fewer);
+    }
+
+    boolean isFor(Role role) {
+        return roles.contains(role);
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 /**
  * The cases of the benchmark {@code bench/compare}, grouped by family. Each case has a name, the runs that include it,
  * the way to measure it, and its rows in the result table. A row may have a goal: the worst acceptable ratio of Ottla
- * to Kafka. For throughput this is the lowest ratio, for all other measures the highest. Strings with {@code --} are
+ * to Kafka, or to a former installation. For throughput this is the lowest ratio, for all other measures the highest. Strings with {@code --} are
  * options of the load generator.
  */
 final class CaseTable {
@@ -73,15 +73,51 @@ final class CaseTable {
     private static final Row RECOVERED_GB = Row.of(Measure.RECOVERY_S_PER_GB);
     private static final Row RECOVERED = Row.of(Measure.KILLED_RESTART_S, 1 / 5.0);
 
+    private static final String AT_200 = "production, 200 records/s";
+
+    private static final Case FIRST_MINUTES = of(
+                    "production, first two minutes",
+                    BY_NAME,
+                    Production.firstMinutes(),
+                    Row.of(Measure.ALL_CPU_S).ofFormer(1 / 2.0),
+                    Row.of(Measure.COMPILERS_S),
+                    P99_STOCK)
+            .without(Role.REFERENCE);
+
     /**
      * On two cores, the higher rate takes all CPU time that Kafka can get. Kafka then answers later and with more records at
      * once, and its CPU time grows no further.
      */
-    private static final Family PRODUCTION = family(
+    private static final List<Case> WARM_PRODUCTION = List.of(
+            of(AT_200, BY_NAME, Production.atRate(200), production(200, 1 / 2.0, P99)),
+            of(
+                    "production, no records",
+                    BY_NAME,
+                    Production.withoutRecords(),
+                    Row.of(Measure.CPU_CORES).ofFormer(1 / 2.0)),
+            of(
+                    "production, 2,000 records/s",
+                    BY_NAME,
+                    Production.atRate(2_000),
+                    production(2_000, 2 / 3.0, P99.ofFormer(1))));
+
+    private static final Case GROWN_TOPIC = of(
+                    "production, topic grown to 2,000",
+                    BY_NAME,
+                    Production.withPartitions(2_000, 200, AT_200),
+                    Row.of(Measure.CPU_US_PER_RECORD),
+                    Row.of(Measure.CPU_WITH_PARTITIONS),
+                    Row.of(Measure.RESIDENT_MIB),
+                    P50_STOCK,
+                    P99_STOCK)
+            .without(Role.REFERENCE)
+            .without(Role.FORMER);
+
+    /** The last cluster of the first stage goes on as the warm one. */
+    private static final Family PRODUCTION = new Family(
             "Three nodes with TLS, SCRAM and ACLs, 100 partitions, Java clients",
             3,
-            of("production, 200 records/s", BY_NAME, new ProductionStep(200), production()),
-            of("production, 2,000 records/s", BY_NAME, new ProductionStep(2_000), production()));
+            List.of(List.of(FIRST_MINUTES), WARM_PRODUCTION, List.of(GROWN_TOPIC)));
 
     private static final Family PRODUCE = family(
             "Produce, batches of 64 KiB",
@@ -209,17 +245,37 @@ final class CaseTable {
                     CPU_REQUEST,
                     REQUESTS));
 
-    /** The reason why Kafka is not measured with very many partitions. */
-    private static final String NO_REFERENCE = "not measured: Kafka keeps a file open for each partition";
-
+    /** Without Kafka, which keeps a file open for each partition. */
     private static final Family VERY_MANY = family(
-            "Very many partitions",
-            1,
+                    "Very many partitions",
+                    1,
+                    of("a hundred thousand", BY_NAME, new PartitionsStep(100_000), manyPartitions()))
+            .without(Role.REFERENCE);
+
+    private static final Family RESTARTS = family(
+                    "Restarts with very many partitions",
+                    3,
+                    of(
+                            "100,000 logs",
+                            BY_NAME,
+                            new RestartsStep(100_000),
+                            Row.of(Measure.CLEAN_FIRST_RECORD_S).ofFormer(1 / 4.0),
+                            RESTARTED.ofFormer(1 / 4.0),
+                            Row.of(Measure.KILLED_FIRST_RECORD_S).ofFormer(1 / 4.0),
+                            RECOVERED.ofFormer(1 / 4.0),
+                            Row.of(Measure.RESIDENT_MIB)))
+            .without(Role.REFERENCE);
+
+    private static final Family GROUPS = family(
+            "Groups and queues",
+            3,
+            of("groups, 10,000 offset commits/s", BY_NAME, GroupSteps.commits(), CPU_REQUEST, P99_STOCK),
             of(
-                    "a hundred thousand",
+                    "queue, ten workers on one partition",
                     BY_NAME,
-                    PartitionsStep.withoutReference(100_000, NO_REFERENCE),
-                    manyPartitions()));
+                    GroupSteps.queue(),
+                    Row.of(Measure.CPU_US_PER_RECORD),
+                    Row.of(Measure.RECORDS_PER_S)));
 
     private static final Family UPKEEP = family(
             "Upkeep",
@@ -248,21 +304,29 @@ final class CaseTable {
             CLUSTER,
             LARGE_CLUSTER,
             UPKEEP,
-            VERY_MANY);
+            GROUPS,
+            VERY_MANY,
+            RESTARTS);
 
-    /** The cases of docs/performance.md. Those of a family share their brokers, which saves most of the warming up. */
+    /**
+     * The cases of docs/performance.md, the most important first. Those of a family share their brokers, which saves most
+     * of the warming up. A former installation takes part in the first three families only, which saves time.
+     */
     static final List<Family> MANUAL = List.of(
             START,
             PRODUCTION,
-            TLS,
-            picked(CLUSTER.name(), "cluster, batches"),
+            RESTARTS,
+            GROUPS.without(Role.FORMER),
+            TLS.without(Role.FORMER),
+            picked(CLUSTER.name(), "cluster, batches").without(Role.FORMER),
             picked(
-                    "One node",
-                    "ProducerPerformance",
-                    "lz4, acks=all",
-                    "lz4, all batches",
-                    "one record, 64",
-                    "hot, 1 MiB"));
+                            "One node",
+                            "ProducerPerformance",
+                            "lz4, acks=all",
+                            "lz4, all batches",
+                            "one record, 64",
+                            "hot, 1 MiB")
+                    .without(Role.FORMER));
 
     private CaseTable() {}
 
@@ -278,13 +342,13 @@ final class CaseTable {
         return Row.of(Measure.CPU_US_PER_REQUEST, goal);
     }
 
-    private static Row[] production() {
+    private static Row[] production(int recordsPerSecond, double cpuOfFormer, Row p99) {
         return new Row[] {
-            cpuMb(1 / 5.0, Work.ofMegabyte(3, 4)),
+            Row.of(Measure.CPU_US_PER_RECORD, 1 / 5.0).ofFormer(cpuOfFormer).needing(Work.ofRecord(recordsPerSecond)),
             Row.of(Measure.CPU_CORES),
             Row.of(Measure.RESIDENT_MIB, 1 / 6.0),
             P50_STOCK,
-            P99
+            p99
         };
     }
 
@@ -293,7 +357,7 @@ final class CaseTable {
     }
 
     private static Family family(String name, int rounds, Case... cases) {
-        return new Family(name, rounds, List.of(cases));
+        return Family.of(name, rounds, List.of(cases));
     }
 
     private static Case of(String name, Case.When when, Step step, Row... rows) {

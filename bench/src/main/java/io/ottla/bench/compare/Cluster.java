@@ -1,10 +1,8 @@
 package io.ottla.bench.compare;
 
 import io.ottla.bench.load.BrokerClient;
-import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.Target;
-import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,20 +28,20 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Creates the nodes with new folders below {@code parent}, and does not start them. */
-    static Cluster create(TargetKind kind, Path parent) throws IOException {
-        return create(kind, parent, SIZE);
+    static Cluster create(Contestant contestant, Path parent) throws IOException {
+        return create(contestant, parent, SIZE);
     }
 
-    static Cluster create(TargetKind kind, Path parent, int size) throws IOException {
-        return create(kind, parent, size, Map.of());
+    static Cluster create(Contestant contestant, Path parent, int size) throws IOException {
+        return create(contestant, parent, size, Map.of());
     }
 
     /** @param more further settings of each node */
-    static Cluster create(TargetKind kind, Path parent, int size, Map<String, String> more) throws IOException {
-        return create(kind, parent, size, more, NodeSecurity.NONE);
+    static Cluster create(Contestant contestant, Path parent, int size, Map<String, String> more) throws IOException {
+        return create(contestant, parent, size, more, NodeSecurity.NONE);
     }
 
-    static Cluster create(TargetKind kind, Path parent, int size, Map<String, String> more, NodeSecurity security)
+    static Cluster create(Contestant contestant, Path parent, int size, Map<String, String> more, NodeSecurity security)
             throws IOException {
         List<TargetSettings> alone = new ArrayList<>();
         for (int id = 1; id <= size; id++) {
@@ -64,8 +62,8 @@ final class Cluster implements AutoCloseable {
                     .with("controller.quorum.voters", voters)
                     .with("listeners", client + ",CONTROLLER://" + controller(node))
                     .with("log.dirs", node.dataFolder().toString());
-            format(kind, settings, security);
-            nodes.add(new Brokers.Started(kind.create(settings), settings.workFolder()));
+            format(contestant, settings, security);
+            nodes.add(Brokers.create(contestant, settings));
         }
         return new Cluster(nodes);
     }
@@ -74,13 +72,13 @@ final class Cluster implements AutoCloseable {
         return node.host() + ":" + node.controllerPort();
     }
 
-    private static void format(TargetKind kind, TargetSettings settings, NodeSecurity security) throws IOException {
+    private static void format(Contestant contestant, TargetSettings settings, NodeSecurity security)
+            throws IOException {
         List<String> lines = settings.properties().entrySet().stream()
                 .map(property -> property.getKey() + "=" + property.getValue())
                 .toList();
         Path properties = Files.write(settings.workFolder().resolve("format.properties"), lines);
-        Founding tool = kind == TargetKind.OTTLA ? Founding.BY_OTTLA : Founding.BY_KAFKA;
-        tool.format(properties, CLUSTER_ID, security.formatOptions());
+        contestant.format(properties, CLUSTER_ID, security.formatOptions());
     }
 
     /** Starts nodes without TLS and logins, and waits until each of them lists all brokers. */

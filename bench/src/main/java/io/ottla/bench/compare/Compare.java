@@ -1,6 +1,7 @@
 package io.ottla.bench.compare;
 
 import io.ottla.compat.Installation;
+import io.ottla.compat.process.TargetKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -25,13 +26,24 @@ public final class Compare implements Callable<Integer> {
     @Option(names = "--all", description = "nearly all cases: over an hour (the default)")
     private boolean all;
 
-    @Option(names = "--manual", description = "the cases of docs/performance.md: about 40 minutes")
+    @Option(
+            names = "--manual",
+            description = "the cases of docs/performance.md: about 50 minutes, or over an hour with --former")
     private boolean manual;
 
     @Option(
             names = "--case",
             description = "only cases with this text in their name or in their family's name; may be repeated")
     private List<String> caseNames = List.of();
+
+    @Option(
+            names = "--former",
+            paramLabel = "FOLDER",
+            description = "another installation of Ottla, or a checkout that is built, which takes turns too")
+    private Path former;
+
+    @Option(names = "--trial", description = "shortens the cases, to see that they work. The figures mean nothing")
+    private boolean trial;
 
     @Option(names = "--rounds", description = "the largest number of rounds")
     private int rounds = Integer.MAX_VALUE;
@@ -61,16 +73,22 @@ public final class Compare implements Callable<Integer> {
             print(quick || manual || !caseNames.isEmpty() ? families : CaseTable.FAMILIES);
             return 0;
         }
-        Scale scale = quick ? Scale.QUICK : Scale.ALL;
+        Scale scale = trial ? Scale.TRIAL : quick ? Scale.QUICK : Scale.ALL;
         if (quick) {
             families = List.of(Selection.together("A few of each", families, scale.rounds()));
         }
         String name = ZonedDateTime.now(ZoneId.systemDefault())
                         .format(DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm", Locale.ROOT))
-                + (quick ? "-quick" : "");
+                + (trial ? "-trial" : quick ? "-quick" : "");
         Path target = Installation.root().resolve("bench/results").resolve(name);
-        new Comparison(families, scale.atMost(rounds), folder, target, System.out).run();
+        new Comparison(families, contestants(), scale.atMost(rounds), folder, target, System.out).run();
         return 0;
+    }
+
+    private List<Contestant> contestants() {
+        Contestant kafka = Contestant.of(TargetKind.REFERENCE);
+        Contestant ottla = Contestant.of(TargetKind.OTTLA);
+        return former == null ? List.of(kafka, ottla) : List.of(kafka, Contestant.former(former), ottla);
     }
 
     private static void print(List<Family> families) {

@@ -3,8 +3,7 @@ package io.ottla.bench.compare;
 import io.ottla.bench.limit.Limits;
 import io.ottla.bench.proc.CpuTime;
 import io.ottla.bench.proc.FullMemory;
-import io.ottla.bench.startup.Preparation;
-import io.ottla.compat.process.TargetKind;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -18,12 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Runs benchmark cases on Kafka and on Ottla in turn. A {@link Family} has the cases that are measured together. The
- * results are written after each family. An instance serves one run, on one thread.
+ * Runs benchmark cases on each {@link Contestant} in turn. A {@link Family} has the cases that are measured together. The
+ * results are written after each round. An instance serves one run, on one thread.
  */
 final class Comparison {
 
     private final List<Family> families;
+    private final List<Contestant> contestants;
     private final Scale scale;
     private final Path parent;
     private final Path target;
@@ -37,11 +37,19 @@ final class Comparison {
     private Limits limits;
 
     /**
+     * @param contestants in the order of their turns
      * @param parent the folder for the brokers' data
      * @param target the folder for the results
      */
-    Comparison(List<Family> families, Scale scale, Path parent, Path target, PrintStream out) {
+    Comparison(
+            List<Family> families,
+            List<Contestant> contestants,
+            Scale scale,
+            Path parent,
+            Path target,
+            PrintStream out) {
         this.families = families;
+        this.contestants = contestants;
         this.scale = scale;
         this.parent = parent;
         this.target = target;
@@ -49,60 +57,76 @@ final class Comparison {
     }
 
     void run() throws IOException, InterruptedException {
-        Preparation.run();
+        for (Contestant contestant : contestants) {
+            contestant.prepare();
+        }
         try (FullMemory memory = new FullMemory(parent)) {
             limits = Limits.measure(parent, memory);
             out.println(limits);
-            takeAll(memory);
+            for (Family family : families) {
+                take(family, memory);
+            }
         }
         out.println(table());
         out.println("results written to " + target);
     }
 
-    private void takeAll(FullMemory memory) throws IOException, InterruptedException {
-        for (Family family : families) {
-            try (Turn reference = new Turn(TargetKind.REFERENCE, scale, results, parent, memory);
-                    Turn ottla = new Turn(TargetKind.OTTLA, scale, results, parent, memory)) {
-                takeRounds(family, List.of(reference, ottla));
+    private void take(Family family, FullMemory memory) throws IOException, InterruptedException {
+        List<Turn> turns = contestants.stream()
+                .map(contestant -> new Turn(contestant, scale, results, parent, memory))
+                .toList();
+        try {
+            for (int stage = 0; stage < family.stages().size(); stage++) {
+                takeRounds(family, stage, turns);
+            }
+        } finally {
+            turns.forEach(turn -> cleanUp(turn::close));
+        }
+    }
+
+    private void takeRounds(Family family, int stage, List<Turn> turns) throws IOException, InterruptedException {
+        int rounds = Math.min(family.rounds(), scale.rounds());
+        for (int round = 1; round <= rounds; round++) {
+            for (Turn turn : turns) {
+                takeTurn(family.name(), family.stages().get(stage), turn, round);
+                if (round < rounds) {
+                    cleanUp(turn::endRound);
+                } else if (!family.needsAfter(stage, turn.role())) {
+                    cleanUp(turn::close);
+                }
             }
             write();
         }
     }
 
-    private void takeRounds(Family family, List<Turn> turns) throws IOException, InterruptedException {
-        int rounds = Math.min(family.rounds(), scale.rounds());
-        for (int round = 1; round <= rounds; round++) {
-            for (Turn turn : turns) {
-                take(family, turn, round);
-                if (round < rounds) {
-                    turn.endRound();
-                } else {
-                    turn.close();
-                }
-            }
+    /** A failure to remove a broker does not end the run. */
+    private void cleanUp(Closeable brokers) {
+        try {
+            brokers.close();
+        } catch (IOException | RuntimeException | AssertionError e) {
+            out.println("  the removal of brokers FAILED: " + e);
         }
     }
 
-    private void take(Family family, Turn turn, int round) throws InterruptedException, IOException {
-        TargetKind kind = turn.kind();
+    private void takeTurn(String familyName, List<Case> stage, Turn turn, int round)
+            throws InterruptedException, IOException {
+        List<Case> cases = stage.stream().filter(one -> one.isFor(turn.role())).toList();
+        if (cases.isEmpty()) {
+            return;
+        }
         out.printf(
                 Locale.ROOT,
                 "%n[%s] %s: %s, round %d (load %.1f)%n",
                 elapsed(),
-                family.name(),
-                kind.name().toLowerCase(Locale.ROOT),
+                familyName,
+                turn.role().title(),
                 round,
                 Machine.load());
-        for (Case oneCase : family.cases()) {
-            if (!oneCase.isFor(kind)) {
-                out.println("  " + oneCase.name() + ": "
-                        + oneCase.step().withoutReference().orElseThrow());
-                continue;
-            }
+        for (Case oneCase : cases) {
             try {
                 CpuTime before = CpuTime.now();
                 Map<Measure, Double> values = oneCase.step().measure(turn);
-                results.add(oneCase.name(), kind, round, values);
+                results.add(oneCase.name(), turn.role(), round, values);
                 double withheld = CpuTime.now().withheldSince(before);
                 out.printf(
                         Locale.ROOT,
@@ -111,7 +135,7 @@ final class Comparison {
                         shown(oneCase, values),
                         withheld * 100);
             } catch (IOException | RuntimeException | AssertionError e) {
-                // The other cases go on. The table has no row for a case that failed.
+                // The other cases go on. The table leaves out a round that failed.
                 out.println("  " + oneCase.name() + " FAILED: "
                         + e.toString().lines().findFirst().orElseThrow());
             }

@@ -6,6 +6,9 @@ enum Measure {
     CPU_US_PER_REQUEST("broker's CPU, µs/request", false),
     CPU_US_PER_RECORD("broker's CPU, µs/record", false),
     CPU_WITH_ACLS("broker's CPU, ratio to that without ACLs", false),
+    CPU_WITH_PARTITIONS("broker's CPU, ratio to that with 100 partitions", false),
+    ALL_CPU_S("broker's CPU with the JIT compilers, s", false),
+    COMPILERS_S("JIT compilers' CPU, s", false),
     CPU_CORES("broker's CPU, cores", false),
     COMPILER_CORES("JIT compilers' CPU, cores", false),
     MB_PER_S("throughput, MB/s", true),
@@ -21,6 +24,8 @@ enum Measure {
     CREATE_S("creation, s", false),
     CLEAN_RESTART_S("restart after a clean stop, s", false),
     KILLED_RESTART_S("restart after kill -9, s", false),
+    CLEAN_FIRST_RECORD_S("first record after a clean stop, s", false),
+    KILLED_FIRST_RECORD_S("first record after kill -9, s", false),
     RECOVERY_S_PER_GB("restart for each GB to recover, s", false),
     MIB_PER_1000_PARTITIONS("memory per 1,000 partitions, MiB", false);
 

@@ -22,8 +22,8 @@ public final class Moves {
             System.exit(2);
         }
         Path parent = Path.of(System.getProperty("java.io.tmpdir"));
-        try (Cluster ottla = Cluster.create(TargetKind.OTTLA, parent, MovedTopic.BROKERS);
-                Cluster kafka = Cluster.create(TargetKind.REFERENCE, parent, MovedTopic.BROKERS)) {
+        try (Cluster ottla = Cluster.create(Contestant.of(TargetKind.OTTLA), parent, MovedTopic.BROKERS);
+                Cluster kafka = Cluster.create(Contestant.of(TargetKind.REFERENCE), parent, MovedTopic.BROKERS)) {
             ottla.start();
             kafka.start();
             try (MovedTopic ours = new MovedTopic(ottla);

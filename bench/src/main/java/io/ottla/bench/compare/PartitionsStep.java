@@ -9,7 +9,6 @@ import io.ottla.compat.process.Target;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Starts a new broker, creates many partitions, and writes to all of them. Measures how long the creation takes, how
@@ -23,25 +22,9 @@ final class PartitionsStep implements Step {
     private static final int SECONDS_TO_CALM_DOWN = 2;
 
     private final int partitions;
-    private final Optional<String> withoutReference;
 
     PartitionsStep(int partitions) {
-        this(partitions, Optional.empty());
-    }
-
-    private PartitionsStep(int partitions, Optional<String> withoutReference) {
         this.partitions = partitions;
-        this.withoutReference = withoutReference;
-    }
-
-    /** A step that is measured on Ottla, but not on Kafka. The report shows the reason {@code why}. */
-    static PartitionsStep withoutReference(int partitions, String why) {
-        return new PartitionsStep(partitions, Optional.of(why));
-    }
-
-    @Override
-    public Optional<String> withoutReference() {
-        return withoutReference;
     }
 
     @Override

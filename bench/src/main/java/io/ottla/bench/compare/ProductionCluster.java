@@ -5,7 +5,6 @@ import io.ottla.bench.stock.Applications;
 import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.Target;
-import io.ottla.compat.process.TargetKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,44 +12,83 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A cluster as people run it: three nodes with TLS, logins and ACLs, and its {@link Applications}. For use by one thread. */
+/**
+ * A cluster as people run it: three nodes with TLS, logins and ACLs, and its {@link Applications}. For use by one thread.
+ *
+ * <p>Each cluster is warm after the same load. Quiet JIT compilers would be no fair sign: a broker whose compilers begin
+ * later would be measured sooner, with slower code.
+ */
 final class ProductionCluster implements AutoCloseable {
-    private static final int WARM_UP_RECORDS_PER_S = 1_000;
-    private static final Duration WARM_UP_STEP = Duration.ofSeconds(10);
-    private static final int WARM_UP_STEPS_MAX = 30;
+    static final int WARM_UP_RECORDS_PER_S = 1_000;
 
-    /** The JIT compilers of all nodes count as quiet below this share of one core. */
-    private static final double QUIET_CORES = 0.15;
+    private static final Duration WARM_AFTER = Duration.ofMinutes(4);
 
+    /** The load after a growth of the topic. It reaches each new partition, and warms up the new clients. */
+    private static final Duration AFTER_GROWTH = Duration.ofSeconds(40);
+
+    private final Scale scale;
     private final Path folder;
     private final Cluster cluster;
-    private final Applications applications;
+    private Applications applications;
+    private Duration loadUntilWarm;
 
-    ProductionCluster(TargetKind kind, Path parent) throws IOException {
+    ProductionCluster(Contestant contestant, Scale scale, Path parent) throws IOException {
+        this.scale = scale;
+        loadUntilWarm = scale.of(WARM_AFTER);
         folder = Files.createTempDirectory(parent, "ottla-bench");
-        NodeSecurity security = NodeSecurity.strictest(folder.resolve("certificates"), List.of(kind))
+        NodeSecurity security = NodeSecurity.strictest(folder.resolve("certificates"), List.of(contestant.kind()))
                 .withoutClientCertificates()
                 .withAcls();
-        cluster = Cluster.create(kind, folder, Cluster.SIZE, Map.of("offsets.topic.replication.factor", "3"), security);
+        cluster = Cluster.create(
+                contestant, folder, Cluster.SIZE, Map.of("offsets.topic.replication.factor", "3"), security);
         applications =
                 new Applications(security.client(cluster.nodes().getFirst().bootstrap()));
     }
 
-    /** Starts the nodes and the consumers, and warms the nodes up. */
-    void start() throws IOException, InterruptedException {
+    /** Starts the nodes and the consumers. */
+    void start() throws InterruptedException {
         cluster.nodes().forEach(Target::launch);
         cluster.nodes().forEach(Target::awaitReady);
         applications.start();
+    }
+
+    /** Sends records at the rate of the warm-up, of which this time is a part. Returns when all are read. */
+    void load(Duration duration) throws InterruptedException {
         applications.send(WARM_UP_RECORDS_PER_S);
-        CompilerUsage.prefer(pids(), true);
-        boolean isQuiet = false;
-        for (int step = 0; step < WARM_UP_STEPS_MAX && !isQuiet; step++) {
-            long beforeMs = CompilerUsage.cpuMs(pids());
-            Thread.sleep(WARM_UP_STEP);
-            isQuiet = CompilerUsage.cpuMs(pids()) - beforeMs < QUIET_CORES * WARM_UP_STEP.toMillis();
+        try {
+            Thread.sleep(duration);
+        } finally {
+            applications.finish();
         }
-        CompilerUsage.prefer(pids(), false);
-        applications.finish();
+        loadUntilWarm = loadUntilWarm.minus(duration);
+    }
+
+    boolean isWarm() {
+        return !loadUntilWarm.isPositive();
+    }
+
+    /** Sends what is left of the warm-up. */
+    void warmUp() throws IOException, InterruptedException {
+        if (isWarm()) {
+            return;
+        }
+        CompilerUsage.prefer(pids(), true);
+        try {
+            load(loadUntilWarm);
+        } finally {
+            CompilerUsage.prefer(pids(), false);
+        }
+    }
+
+    /** Gives the topic this number of partitions, unless it has them. */
+    void grow(int partitions) throws IOException, InterruptedException {
+        if (applications.partitions() < partitions) {
+            applications.close();
+            applications = applications.withPartitions(partitions);
+            applications.startOnGrownTopic();
+            loadUntilWarm = scale.of(AFTER_GROWTH);
+            warmUp();
+        }
     }
 
     List<Long> pids() {

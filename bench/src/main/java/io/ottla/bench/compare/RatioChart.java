@@ -33,7 +33,7 @@ final class RatioChart {
         for (Family family : families) {
             for (Case oneCase : family.cases()) {
                 for (Row row : oneCase.rows()) {
-                    results.ratios(oneCase.name(), row.measure())
+                    results.ratios(oneCase.name(), row.measure(), Role.REFERENCE)
                             .filter(ratios -> Ratio.exists(ratios.median()))
                             .ifPresent(ratios -> {
                                 double one = Ratio.advantage(row.measure(), ratios.lowest());
@@ -43,11 +43,9 @@ final class RatioChart {
                                         Ratio.advantage(row.measure(), ratios.median()),
                                         Math.min(one, other),
                                         Math.max(one, other),
-                                        row.goal().isPresent()
-                                                ? Ratio.advantage(
-                                                        row.measure(),
-                                                        row.goal().getAsDouble())
-                                                : Double.NaN));
+                                        row.goal(Role.REFERENCE)
+                                                .map(goal -> Ratio.advantage(row.measure(), goal))
+                                                .orElse(Double.NaN)));
                             });
                 }
             }

@@ -1,6 +1,5 @@
 package io.ottla.bench.compare;
 
-import io.ottla.compat.process.TargetKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,8 +13,8 @@ final class RawValues {
         for (Family family : families) {
             for (Case oneCase : family.cases()) {
                 for (Measure measure : Measure.values()) {
-                    for (TargetKind kind : TargetKind.values()) {
-                        append(out, oneCase.name(), measure, kind, results.byRound(oneCase.name(), kind, measure));
+                    for (Role role : Role.values()) {
+                        append(out, oneCase.name(), measure, role, results.byRound(oneCase.name(), role, measure));
                     }
                 }
             }
@@ -24,13 +23,13 @@ final class RawValues {
     }
 
     private static void append(
-            StringBuilder out, String name, Measure measure, TargetKind kind, Map<Integer, Double> values) {
+            StringBuilder out, String name, Measure measure, Role role, Map<Integer, Double> values) {
         values.forEach((round, value) -> out.append(String.format(
                 Locale.ROOT,
                 "\"%s\",%s,%s,%d,%.6f%n",
                 name,
                 measure.name().toLowerCase(Locale.ROOT),
-                kind.name().toLowerCase(Locale.ROOT),
+                role.name().toLowerCase(Locale.ROOT),
                 round,
                 value)));
     }

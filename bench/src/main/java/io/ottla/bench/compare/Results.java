@@ -1,6 +1,5 @@
 package io.ottla.bench.compare;
 
-import io.ottla.compat.process.TargetKind;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -12,45 +11,44 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The values that a {@link Comparison} has measured. It measures each case on Kafka and on Ottla, in several rounds.
+ * The values that a {@link Comparison} has measured. It measures each case on several brokers, in several rounds.
  * Failed rounds are left out. Used by one thread.
  */
 final class Results {
-    private final Map<String, Map<TargetKind, NavigableMap<Integer, Map<Measure, Double>>>> values =
-            new LinkedHashMap<>();
+    private final Map<String, Map<Role, NavigableMap<Integer, Map<Measure, Double>>>> values = new LinkedHashMap<>();
 
     /**
-     * Ottla compared with Kafka. The last three values are ratios of Ottla to Kafka.
+     * Ottla compared with another broker. The last three values are ratios of Ottla to this rival.
      *
-     * @param reference Kafka's median value
+     * @param rival the other broker's median value
      * @param ottla Ottla's median value
      */
-    record Ratios(double reference, double ottla, double median, double lowest, double highest) {}
+    record Ratios(double rival, double ottla, double median, double lowest, double highest) {}
 
-    void add(String caseName, TargetKind kind, int round, Map<Measure, Double> measured) {
-        values.computeIfAbsent(caseName, name -> new EnumMap<>(TargetKind.class))
-                .computeIfAbsent(kind, any -> new TreeMap<>())
+    void add(String caseName, Role role, int round, Map<Measure, Double> measured) {
+        values.computeIfAbsent(caseName, name -> new EnumMap<>(Role.class))
+                .computeIfAbsent(role, any -> new TreeMap<>())
                 .put(round, measured);
     }
 
     /** The value of the first round that has one. */
-    double first(String caseName, TargetKind kind, Measure measure) {
-        List<Double> all = all(caseName, kind, measure);
+    double first(String caseName, Role role, Measure measure) {
+        List<Double> all = all(caseName, role, measure);
         if (all.isEmpty()) {
             throw new IllegalStateException("case \"" + caseName + "\" must be measured before this one");
         }
         return all.getFirst();
     }
 
-    List<Double> all(String caseName, TargetKind kind, Measure measure) {
-        return List.copyOf(byRound(caseName, kind, measure).values());
+    List<Double> all(String caseName, Role role, Measure measure) {
+        return List.copyOf(byRound(caseName, role, measure).values());
     }
 
     /** The values with the numbers of their rounds, in the order of the rounds. */
-    NavigableMap<Integer, Double> byRound(String caseName, TargetKind kind, Measure measure) {
+    NavigableMap<Integer, Double> byRound(String caseName, Role role, Measure measure) {
         NavigableMap<Integer, Double> found = new TreeMap<>();
         values.getOrDefault(caseName, Map.of())
-                .getOrDefault(kind, Collections.emptyNavigableMap())
+                .getOrDefault(role, Collections.emptyNavigableMap())
                 .forEach((round, measured) -> {
                     if (measured.containsKey(measure)) {
                         found.put(round, measured.get(measure));
@@ -59,24 +57,20 @@ final class Results {
         return found;
     }
 
-    /** Compares the values of Ottla and Kafka; empty unless both have values of the same round. */
-    Optional<Ratios> ratios(String caseName, Measure measure) {
-        NavigableMap<Integer, Double> reference = byRound(caseName, TargetKind.REFERENCE, measure);
-        NavigableMap<Integer, Double> ottla = byRound(caseName, TargetKind.OTTLA, measure);
+    /** Compares the values of Ottla and a rival; empty unless both have values of the same round. */
+    Optional<Ratios> ratios(String caseName, Measure measure, Role rival) {
+        NavigableMap<Integer, Double> other = byRound(caseName, rival, measure);
+        NavigableMap<Integer, Double> ottla = byRound(caseName, Role.OTTLA, measure);
         List<Double> ratios = ottla.keySet().stream()
-                .filter(reference::containsKey)
-                .map(round -> ottla.get(round) / reference.get(round))
+                .filter(other::containsKey)
+                .map(round -> ottla.get(round) / other.get(round))
                 .sorted()
                 .toList();
         if (ratios.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new Ratios(
-                median(reference.values()),
-                median(ottla.values()),
-                median(ratios),
-                ratios.getFirst(),
-                ratios.getLast()));
+                median(other.values()), median(ottla.values()), median(ratios), ratios.getFirst(), ratios.getLast()));
     }
 
     /** The median. For an even number of values, the mean of the two middle ones. */

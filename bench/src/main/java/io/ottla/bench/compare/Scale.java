@@ -1,5 +1,7 @@
 package io.ottla.bench.compare;
 
+import java.time.Duration;
+
 /**
  * The number of rounds in a comparison of Ottla with Kafka, and the durations of its measurements.
  *
@@ -7,12 +9,28 @@ package io.ottla.bench.compare;
  * @param warmUpSeconds the duration of the load before measuring begins
  * @param settleSeconds the longest additional wait for the broker's JIT compilers
  * @param seconds the duration of a measurement
+ * @param divisor 1, or more in a trial run. It divides the durations and sizes that a case sets itself
  */
-record Scale(int rounds, double warmUpSeconds, double settleSeconds, double seconds) {
-    static final Scale QUICK = new Scale(2, 1, 5, 2.5);
-    static final Scale ALL = new Scale(3, 1, 25, 4);
+record Scale(int rounds, double warmUpSeconds, double settleSeconds, double seconds, int divisor) {
+    static final Scale QUICK = new Scale(2, 1, 5, 2.5, 1);
+    static final Scale ALL = new Scale(3, 1, 25, 4, 1);
+
+    /** Shows that the cases work. Its figures mean nothing. */
+    static final Scale TRIAL = new Scale(2, 0.5, 1, 1, 20);
 
     Scale atMost(int otherRounds) {
-        return new Scale(Math.min(rounds, otherRounds), warmUpSeconds, settleSeconds, seconds);
+        return new Scale(Math.min(rounds, otherRounds), warmUpSeconds, settleSeconds, seconds, divisor);
+    }
+
+    Duration of(Duration inFullRun) {
+        return inFullRun.dividedBy(divisor);
+    }
+
+    Duration measured() {
+        return duration(seconds);
+    }
+
+    static Duration duration(double seconds) {
+        return Duration.ofMillis(Math.round(seconds * 1e3));
     }
 }

@@ -16,13 +16,8 @@ final class Selection {
      */
     static List<Family> of(List<Family> families, boolean quick, List<String> names) {
         return families.stream()
-                .map(family -> new Family(
-                        family.name(),
-                        family.rounds(),
-                        family.cases().stream()
-                                .filter(one -> !quick || one.when() == Case.When.QUICK_TOO)
-                                .filter(one -> isMeant(family, one, names))
-                                .toList()))
+                .map(family -> family.only(one -> !quick || one.when() == Case.When.QUICK_TOO))
+                .map(family -> family.only(one -> isMeant(family, one, names)))
                 .filter(family -> !family.cases().isEmpty())
                 .toList();
     }
@@ -32,7 +27,7 @@ final class Selection {
      * run. But earlier cases warm up the broker for the later cases.
      */
     static Family together(String name, List<Family> families, int rounds) {
-        return new Family(
+        return Family.of(
                 name,
                 rounds,
                 families.stream().flatMap(family -> family.cases().stream()).toList());

@@ -13,7 +13,7 @@ final class StartUpStep implements Step {
 
     @Override
     public Map<Measure, Double> measure(Turn turn) throws IOException, InterruptedException {
-        Measurement start = new OneStart(IDLE).of(turn.kind());
+        Measurement start = new OneStart(IDLE).of(turn.contestant()::create);
         Map<Measure, Double> values = new EnumMap<>(Measure.class);
         values.put(Measure.START_MS, start.firstRecordMs());
         values.put(Measure.RESIDENT_MIB, start.idleMib());

@@ -41,7 +41,8 @@ public final class Tiering {
     private static void measure(TargetKind kind, Size size, Figures figures)
             throws IOException, InterruptedException, ExecutionException {
         Path folder = Files.createTempDirectory("ottla-bench");
-        try (Cluster cluster = Cluster.create(kind, folder, 2, settings(kind, folder.resolve("store"), size))) {
+        try (Cluster cluster =
+                Cluster.create(Contestant.of(kind), folder, 2, settings(kind, folder.resolve("store"), size))) {
             cluster.start();
             try (TieredLog log = new TieredLog(cluster)) {
                 log.create(size.megabytes());

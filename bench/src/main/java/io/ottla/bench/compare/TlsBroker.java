@@ -1,15 +1,13 @@
 package io.ottla.bench.compare;
 
+import io.ottla.bench.startup.Launcher;
 import io.ottla.compat.Installation;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
-import io.ottla.compat.tool.ToolProcess;
-import io.ottla.compat.tool.ToolResult;
 import io.ottla.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -18,8 +16,6 @@ import java.util.Map;
  * of the same kind, with an elliptic-curve key on P-256. Both use their default protocol and cipher.
  */
 final class TlsBroker {
-    private static final Duration MADE_WITHIN = Duration.ofMinutes(1);
-
     private static final Turn.Setup SETUP = TlsBroker::start;
 
     private TlsBroker() {}
@@ -61,21 +57,7 @@ final class TlsBroker {
     }
 
     private static void makeCertificates(Path folder) throws IOException {
-        ToolResult result = ToolProcess.run(
-                List.of(
-                        "env",
-                        "OTTLA_JAVA_HOME=" + System.getProperty("java.home"),
-                        "sh",
-                        Installation.ottlaHome().resolve("bin/ottla").toString(),
-                        "certificates",
-                        "--host",
-                        "127.0.0.1",
-                        "--output",
-                        folder.toString()),
-                null,
-                MADE_WITHIN);
-        if (result.exitCode() != 0) {
-            throw new IOException("cannot make certificates: " + result);
-        }
+        new Launcher(Installation.ottlaHome())
+                .run(List.of("certificates", "--host", "127.0.0.1", "--output", folder.toString()));
     }
 }

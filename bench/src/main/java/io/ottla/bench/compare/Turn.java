@@ -11,15 +11,18 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Runs the rounds of a {@link Family} of benchmark cases on one kind of broker. A broker that the cases share is started
+ * Runs the rounds of a {@link Family} of benchmark cases on one {@link Contestant}. A broker that the cases share is started
  * when the first case needs it. It stays for all rounds, since its JIT compilers need minutes. For use by one thread.
  */
 final class Turn implements AutoCloseable {
@@ -33,13 +36,14 @@ final class Turn implements AutoCloseable {
     private static final long DELETED_WITHIN_NANOS = 10_000_000_000L;
     private static final long LOOK_EVERY_MS = 5;
 
-    private final TargetKind kind;
+    private final Contestant contestant;
     private final Scale scale;
     private final Results results;
     private final Path parent;
     private final FullMemory memory;
     private final List<Brokers.Started> started = new ArrayList<>();
     private final Map<Setup, Target> prepared = new HashMap<>();
+    private final Set<String> warmLoads = new HashSet<>();
     private Target shared;
     private Cluster cluster;
     private ProductionCluster production;
@@ -49,23 +53,31 @@ final class Turn implements AutoCloseable {
         Target start(Turn turn) throws IOException, InterruptedException;
     }
 
-    Turn(TargetKind kind, Scale scale, Results results, Path parent, FullMemory memory) {
-        this.kind = kind;
+    Turn(Contestant contestant, Scale scale, Results results, Path parent, FullMemory memory) {
+        this.contestant = contestant;
         this.scale = scale;
         this.results = results;
         this.parent = parent;
         this.memory = memory;
     }
 
+    Contestant contestant() {
+        return contestant;
+    }
+
     TargetKind kind() {
-        return kind;
+        return contestant.kind();
+    }
+
+    Role role() {
+        return contestant.role();
     }
 
     Scale scale() {
         return scale;
     }
 
-    /** The results of the whole comparison so far, from both kinds of broker. */
+    /** The results of the whole comparison so far, from all brokers. */
     Results results() {
         return results;
     }
@@ -92,18 +104,35 @@ final class Turn implements AutoCloseable {
     /** The cluster of three nodes that the cases of the family share. */
     Cluster cluster() throws IOException, InterruptedException {
         if (cluster == null) {
-            cluster = Cluster.create(kind, parent);
+            cluster = Cluster.create(contestant, parent);
             cluster.start();
         }
         return cluster;
     }
 
-    ProductionCluster production() throws IOException, InterruptedException {
-        if (production == null) {
-            production = new ProductionCluster(kind, parent);
+    /** Starts a new production cluster in place of the present one. If it is still cold after a round, it is removed. */
+    ProductionCluster newProduction() throws IOException, InterruptedException {
+        closeProduction();
+        production = new ProductionCluster(contestant, scale, parent);
+        try {
             production.start();
+        } catch (RuntimeException | AssertionError e) {
+            closeProduction();
+            throw e;
         }
         return production;
+    }
+
+    /** The production cluster that the cases of the family share. It may come from the last round of an earlier stage. */
+    ProductionCluster warmProduction() throws IOException, InterruptedException {
+        ProductionCluster warmed = production == null ? newProduction() : production;
+        warmed.warmUp();
+        return warmed;
+    }
+
+    /** The warm-up for a load that does not watch the JIT compilers: long for the first call with a name, then short. */
+    Duration warmUpOf(String load) {
+        return Scale.duration(warmLoads.add(load) ? scale.settleSeconds() : scale.warmUpSeconds());
     }
 
     /** A separate broker for one case, with an empty folder. It is not started yet, and is removed after the round. */
@@ -118,7 +147,7 @@ final class Turn implements AutoCloseable {
 
     /** A separate broker whose properties depend on its folder and ports. */
     Target fresh(Map<String, String> properties, UnaryOperator<TargetSettings> more) throws IOException {
-        Brokers.Started broker = Brokers.create(kind, more.apply(Brokers.settings(parent, properties)));
+        Brokers.Started broker = Brokers.create(contestant, more.apply(Brokers.settings(parent, properties)));
         started.add(broker);
         return broker.target();
     }
@@ -196,6 +225,17 @@ final class Turn implements AutoCloseable {
                 broker.close();
             }
         }
+        if (production != null && !production.isWarm()) {
+            closeProduction();
+        }
+    }
+
+    private void closeProduction() throws IOException {
+        ProductionCluster closed = production;
+        production = null;
+        if (closed != null) {
+            closed.close();
+        }
     }
 
     /** Removes all brokers. A second call does nothing. */
@@ -208,9 +248,6 @@ final class Turn implements AutoCloseable {
             cluster.close();
             cluster = null;
         }
-        if (production != null) {
-            production.close();
-            production = null;
-        }
+        closeProduction();
     }
 }

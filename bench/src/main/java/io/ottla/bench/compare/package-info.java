@@ -1,14 +1,14 @@
 /**
  * Measures Ottla and Apache Kafka in turns, with the same load on the same machine. The result of a round is Ottla's
- * value divided by Kafka's.
+ * value divided by Kafka's. Another installation of Ottla can take turns as well, and then has ratios of its own.
  *
  * <pre>
  *   CaseTable ─ all cases ───────────────────┐
  *   Family    ─ cases that share a broker ───┼─> Comparison ──> Results ──> MarkdownTable, RatioChart, RawValues
- *   Step      ─ the way to measure a case ───┘    rounds × {Kafka, Ottla}
+ *   Step      ─ the way to measure a case ───┘    rounds × Contestants
  * </pre>
  *
- * <p>In each turn, a new broker with an empty folder runs all cases of a family. The turns alternate between Kafka and
- * Ottla, so the two values of a ratio are measured within a minute or two.
+ * <p>Each family has new brokers with empty folders. In a turn, one of them runs all cases of a stage. The turns
+ * alternate, so the two values of a ratio are measured within a few minutes.
  */
 package io.ottla.bench.compare;

@@ -26,13 +26,13 @@ final class OneTurn {
     private static final int MEMBERS = 100;
     private static final Topic SHARED = new Topic("shared", 1_000);
     private static final Topic SINGLE = new Topic("single", 1);
-    private static final Topic COMMITTED = new Topic("committed", 10);
+    static final Topic COMMITTED = new Topic("committed", 10);
     /** The number of members that send heartbeats. Together they send {@link #BEATS_PER_SECOND}. */
     private static final int BEATING = 10_000;
 
     private static final double BEATS_PER_SECOND = 5_000;
-    private static final double COMMITS_PER_SECOND = 10_000;
-    private static final int CONNECTIONS = 20;
+    static final double COMMITS_PER_SECOND = 10_000;
+    static final int CONNECTIONS = 20;
 
     /**
      * The number of measured rebalances. Their times vary, since members learn of a rebalance from their next
@@ -70,7 +70,7 @@ final class OneTurn {
         try (Target target = kind.create(settings)) {
             target.start();
             InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
-            prepare(address);
+            prepare(address, List.of(SHARED, SINGLE, COMMITTED));
             rebalance("rebalance, classic", address, ClassicMember::new);
             rebalance("rebalance, consumer", address, ConsumerMember::new);
             SteadyRate beats = new SteadyRate(address, target.pid(), BEATS_PER_SECOND, WARM_UP_MS, MEASURED_MS);
@@ -82,9 +82,10 @@ final class OneTurn {
         }
     }
 
-    private static void prepare(InetSocketAddress address) throws IOException {
+    /** Creates the topics that are missing, and waits for the group coordinator. */
+    static void prepare(InetSocketAddress address, List<Topic> topics) throws IOException {
         try (BrokerClient client = new BrokerClient(address)) {
-            for (Topic topic : List.of(SHARED, SINGLE, COMMITTED)) {
+            for (Topic topic : topics) {
                 client.topic(topic.name(), topic.partitions(), Map.of());
             }
         }

@@ -5,7 +5,7 @@ import io.ottla.bench.load.Counts;
 import io.ottla.bench.load.Lane;
 import io.ottla.bench.load.Tally;
 import io.ottla.bench.load.Worker;
-import io.ottla.bench.proc.ProcessUsage;
+import io.ottla.bench.proc.CompilerUsage;
 import io.ottla.bench.turns.Undisturbed;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -14,7 +14,7 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /** Sends requests at a fixed rate, first to warm up the broker, then to measure. */
-final class SteadyRate {
+public final class SteadyRate {
     private static final int DEPTH = 256;
     private static final double NANOS_PER_MS = 1e6;
 
@@ -33,11 +33,26 @@ final class SteadyRate {
         this.measuredMs = measuredMs;
     }
 
-    /** The CPU time that the broker needs for a request, the latency, and the rate that was reached. */
-    record Cost(double cpuMicros, double p50Ms, double p99Ms, double perSecond) {}
+    /** The CPU time that the broker needs for a request without its JIT compilers, the latency, and the rate that was reached. */
+    public record Cost(double cpuMicros, double p50Ms, double p99Ms, double perSecond) {}
+
+    /** Takes the measurement while the requests flow. */
+    private interface Sampling<T> {
+        T take(Tally tally) throws IOException, InterruptedException;
+    }
 
     /** Opens a connection for each conversation, sends its requests, and measures them. */
     Undisturbed<Cost> measure(List<? extends Conversation> conversations) throws IOException, InterruptedException {
+        return send(conversations, tally -> Undisturbed.of(() -> sample(tally)));
+    }
+
+    /** Like {@link #measure}, but a disturbed measurement counts too. */
+    Cost measureOnce(List<? extends Conversation> conversations) throws IOException, InterruptedException {
+        return send(conversations, this::sample);
+    }
+
+    private <T> T send(List<? extends Conversation> conversations, Sampling<T> sampling)
+            throws IOException, InterruptedException {
         Tally tally = new Tally();
         List<Lane> lanes = new ArrayList<>();
         for (Conversation conversation : conversations) {
@@ -46,7 +61,7 @@ final class SteadyRate {
         try (Worker worker = new Worker(lanes, tally, new Tally(), rate)) {
             worker.start();
             Thread.sleep(warmUpMs);
-            Undisturbed<Cost> cost = Undisturbed.of(() -> sample(tally));
+            T cost = sampling.take(tally);
             worker.drain();
             if (tally.firstError() != null) {
                 throw new IllegalStateException(
@@ -59,15 +74,15 @@ final class SteadyRate {
     private Cost sample(Tally tally) throws InterruptedException {
         tally.takeLatencies();
         Counts countsBefore = tally.counts();
-        ProcessUsage before = ProcessUsage.of(pid);
+        long beforeMs = CompilerUsage.cpuMsOfOthers(pid);
         long beginNanos = System.nanoTime();
         Thread.sleep(measuredMs);
         double seconds = (System.nanoTime() - beginNanos) / 1e9;
-        ProcessUsage after = ProcessUsage.of(pid);
+        long cpuMs = CompilerUsage.cpuMsOfOthers(pid) - beforeMs;
         Counts counts = tally.counts().minus(countsBefore);
         Histogram latencies = tally.takeLatencies();
         return new Cost(
-                (after.cpuMs() - before.cpuMs()) * 1e3 / counts.requests(),
+                cpuMs * 1e3 / counts.requests(),
                 latencies.getValueAtPercentile(50) / NANOS_PER_MS,
                 latencies.getValueAtPercentile(99) / NANOS_PER_MS,
                 counts.requests() / seconds);

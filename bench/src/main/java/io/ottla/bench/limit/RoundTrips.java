@@ -1,13 +1,8 @@
 package io.ottla.bench.limit;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import org.HdrHistogram.Histogram;
@@ -48,43 +43,6 @@ final class RoundTrips {
             }
         } catch (IOException e) {
             // The client has closed the connection after its last round trip.
-        }
-    }
-
-    /** One end of the connection. It waits in a selector, as brokers do. */
-    private static final class End implements AutoCloseable {
-        private final SocketChannel channel;
-        private final Selector selector = Selector.open();
-        private final ByteBuffer buffer = ByteBuffer.allocateDirect(REQUEST_BYTES);
-
-        End(SocketChannel channel) throws IOException {
-            this.channel = channel;
-            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            channel.configureBlocking(false);
-            channel.register(selector, SelectionKey.OP_READ);
-        }
-
-        void send(int bytes) throws IOException {
-            buffer.clear().limit(bytes);
-            while (buffer.hasRemaining()) {
-                channel.write(buffer);
-            }
-        }
-
-        void receive(int bytes) throws IOException {
-            buffer.clear().limit(bytes);
-            while (buffer.hasRemaining()) {
-                selector.select(key -> {});
-                if (channel.read(buffer) < 0) {
-                    throw new EOFException("the other end has closed the connection");
-                }
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            selector.close();
-            channel.close();
         }
     }
 }

@@ -68,7 +68,7 @@ final class Transfers {
         return (THREADS.getCurrentThreadCpuTime() - startNanos) / NANOS_PER_MS / (bytes / BYTES_PER_MB);
     }
 
-    private static FileChannel temporaryFile(Path folder) throws IOException {
+    static FileChannel temporaryFile(Path folder) throws IOException {
         return FileChannel.open(
                 Files.createTempFile(folder, "limit", null),
                 StandardOpenOption.READ,

@@ -28,6 +28,11 @@ public final class CompilerUsage {
                 .sum();
     }
 
+    /** The CPU time of process {@code pid} so far, without that of its compiler threads. */
+    public static long cpuMsOfOthers(long pid) {
+        return ProcessUsage.of(pid).cpuMs() - cpuMs(pid);
+    }
+
     /** The CPU time of the compiler threads of all these processes together. */
     public static long cpuMs(List<Long> pids) {
         return pids.stream().mapToLong(CompilerUsage::cpuMs).sum();

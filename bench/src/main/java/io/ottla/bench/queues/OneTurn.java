@@ -1,7 +1,5 @@
 package io.ottla.bench.queues;
 
-import io.ottla.bench.proc.CompilerUsage;
-import io.ottla.bench.proc.ProcessUsage;
 import io.ottla.bench.turns.Figures;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
@@ -11,7 +9,6 @@ import java.util.Map;
 
 /** The measurements on one running broker. For use by one thread. */
 final class OneTurn {
-    private static final int WORKERS = 10;
     private static final Duration WARM_UP = Duration.ofSeconds(12);
     private static final Duration MEASURED = Duration.ofSeconds(6);
     private static final int DELAY_MS = 200;
@@ -28,41 +25,18 @@ final class OneTurn {
     }
 
     void run() {
-        backlog("batches", 1_000_000, Map.of());
-        backlog("singly", 5_000, Map.of("share.acquire.mode", "record_limit", "max.poll.records", "1"));
+        measure(Backlog.inBatches("batches"));
+        measure(Backlog.singly("singly"));
         firstRecord();
         if (kind == TargetKind.OTTLA) {
             delay();
         }
     }
 
-    /** The producer and the workers take turns, so that only the workers' part counts. */
-    private void backlog(String name, int recordsAtATime, Map<String, String> settings) {
-        try (WorkQueue queue = new WorkQueue(target.bootstrap(), name, Map.of());
-                Workers workers = new Workers(queue, WORKERS, settings)) {
-            while (!workers.haveAllJoined()) {
-                workers.workUntil(queue.add(recordsAtATime / 10));
-            }
-            for (long endNanos = System.nanoTime() + WARM_UP.toNanos(); System.nanoTime() < endNanos; ) {
-                workers.workUntil(queue.add(recordsAtATime));
-            }
-            long records = 0;
-            long nanos = 0;
-            long cpuMs = 0;
-            for (long endNanos = System.nanoTime() + MEASURED.toNanos(); System.nanoTime() < endNanos; ) {
-                long total = queue.add(recordsAtATime);
-                long beforeMs = cpuMsWithoutCompilers();
-                nanos += workers.workUntil(total);
-                cpuMs += cpuMsWithoutCompilers() - beforeMs;
-                records += recordsAtATime;
-            }
-            figures.add(name + ", records per second", kind, records * 1e9 / nanos);
-            figures.add(name + ", broker's CPU for a record, us", kind, cpuMs * 1e3 / records);
-        }
-    }
-
-    private long cpuMsWithoutCompilers() {
-        return ProcessUsage.of(target.pid()).cpuMs() - CompilerUsage.cpuMs(target.pid());
+    private void measure(Backlog backlog) {
+        Backlog.Cost cost = backlog.measure(target, WARM_UP, MEASURED);
+        figures.add(backlog.name() + ", records per second", kind, cost.perSecond());
+        figures.add(backlog.name() + ", broker's CPU for a record, us", kind, cost.cpuMicros());
     }
 
     private void firstRecord() {

@@ -2,7 +2,6 @@ package io.ottla.bench.startup;
 
 import io.ottla.broker.node.TemporaryFolders;
 import io.ottla.compat.process.Target;
-import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.tool.ReferenceJvm;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Measures how soon a broker on an empty folder acknowledges its first record, and how much memory it takes after some
@@ -22,10 +22,10 @@ public final class OneStart {
         this.idle = idle;
     }
 
-    /** Starts a broker, measures it, and ends it. */
-    public Measurement of(TargetKind kind) throws IOException, InterruptedException {
+    /** Starts the broker that {@code create} makes, measures it, and ends it. */
+    public Measurement of(Function<TargetSettings, Target> create) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("ottla-bench");
-        try (Target target = kind.create(TargetSettings.in(folder).with(ReferenceJvm.STOCK))) {
+        try (Target target = create.apply(TargetSettings.in(folder).with(ReferenceJvm.STOCK))) {
             FirstRecord client = new FirstRecord(target.settings().port());
             long startNanos = System.nanoTime();
             target.launch();

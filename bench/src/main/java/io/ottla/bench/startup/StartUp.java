@@ -1,5 +1,6 @@
 package io.ottla.bench.startup;
 
+import io.ottla.compat.Installation;
 import io.ottla.compat.process.TargetKind;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,16 +26,16 @@ public final class StartUp {
         OneStart start = new OneStart(Duration.ofSeconds(number(arguments, 1, DEFAULT_IDLE_SECONDS)));
         PrintStream out = System.out;
 
-        Preparation.run();
+        new Launcher(Installation.ottlaHome()).prepare();
         // The first start of each broker does not count. It warms up the page cache and this program.
         Map<TargetKind, List<Measurement>> measured = new EnumMap<>(TargetKind.class);
         for (TargetKind kind : TargetKind.values()) {
-            start.of(kind);
+            start.of(kind::create);
             measured.put(kind, new ArrayList<>());
         }
         for (int round = 0; round < rounds; round++) {
             for (TargetKind kind : TargetKind.values()) {
-                Measurement measurement = start.of(kind);
+                Measurement measurement = start.of(kind::create);
                 measured.get(kind).add(measurement);
                 out.printf(
                         Locale.ROOT,

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -74,10 +75,37 @@ public final class Applications implements AutoCloseable {
         return new Applications(connection, connection, partitions);
     }
 
+    /** Clients like these, for the topic with more partitions. They are not started yet. */
+    public Applications withPartitions(int more) {
+        return new Applications(ofAdmin, ofUser, more);
+    }
+
+    public int partitions() {
+        return partitions;
+    }
+
     /** Creates the user and the topic. Returns when each consumer has its share of the partitions. */
     public void start() throws InterruptedException {
+        startAfter(this::prepare);
+    }
+
+    /** Adds partitions to the topic of earlier clients, which are closed. The groups go on where those have ended. */
+    public void startOnGrownTopic() throws InterruptedException {
+        startAfter(admin -> admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(partitions)))
+                .all()
+                .get());
+    }
+
+    /** A change of the cluster that the clients need. */
+    private interface Change {
+        void make(Admin admin) throws InterruptedException, ExecutionException;
+    }
+
+    private void startAfter(Change change) throws InterruptedException {
         try (Admin admin = Admin.create(ofAdmin)) {
-            prepare(admin);
+            change.make(admin);
+            // A broker that leads its partitions also knows the user and the rights, which are older.
+            Await.until(PATIENCE, () -> "all partitions to have leaders", () -> allAnswer(admin));
         } catch (ExecutionException e) {
             throw new IllegalStateException("cannot prepare the cluster: " + e.getCause(), e);
         }
@@ -108,8 +136,6 @@ public final class Applications implements AutoCloseable {
         admin.createTopics(List.of(new NewTopic(TOPIC, partitions, REPLICAS)))
                 .all()
                 .get();
-        // A broker that leads its partitions also knows the user and the rights, which are older.
-        Await.until(PATIENCE, () -> "all partitions to have leaders", () -> allAnswer(admin));
     }
 
     private static void addUser(Admin admin) throws InterruptedException, ExecutionException {

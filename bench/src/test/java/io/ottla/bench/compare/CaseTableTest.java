@@ -2,7 +2,6 @@ package io.ottla.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.compat.process.TargetKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +51,35 @@ class CaseTableTest {
                 .noneMatch(one -> one.when() == Case.When.BY_NAME);
         assertThat(cases(Selection.of(CaseTable.FAMILIES, false, List.of("hundred thousand"))))
                 .hasSize(1)
-                .allMatch(one -> !one.isFor(TargetKind.REFERENCE) && one.isFor(TargetKind.OTTLA));
+                .allMatch(one -> !one.isFor(Role.REFERENCE) && one.isFor(Role.OTTLA));
+    }
+
+    @Test
+    void aSelectionKeepsTheStagesOfItsCases() {
+        Family production = Selection.of(CaseTable.FAMILIES, false, List.of("first two", "200 records", "no records"))
+                .getFirst();
+        assertThat(production.stages()).extracting(List::size).containsExactly(1, 2);
+    }
+
+    /** Clusters that are no longer needed must not run beside the one that is measured. */
+    @Test
+    void onlyOttlaStaysForTheLastStageOfProduction() {
+        Family production =
+                Selection.of(CaseTable.FAMILIES, false, List.of("production")).getFirst();
+        assertThat(Role.values()).allMatch(role -> production.needsAfter(0, role));
+        assertThat(Role.values())
+                .filteredOn(role -> production.needsAfter(1, role))
+                .containsExactly(Role.OTTLA);
+        assertThat(production.needsAfter(2, Role.OTTLA)).isFalse();
+    }
+
+    @Test
+    void theManualsRunMeasuresTheFormerInstallationWhereverAGoalNeedsIt() {
+        assertThat(cases(CaseTable.MANUAL))
+                .filteredOn(one -> one.rows().stream()
+                        .anyMatch(row -> row.goal(Role.FORMER).isPresent()))
+                .hasSize(5)
+                .allMatch(one -> one.isFor(Role.FORMER));
     }
 
     private static List<Case> cases(List<Family> families) {

@@ -3,7 +3,6 @@ package io.ottla.bench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.bench.limit.Limits;
-import io.ottla.compat.process.TargetKind;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +15,10 @@ import org.xml.sax.InputSource;
 
 /** Tests the table, the chart and the CSV file of a small comparison. */
 class OutputTest {
+    private static final Limits LIMITS = new Limits(0.5, 0.1, 10, new Histogram(3), Map.of(200, 310.0, 2_000, 120.0));
+
     private final Results results = new Results();
-    private final List<Family> families = List.of(new Family(
+    private final List<Family> families = List.of(Family.of(
             "Some <family>",
             1,
             List.of(
@@ -26,22 +27,23 @@ class OutputTest {
                             Case.When.ALL,
                             turn -> Map.of(),
                             List.of(
-                                    Row.of(Measure.CPU_MS_PER_MB, 0.2).needing(Work.ofMegabyte(3, 2)),
+                                    Row.of(Measure.CPU_MS_PER_MB, 0.2)
+                                            .ofFormer(0.5)
+                                            .needing(Work.ofMegabyte(3, 2)),
                                     Row.of(Measure.MB_PER_S, 1))),
                     new Case("not measured", Case.When.ALL, turn -> Map.of(), List.of(Row.of(Measure.P50_MS))))));
 
     @BeforeEach
     void measure() {
-        add(TargetKind.REFERENCE, 1, 9, 100);
-        add(TargetKind.OTTLA, 1, 3, 500);
-        add(TargetKind.REFERENCE, 2, 9, 100);
-        add(TargetKind.OTTLA, 2, 1, 800);
+        add(Role.REFERENCE, 1, 9, 100);
+        add(Role.OTTLA, 1, 3, 500);
+        add(Role.REFERENCE, 2, 9, 100);
+        add(Role.OTTLA, 2, 1, 800);
     }
 
     @Test
     void theTableShowsRatiosAndGoals() {
-        assertThat(MarkdownTable.of(families, results, new Limits(0.5, 0.1, 10, new Histogram(3))))
-                .isEqualTo("""
+        assertThat(MarkdownTable.of(families, results, LIMITS)).isEqualTo("""
 
             ### Some <family>
 
@@ -50,6 +52,34 @@ class OutputTest {
             | cheap & fast | broker's CPU, ms/MB | 9.00 | 2.00 | 1.70 | **1/4.5** (1/9.0 – 1/3.0) | ≤ 1/5.0 | missed by ×1.11 |
             | cheap & fast | throughput, MB/s | 100 | 650 |  | **6.5** (5.0 – 8.0) | ≥ 1.0 | reached |
             """);
+    }
+
+    @Test
+    void theFormerInstallationHasATableWithItsOwnGoals() {
+        add(Role.FORMER, 1, 6, 250);
+        add(Role.FORMER, 2, 4, 200);
+        assertThat(MarkdownTable.of(families, results, LIMITS)).endsWith("""
+            | ≥ 1.0 | reached |
+
+            ### Some <family>: beside the former installation
+
+            | case | measure | former | Ottla | limit | ratio (lowest – highest) | goal | |
+            |---|---|---:|---:|---:|---|---|---|
+            | cheap & fast | broker's CPU, ms/MB | 5.00 | 2.00 | 1.70 | **1/2.7** (1/4.0 – 1/2.0) | ≤ 1/2.0 | reached |
+            | cheap & fast | throughput, MB/s | 225 | 650 |  | **3.0** (2.0 – 4.0) |  |  |
+            """);
+    }
+
+    @Test
+    void aValueOfOttlaAloneIsShownWithoutARatio() {
+        results.add("not measured", Role.OTTLA, 1, Map.of(Measure.P50_MS, 7.0));
+        assertThat(MarkdownTable.of(families, results, LIMITS))
+                .endsWith("| not measured | latency p50, ms | not measured | 7.00 |  |  |  |  |\n");
+    }
+
+    @Test
+    void theLimitOfARecordIsThatOfItsRate() {
+        assertThat(Work.ofRecord(2_000).limit(LIMITS)).isEqualTo(120);
     }
 
     @Test
@@ -76,7 +106,7 @@ class OutputTest {
                 .hasSize(1 + 2 * 2 * 2);
     }
 
-    private void add(TargetKind kind, int round, double cpu, double throughput) {
-        results.add("cheap & fast", kind, round, Map.of(Measure.CPU_MS_PER_MB, cpu, Measure.MB_PER_S, throughput));
+    private void add(Role role, int round, double cpu, double throughput) {
+        results.add("cheap & fast", role, round, Map.of(Measure.CPU_MS_PER_MB, cpu, Measure.MB_PER_S, throughput));
     }
 }

@@ -3,7 +3,6 @@ package io.ottla.bench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.ottla.compat.process.TargetKind;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,8 @@ class ResultsTest {
         add(1, 10, 1);
         add(2, 100, 50);
         add(3, 20, 5);
-        Results.Ratios ratios = results.ratios("a", Measure.P50_MS).orElseThrow();
+        Results.Ratios ratios =
+                results.ratios("a", Measure.P50_MS, Role.REFERENCE).orElseThrow();
         assertThat(ratios).isEqualTo(new Results.Ratios(20, 5, 0.25, 0.1, 0.5));
     }
 
@@ -26,31 +26,32 @@ class ResultsTest {
     @Test
     void aFailedRoundDoesNotShiftTheLaterOnes() {
         add(1, 10, 1);
-        results.add("a", TargetKind.OTTLA, 2, Map.of(Measure.P50_MS, 50.0));
+        results.add("a", Role.OTTLA, 2, Map.of(Measure.P50_MS, 50.0));
         add(3, 20, 10);
-        Results.Ratios ratios = results.ratios("a", Measure.P50_MS).orElseThrow();
+        Results.Ratios ratios =
+                results.ratios("a", Measure.P50_MS, Role.REFERENCE).orElseThrow();
         assertThat(ratios).isEqualTo(new Results.Ratios(15, 10, 0.3, 0.1, 0.5));
     }
 
     @Test
     void roundsWithOneBrokerEachHaveNoRatio() {
-        results.add("a", TargetKind.REFERENCE, 1, Map.of(Measure.P50_MS, 1.0));
-        results.add("a", TargetKind.OTTLA, 2, Map.of(Measure.P50_MS, 1.0));
-        assertThat(results.ratios("a", Measure.P50_MS)).isEmpty();
+        results.add("a", Role.REFERENCE, 1, Map.of(Measure.P50_MS, 1.0));
+        results.add("a", Role.OTTLA, 2, Map.of(Measure.P50_MS, 1.0));
+        assertThat(results.ratios("a", Measure.P50_MS, Role.REFERENCE)).isEmpty();
     }
 
     @Test
     void aMeasureOfOneBrokerHasNoRatio() {
-        results.add("a", TargetKind.OTTLA, 1, Map.of(Measure.P50_MS, 1.0));
-        assertThat(results.ratios("a", Measure.P50_MS)).isEmpty();
+        results.add("a", Role.OTTLA, 1, Map.of(Measure.P50_MS, 1.0));
+        assertThat(results.ratios("a", Measure.P50_MS, Role.REFERENCE)).isEmpty();
     }
 
     @Test
     void theValueOfTheFirstRoundIsReturned() {
         add(1, 10, 1);
         add(2, 20, 2);
-        assertThat(results.first("a", TargetKind.REFERENCE, Measure.P50_MS)).isEqualTo(10);
-        assertThatIllegalStateException().isThrownBy(() -> results.first("b", TargetKind.REFERENCE, Measure.P50_MS));
+        assertThat(results.first("a", Role.REFERENCE, Measure.P50_MS)).isEqualTo(10);
+        assertThatIllegalStateException().isThrownBy(() -> results.first("b", Role.REFERENCE, Measure.P50_MS));
     }
 
     @Test
@@ -60,7 +61,7 @@ class ResultsTest {
     }
 
     private void add(int round, double reference, double ottla) {
-        results.add("a", TargetKind.REFERENCE, round, Map.of(Measure.P50_MS, reference));
-        results.add("a", TargetKind.OTTLA, round, Map.of(Measure.P50_MS, ottla));
+        results.add("a", Role.REFERENCE, round, Map.of(Measure.P50_MS, reference));
+        results.add("a", Role.OTTLA, round, Map.of(Measure.P50_MS, ottla));
     }
 }
