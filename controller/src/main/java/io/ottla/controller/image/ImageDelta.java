@@ -47,6 +47,11 @@ public record ImageDelta(
         }
     }
 
+    /** True if nothing that a delta lists has changed. An idle cluster makes two such images a second. */
+    public boolean isEmpty() {
+        return topics.isEmpty() && brokers.isEmpty() && configs.isEmpty() && !features && !quotas && !security;
+    }
+
     /** The changed partitions, without new and deleted ones. Those of one topic are sorted by id. */
     public List<ChangedPartition> changedPartitions() {
         List<ChangedPartition> found = new ArrayList<>();

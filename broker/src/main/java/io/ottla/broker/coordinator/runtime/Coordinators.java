@@ -234,8 +234,11 @@ public final class Coordinators<C, E extends CoordinatorEvent, R> {
                 : ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
     }
 
-    /** Passes on a new cluster image. Called by one thread, once for each image, in order. */
+    /** Passes on a new cluster image, unless its delta is empty. Called by one thread, for each image in order. */
     public void clusterChanged(ClusterImage image, ImageDelta delta) {
+        if (delta.isEmpty()) {
+            return;
+        }
         for (Shard shard : shards) {
             shard.sendEvenIfFull(turn -> tables.get(shard.index()).clusterChanged(image, delta));
         }

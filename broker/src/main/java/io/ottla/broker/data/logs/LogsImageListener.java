@@ -99,7 +99,9 @@ public final class LogsImageListener {
                 removeAtOnce(deleted.topic(), after);
             }
         }
-        worker.execute(() -> apply(after, delta));
+        if (!delta.isEmpty()) {
+            worker.execute(() -> apply(after, delta));
+        }
         if ((after.isStopping() && !before.isStopping()) || views.isReplaced() != wasReplaced) {
             // This also concerns replicas that were out of sync already. Their partitions are not part of the change.
             worker.execute(() -> image.topics().all().forEach(topic -> configure(topic, after)));
