@@ -2,6 +2,7 @@ package io.ottla.bench.queues;
 
 import io.ottla.bench.proc.CompilerUsage;
 import io.ottla.compat.process.Target;
+import io.ottla.testkit.Await;
 import java.time.Duration;
 import java.util.Map;
 
@@ -14,6 +15,7 @@ import java.util.Map;
  */
 public record Backlog(String name, int recordsAtATime, Map<String, String> settings) {
     private static final int WORKERS = 10;
+    private static final Duration JOINED_WITHIN = Duration.ofSeconds(90);
 
     /** The broker's CPU time for a record, without its JIT compilers, and the workers' records a second. */
     public record Cost(double cpuMicros, double perSecond) {}
@@ -31,9 +33,10 @@ public record Backlog(String name, int recordsAtATime, Map<String, String> setti
     public Cost measure(Target target, Duration warmUp, Duration measured) {
         try (WorkQueue queue = new WorkQueue(target.bootstrap(), name, Map.of());
                 Workers workers = new Workers(queue, WORKERS, settings)) {
-            while (!workers.haveAllJoined()) {
+            Await.until(JOINED_WITHIN, () -> "each worker to get a record", () -> {
                 workers.workUntil(queue.add(recordsAtATime / 10));
-            }
+                return workers.haveAllJoined();
+            });
             for (long endNanos = System.nanoTime() + warmUp.toNanos(); System.nanoTime() < endNanos; ) {
                 workers.workUntil(queue.add(recordsAtATime));
             }
