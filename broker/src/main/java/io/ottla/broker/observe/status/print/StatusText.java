@@ -13,6 +13,7 @@ import io.ottla.broker.observe.status.Quorum;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.observe.status.rule.Status;
 import io.ottla.broker.observe.status.rule.StopCheck;
+import io.ottla.broker.text.ShellWord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +52,7 @@ public record StatusText(CommandLines commands) {
             gaps.forEach(gap -> lines.add("Not seen: " + gap.sentence()));
         }
         return lines.stream()
-                .map(line -> CommandLines.UNPRINTABLE.matcher(line).replaceAll("?"))
+                .map(line -> ShellWord.UNPRINTABLE.matcher(line).replaceAll("?"))
                 .toList();
     }
 
