@@ -111,6 +111,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameSink
         direct = new DirectSender(info, socket, loop, network.metrics().bytesOut(), this::sentDirectly);
     }
 
+    ResponseWriter writer() {
+        return writer;
+    }
+
     DirectSender direct() {
         return direct;
     }

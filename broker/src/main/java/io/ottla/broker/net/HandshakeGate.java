@@ -9,6 +9,7 @@ import io.ottla.broker.net.session.Session;
 import io.ottla.broker.net.tls.AcceptedTls;
 import io.ottla.broker.net.tls.HandshakeFailure;
 import io.ottla.broker.net.tls.TlsEndpoint;
+import io.ottla.broker.net.tls.TlsShortcut;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
@@ -36,6 +37,7 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake) {
             if (handshake.isSuccess()) {
+                connection.writer().sendSmallBy(new TlsShortcut(context.pipeline())::send);
                 begin();
             } else {
                 refuse(context, handshake.cause());

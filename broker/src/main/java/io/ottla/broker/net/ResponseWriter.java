@@ -42,8 +42,9 @@ final class ResponseWriter {
     private final Backpressure backpressure;
     private final IntFunction<ByteBuf> buffers;
     private final Runnable responsesSent;
-    /** Null if the bytes must pass the channel's handlers, as with TLS. */
-    private GatheringByteChannel socket;
+    private Shortcut shortcut = responses -> false;
+    /** False if record data must pass the channel's handlers, as with TLS. */
+    private boolean sendsFiles;
 
     private ByteBuf gathered;
     private int gatheredResponses;
@@ -53,6 +54,13 @@ final class ResponseWriter {
     private long partsSent;
     private long progressAtLastCheck;
     private int checksWithoutProgress;
+
+    /** The way of small responses past Netty's queue. */
+    @FunctionalInterface
+    interface Shortcut {
+        /** Returns true if the socket has taken all bytes. Otherwise the channel must send the unread ones. */
+        boolean send(ByteBuf responses) throws IOException;
+    }
 
     /**
      * Creates the writer of one connection.
@@ -68,9 +76,18 @@ final class ResponseWriter {
         this.responsesSent = responsesSent;
     }
 
-    /** Lets small responses bypass the channel's handlers. */
-    void bypassHandlers(GatheringByteChannel channelSocket) {
-        socket = channelSocket;
+    /** Lets small responses and files bypass the channel's handlers. Only without encryption. */
+    void bypassHandlers(GatheringByteChannel socket) {
+        sendsFiles = true;
+        shortcut = responses -> {
+            responses.readBytes(socket, responses.readableBytes());
+            return !responses.isReadable();
+        };
+    }
+
+    /** Sets the way of small responses on a connection with encryption. */
+    void sendSmallBy(Shortcut encrypting) {
+        shortcut = encrypting;
     }
 
     /** The number of responses that were written here but not yet taken by the socket. */
@@ -121,7 +138,7 @@ final class ResponseWriter {
         }
         flushNeeded = false;
         boolean noneIsAhead = gathered != null && queuedResponses == 0;
-        if (socket != null && noneIsAhead && writeToSocket()) {
+        if (noneIsAhead && writeToSocket()) {
             releaseGathered();
             responsesSent.run();
         } else {
@@ -132,13 +149,15 @@ final class ResponseWriter {
 
     /** Writes as much of the gathered responses as the socket takes at once. Returns true if that was all. */
     private boolean writeToSocket() {
+        int bytes = gathered.readableBytes();
         try {
-            bytesOut.add(gathered.readBytes(socket, gathered.readableBytes()));
+            boolean isSent = shortcut.send(gathered);
+            bytesOut.add(bytes - gathered.readableBytes());
+            return isSent;
         } catch (IOException e) {
             // The channel meets the same failure, and closes the connection.
             return false;
         }
-        return !gathered.isReadable();
     }
 
     /** Closes the connection when the socket has taken all responses, or after a time limit. */
@@ -208,7 +227,7 @@ final class ResponseWriter {
         MemoryPart memory = new MemoryPart(channel.alloc());
         EncodedMessage message = encode(body, memory);
         boolean hasSmallSlices = externalSize / message.externals().size() <= COPIED_BYTES_MAX;
-        if (socket == null) {
+        if (!sendsFiles) {
             writePieces(new ResponsePieces(message, memory::release));
         } else if (hasSmallSlices && message.totalSize() <= ResponsePieces.PIECE_BYTES) {
             try (ResponsePieces whole = new ResponsePieces(message, memory::release)) {

@@ -14,6 +14,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.ottla.broker.net.tls.TlsEndpoint;
+import io.ottla.broker.net.tls.TlsShortcut;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient.LoginException;
 import java.net.ConnectException;
@@ -42,6 +43,11 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
     private final Optional<TlsEndpoint> tls;
     private final Optional<ClientLogin> login;
     private Channel channel;
+    /** Null without TLS, and until the end of the handshake. */
+    private TlsShortcut shortcut;
+    /** The last write to the channel; null before the first. */
+    private ChannelFuture lastWrite;
+
     private InetAddress address;
     private boolean isClosed;
     private boolean isRefused = true;
@@ -204,7 +210,13 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
 
     void send(List<ByteBuffer> frames) {
         for (ByteBuffer frame : frames) {
-            ChannelFuture unused = channel.write(Unpooled.wrappedBuffer(frame));
+            ByteBuf bytes = Unpooled.wrappedBuffer(frame);
+            boolean noneIsAhead = lastWrite == null || lastWrite.isDone();
+            if (shortcut != null && frames.size() == 1 && noneIsAhead && shortcut.send(bytes)) {
+                bytes.release();
+                return;
+            }
+            lastWrite = channel.write(bytes);
         }
         channel.flush();
     }
@@ -231,8 +243,13 @@ final class PeerSocket extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Called when the connection can be used: after the handshake, if there is one. */
-    void connected() {
+    /** Called when the handshake has succeeded. */
+    void encrypted() {
+        shortcut = new TlsShortcut(channel.pipeline());
+        connected();
+    }
+
+    private void connected() {
         if (!isClosed) {
             events.connected();
         }

@@ -41,7 +41,7 @@ final class TlsInitializer extends ChannelInitializer<Channel> {
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             if (event instanceof SslHandshakeCompletionEvent handshake) {
                 if (handshake.isSuccess()) {
-                    socket.connected();
+                    socket.encrypted();
                 } else {
                     hasFailed = true;
                     socket.handshakeFailed(HandshakeFailure.describe(handshake.cause()));

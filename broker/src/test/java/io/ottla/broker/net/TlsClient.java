@@ -47,6 +47,11 @@ final class TlsClient implements AutoCloseable {
         }
     }
 
+    /** Changes the client's key before the next request, and asks the server to change its own. */
+    void changeKeys() throws IOException {
+        engine.beginHandshake();
+    }
+
     /** Returns the TLS records that carry these bytes. */
     byte[] encrypt(byte... bytes) throws IOException {
         ByteBuffer plain = ByteBuffer.wrap(bytes);
@@ -90,6 +95,9 @@ final class TlsClient implements AutoCloseable {
                 throw new EOFException();
             }
             received.position(received.position() + count).flip();
+        }
+        if (engine.isInboundDone()) {
+            throw new EOFException();
         }
         return Arrays.copyOf(plain.array(), plain.position());
     }

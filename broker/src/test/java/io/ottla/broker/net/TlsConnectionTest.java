@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -126,6 +127,41 @@ class TlsConnectionTest {
             }
         }
         stored.close();
+    }
+
+    /** Each response is encrypted and written by itself, until the socket takes only a part of one. */
+    @ParameterizedTest
+    @EnumSource
+    void smallResponsesArriveWholeAfterTheSocketWasFull(TlsLibrary library) throws Exception {
+        String filler = "x".repeat(15_000);
+        try (TestServer server = new TestServer(listener(library));
+                TlsClient client = new TlsClient(server.address(), tls.of("SSL").orElseThrow())) {
+            int responses = 0;
+            client.send("request");
+            // The server stops taking requests when many responses wait behind the full socket.
+            for (Exchange next = server.next(); next != null; next = server.requests.poll(1, TimeUnit.SECONDS)) {
+                next.answer(RawResponse.of(responses++ + filler));
+                client.send("request");
+            }
+            for (int response = 0; response < responses; response++) {
+                assertThat(client.readText()).isEqualTo(response + filler);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aClientMayChangeKeysBetweenResponses(TlsLibrary library) throws Exception {
+        try (TestServer server = new TestServer(listener(library));
+                TlsClient client = new TlsClient(server.address(), tls.of("SSL").orElseThrow())) {
+            // Around the size that fills a record of TLS.
+            for (int bytes = TlsEndpoint.RECORD_BYTES - 20; bytes < TlsEndpoint.RECORD_BYTES + 20; bytes++) {
+                String request = "echo" + "x".repeat(bytes);
+                client.changeKeys();
+                client.send(request);
+                assertThat(client.readText()).isEqualTo(request);
+            }
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.ottla.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -89,6 +90,21 @@ class WornKeysTest {
             late.answer(RawResponse.of("late"));
 
             assertThat(client.readText()).isEqualTo("late");
+            server.awaitConnections(0);
+        }
+    }
+
+    @Test
+    void smallResponsesWearTheKeyToo() throws Exception {
+        String request = "echo " + "x".repeat(10_000);
+        try (TestServer server = new TestServer(of(boringSsl));
+                TlsClient client = new TlsClient(server.address(), of(java))) {
+            assertThatIOException().isThrownBy(() -> {
+                for (int round = 0; round < 200; round++) {
+                    client.send(request);
+                    assertThat(client.readText()).isEqualTo(request);
+                }
+            });
             server.awaitConnections(0);
         }
     }

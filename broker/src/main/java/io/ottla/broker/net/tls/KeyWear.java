@@ -73,8 +73,15 @@ public final class KeyWear extends ChannelDuplexHandler {
     }
 
     private void count(ChannelHandlerContext context, Object message) {
-        if (bytesLeft > 0 && message instanceof ByteBuf bytes) {
-            bytesLeft -= bytes.readableBytes();
+        if (message instanceof ByteBuf bytes) {
+            count(context, bytes.readableBytes());
+        }
+    }
+
+    /** Also called for the bytes that pass by this handler. */
+    void count(ChannelHandlerContext context, int bytes) {
+        if (bytesLeft > 0) {
+            bytesLeft -= bytes;
             if (bytesLeft <= 0) {
                 // The connection's owner is in the middle of a read or a write.
                 context.executor().execute(worn);
