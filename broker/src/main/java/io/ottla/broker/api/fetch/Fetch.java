@@ -120,16 +120,19 @@ final class Fetch {
         names.clear();
         alarms.clear();
         unknown.clear();
+        // Successive partitions are mostly of one topic, and share one question to the authorizer.
+        String allowed = null;
         for (FetchPartition asked : context.partitions()) {
             String topic = asked.topicName();
             int partition = asked.target().partition();
             if (topic == null) {
                 unknown.add(FetchedRecords.failed(asked.target(), ErrorCode.UNKNOWN_TOPIC_ID));
-            } else if (!terms.mayRead(topic)) {
+            } else if (!topic.equals(allowed) && !terms.mayRead(topic)) {
                 unknown.add(FetchedRecords.failed(asked.target(), ErrorCode.TOPIC_AUTHORIZATION_FAILED));
             } else if (!view.has(topic, partition)) {
                 unknown.add(FetchedRecords.failed(asked.target(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
             } else {
+                allowed = topic;
                 TopicPartition name = new TopicPartition(topic, partition);
                 wanted.add(asked);
                 names.add(name);

@@ -21,7 +21,7 @@ record FetchPart(
     public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
         FetchedRecords fetched = shard.read(partition, asked, startOffset, maxBytes, turn.nowMs());
         if (alarm != null && fetched.atEnd()) {
-            alarm.set(partition);
+            alarm.set(partition, asked);
         }
         if (shard.isFirstRead()
                 && fetched.recordsSizeInBytes() > 0

@@ -32,7 +32,7 @@ final class FetchSession {
     private static final int EMPTY_BYTES = 700;
 
     /** A partition with its alarm. */
-    private static final int PARTITION_BYTES = 340;
+    private static final int PARTITION_BYTES = 350;
     /** The hash tables keep their size when partitions are forgotten. */
     private static final int SLOT_BYTES = 16;
     /** Each request brings its own copy of a topic's name, and a partition may refer to several of them. */

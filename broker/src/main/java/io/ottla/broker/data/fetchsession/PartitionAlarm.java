@@ -20,12 +20,15 @@ public final class PartitionAlarm extends Alarms.Alarm {
     private final SessionInbox inbox;
     /** Each change concerns a follower, whose fetches also keep it in sync. */
     private final boolean isOfFollower;
+    /** True if the follower names its high watermark, and so wants to hear of a higher one at once (KIP-1166). */
+    private boolean awaitsCommits;
 
     // The state at which the alarm was set. A consumer is not concerned by records that it may not read yet.
     private Partition partition;
     private Leadership leadership;
     private long highWatermark;
     private long logStartOffset;
+    private long logEndOffset;
 
     private boolean isCancelled;
 
@@ -40,7 +43,8 @@ public final class PartitionAlarm extends Alarms.Alarm {
      * Sets the alarm, in the same step as the read that has found the partition's end. An alarm that is set already
      * keeps its earlier state, since it may still have to ring for a change in this burst.
      */
-    public void set(Partition read) {
+    public void set(Partition read, FetchPartition asked) {
+        awaitsCommits = asked.knownHighWatermark() != FetchPartition.NOT_TOLD;
         if (isSet() || isCancelled) {
             return;
         }
@@ -48,16 +52,25 @@ public final class PartitionAlarm extends Alarms.Alarm {
         leadership = read.leadership();
         highWatermark = read.bound(Isolation.HIGH_WATERMARK);
         logStartOffset = read.log().logStartOffset();
+        logEndOffset = read.log().logEndOffset();
         table.waits().alarms().set(read.name(), this);
     }
 
     @Override
     protected boolean ringIfConcerned() {
-        boolean isConcerned = isOfFollower
-                || partition.bound(Isolation.HIGH_WATERMARK) != highWatermark
-                || partition.log().logStartOffset() != logStartOffset
-                || partition.leadership() != leadership
-                || table.online(partition.name()) != partition;
+        boolean hasCommitted = partition.bound(Isolation.HIGH_WATERMARK) != highWatermark;
+        boolean isOtherwiseSame = partition.log().logStartOffset() == logStartOffset
+                && partition.leadership() == leadership
+                && table.online(partition.name()) == partition;
+        boolean isOnlyCommit =
+                hasCommitted && isOtherwiseSame && partition.log().logEndOffset() == logEndOffset;
+        if (isOfFollower && isOnlyCommit && !awaitsCommits) {
+            // The fetch would read, and then wait on. The alarm stays set for the next record.
+            highWatermark = partition.bound(Isolation.HIGH_WATERMARK);
+            inbox.addQuietly(target);
+            return false;
+        }
+        boolean isConcerned = isOfFollower || hasCommitted || !isOtherwiseSame;
         if (isConcerned) {
             // An idle session must not keep a deleted partition in memory.
             partition = null;

@@ -37,6 +37,11 @@ final class SessionInbox {
         }
     }
 
+    /** Adds a change that is no reason to answer. The next read finds it. */
+    void addQuietly(FetchTarget target) {
+        changed.add(target);
+    }
+
     /** Removes the oldest change; null if there is none. */
     FetchTarget poll() {
         return changed.poll();

@@ -16,6 +16,9 @@
  * empties its inbox only just before a read, and never between a read and its result. A partition stays due after
  * anything else: records, an error, a quota, or a fetch that fails.
  *
+ * <p>Each record moves the high watermark just after the followers have fetched it. For most followers, that is no
+ * reason to answer. So their alarms make the partition due without waking the fetch, and stay set.
+ *
  * <p>A {@link io.ottla.broker.data.fetchsession.FetchSessionCache} belongs to one thread, and gets the time and random
  * numbers from its caller. Several caches share the slots of a broker. Each has its own range of session ids, so that
  * an id shows which cache has the session.

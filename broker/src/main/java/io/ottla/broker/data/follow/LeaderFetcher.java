@@ -152,12 +152,16 @@ final class LeaderFetcher {
      */
     private void goOn(ShardTurn turn) {
         answered.removeIf(this::noteIfOver);
-        if (answered.stream().anyMatch(one -> one.partition().log().writes().borrowsBuffers())) {
-            // The table writes the staged records at the end of this burst. This method runs again after that.
-            turn.atEndOfBurst(this::goOn);
-            return;
+        boolean awaitsFlush = false;
+        for (CopiedPartition one : answered) {
+            if (one.partition().log().writes().borrowsBuffers()) {
+                // The table writes the staged records at the end of this burst. This method runs again after that.
+                turn.atEndOfBurst(this::goOn);
+                return;
+            }
+            awaitsFlush |= isFlushedSoon(one);
         }
-        if (answered.stream().anyMatch(this::isFlushedSoon)) {
+        if (awaitsFlush) {
             lookForFlush(turn);
             return;
         }

@@ -56,11 +56,12 @@ final class LeaderSession {
         return wanted.get(replica);
     }
 
-    /** Adds a partition, or notes that its position has changed. */
+    /** Adds a partition, or notes that its position may have changed. A new high watermark alone does not change it. */
     void include(CopiedPartition copied) {
         ReplicaId replica = copied.partition().id();
-        wanted.put(replica, copied);
-        changed.add(replica);
+        if (wanted.put(replica, copied) != copied || !copied.isWhereItAsked()) {
+            changed.add(replica);
+        }
     }
 
     void exclude(ReplicaId replica) {

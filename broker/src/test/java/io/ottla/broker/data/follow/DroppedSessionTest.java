@@ -65,7 +65,7 @@ class DroppedSessionTest {
     @Test
     void aBrokerThatLeadsAgainIsAskedForANewSession() {
         leader.sessionId = 7;
-        leader.answer(new PartitionData());
+        leader.answer(ScriptedLeader.records(0, 1, "a"));
         broker.settle();
         broker.elect(topic, 0, 3);
         leader.answer(new PartitionData());
@@ -75,6 +75,22 @@ class DroppedSessionTest {
 
         assertThat(leader.fetches.getFirst().sessionId()).isZero();
         assertThat(leader.fetches.getFirst().sessionEpoch()).isZero();
+    }
+
+    @Test
+    void aPartitionWithOnlyANewHighWatermarkIsNamedAgainOnlyInANewSession() {
+        leader.sessionId = 7;
+        leader.answer(ScriptedLeader.records(0, 1, "a"));
+        broker.settle();
+        leader.answer(new PartitionData().highWatermark(1));
+        broker.settle();
+        assertThat(broker.partition("topic", 0).highWatermark()).isEqualTo(1);
+        assertThat(leader.fetches.getFirst().topics()).isEmpty();
+        assertThat(leader.fetches.getFirst().forgottenTopicsData()).isEmpty();
+
+        refuse(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+
+        assertThat(leader.asked().fetchOffset()).isEqualTo(1);
     }
 
     @Test
