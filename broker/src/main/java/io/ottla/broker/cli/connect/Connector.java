@@ -16,9 +16,12 @@ import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -65,25 +68,40 @@ public final class Connector {
 
     /** Like {@link #askAny}, for a caller that makes its own connections. */
     <R> R firstOf(List<PeerAddress> addresses, Attempt<R> attempt) throws IOException {
-        List<String> problems = new ArrayList<>();
-        boolean mayHaveConnected = false;
+        Map<PeerAddress, Exception> failures = new HashMap<>();
         for (PeerAddress address : addresses) {
             try {
                 return attempt.at(address);
-            } catch (UnknownHostException e) {
-                problems.add(address + ": the host is unknown");
-            } catch (ConnectException | NoRouteToHostException | NoBrokerException e) {
-                problems.add(address + ": " + e.getMessage());
-            } catch (SSLHandshakeException e) {
-                mayHaveConnected = true;
-                problems.add(address + ": " + HandshakeFailure.describe(e));
             } catch (IOException | MalformedMessage e) {
-                mayHaveConnected = true;
-                problems.add(address + ": " + e.getMessage());
+                failures.put(address, e);
             }
         }
-        throw new IOException("cannot ask " + String.join("; ", problems) + ". "
-                + (mayHaveConnected ? adviceOnSecurity() : "Check the address, and that the broker runs"));
+        throw noAnswer(addresses, failures::get);
+    }
+
+    /** Tells the user why each address has failed, and what to check. */
+    IOException noAnswer(List<PeerAddress> addresses, Function<PeerAddress, Exception> failureAt) {
+        String problems = addresses.stream()
+                .map(address -> address + ": " + describe(failureAt.apply(address)))
+                .collect(Collectors.joining("; "));
+        boolean foundNoBroker = addresses.stream().map(failureAt).allMatch(Connector::isOfAddress);
+        return new IOException("cannot ask " + problems + ". "
+                + (foundNoBroker ? "Check the address, and that the broker runs" : adviceOnSecurity()));
+    }
+
+    private static String describe(Exception failure) {
+        return switch (failure) {
+            case UnknownHostException unknown -> "the host is unknown";
+            case SSLHandshakeException handshake -> HandshakeFailure.describe(handshake);
+            default -> failure.getMessage();
+        };
+    }
+
+    private static boolean isOfAddress(Exception failure) {
+        return failure instanceof UnknownHostException
+                || failure instanceof ConnectException
+                || failure instanceof NoRouteToHostException
+                || failure instanceof NoBrokerException;
     }
 
     private String adviceOnSecurity() {

@@ -5,10 +5,13 @@ import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.survey.Entry;
 import io.ottla.broker.observe.status.survey.Survey;
 import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClientClock;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,15 +41,23 @@ public final class Surveyor {
 
     /** Asks all at once, so that one that hangs costs no time. */
     private Entry firstToAnswer(List<PeerAddress> addresses) throws IOException, InterruptedException {
+        Map<PeerAddress, Exception> failures = new ConcurrentHashMap<>();
         List<Callable<Entry>> attempts = addresses.stream()
-                .<Callable<Entry>>map(
-                        address -> () -> connector.askAny(List.of(address), broker -> Entry.ask(address, broker)))
+                .<Callable<Entry>>map(address -> () -> {
+                    try (BrokerConnection broker = connector.connect(address)) {
+                        return Entry.ask(address, broker);
+                    } catch (IOException | RuntimeException e) {
+                        failures.put(address, e);
+                        throw e;
+                    }
+                })
                 .toList();
         // The losers are interrupted, which closes the socket of a virtual thread.
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             return threads.invokeAny(attempts);
         } catch (ExecutionException e) {
-            throw new IOException(e.getCause().getMessage(), e.getCause());
+            // This exception has only the last failure, and a timeout there would hide a refused login.
+            throw connector.noAnswer(addresses, address -> failures.getOrDefault(address, e));
         }
     }
 }

@@ -3,11 +3,15 @@ package io.ottla.broker.cli.connect;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.ottla.broker.config.ClientSecurity;
+import io.ottla.broker.observe.status.survey.Survey;
 import io.ottla.broker.peer.PeerAddress;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -41,5 +45,23 @@ class ConnectAdviceTest {
     void oneBrokerThatHangsUpBringsTheAdviceOnSecurity() {
         failure(new EOFException("closed"), new ConnectException("Connection refused"))
                 .withMessageContaining("no TLS and no login");
+    }
+
+    @Test
+    void aSurveyNamesTheFailureOfEachAddress() throws IOException {
+        // A port that is bound without listening refuses connections, and no other test can take it.
+        try (Socket first = new Socket();
+                Socket second = new Socket()) {
+            first.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            second.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            PeerAddress one = new PeerAddress("127.0.0.1", first.getLocalPort());
+            PeerAddress two = new PeerAddress("127.0.0.1", second.getLocalPort());
+            Surveyor surveyor = new Surveyor(ClientSecurity.NONE, List.of(one, two));
+
+            assertThatIOException()
+                    .isThrownBy(() -> surveyor.survey(Survey.Purpose.STATUS))
+                    .withMessageStartingWith("cannot ask " + one + ": ")
+                    .withMessageContaining("; " + two + ": ");
+        }
     }
 }
