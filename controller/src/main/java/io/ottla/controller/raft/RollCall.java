@@ -167,7 +167,8 @@ final class RollCall {
             return false;
         }
         if (mayLackDecisions()) {
-            int epoch = EpochLeap.after(bestLogEnd().epoch(), startTimeOfDayMs + nowMs - startMs, member.random);
+            int epoch = EpochLeap.after(
+                    bestLogEnd().epoch(), member.role.epoch(), startTimeOfDayMs + nowMs - startMs, member.random);
             member.observe(epoch, OptionalInt.empty(), nowMs);
         }
         spentEpoch = OptionalInt.of(member.role.epoch());

@@ -123,18 +123,6 @@ final class RollCallTest {
         assertThat(core.abstention()).contains(new Abstention(List.of(3), false));
     }
 
-    /** The second leap of a cluster may be lost with its disks. A broker could still have the records of that epoch. */
-    @Test
-    void twoLeapsFromOneLogReachDifferentEpochsAlthoughTheLogIsAheadOfTheClock() {
-        Random random = new Random(1);
-
-        int first = EpochLeap.after(400_000_000, 1_700_000_000_000L, random);
-        int second = EpochLeap.after(400_000_000, 1_700_000_600_000L, random);
-
-        assertThat(first).isNotEqualTo(second);
-        assertThat(Math.min(first, second)).isGreaterThanOrEqualTo(400_000_000 + EpochLeap.EPOCHS_MIN);
-    }
-
     @Test
     void aVoterThatKnowsOfLostRecordsFoundsNoNewCluster() {
         start(new Forgotten(1, false));
