@@ -19,11 +19,16 @@ final class Followers {
     /** Ordered by the last fetch, the most recent at the end. */
     private final Map<ReplicaKey, Known> byKey = new LinkedHashMap<>();
 
-    /** @param leaderEndOffset the end of the leader's log at the time of the last fetch */
-    private record Known(Follower follower, long leaderEndOffset) {}
+    /**
+     * @param leaderEndOffset the end of the leader's log at the time of the last fetch
+     * @param mayAbstain true if that fetch told no high watermark, as during a {@link RollCall}
+     */
+    private record Known(Follower follower, long leaderEndOffset, boolean mayAbstain) {}
 
-    /** Notes a fetch of a node that has all records before {@code endOffset}. Ignores tools, which have no id. */
-    void fetched(ReplicaKey replica, long endOffset, long leaderEndOffset, long nowMs) {
+    /** Notes a fetch that continues the leader's log. Ignores tools, which have no id. */
+    void fetched(RaftMessage.Fetch fetch, long leaderEndOffset, long nowMs) {
+        ReplicaKey replica = fetch.replica();
+        long endOffset = fetch.logEnd().offset();
         if (replica.id() < 0) {
             return;
         }
@@ -35,7 +40,8 @@ final class Followers {
             // The follower now has all records that the leader had at its previous fetch.
             caughtUpAtMs = Math.max(caughtUpAtMs, before.follower().fetchedAtMs());
         }
-        byKey.put(replica, new Known(new Follower(replica, endOffset, nowMs, caughtUpAtMs), leaderEndOffset));
+        Follower follower = new Follower(replica, endOffset, nowMs, caughtUpAtMs);
+        byKey.put(replica, new Known(follower, leaderEndOffset, fetch.highWatermark() == 0));
         if (byKey.size() > FOLLOWERS_MAX) {
             byKey.remove(byKey.keySet().iterator().next());
         }
@@ -44,8 +50,15 @@ final class Followers {
     boolean isCaughtUp(ReplicaKey replica, long nowMs) {
         Known known = byKey.get(replica);
         return known != null
+                && !known.mayAbstain()
                 && known.follower().caughtUpAtMs() != Follower.NEVER
                 && nowMs - known.follower().fetchedAtMs() < SILENCE_MAX_MS;
+    }
+
+    /** Tells if a voter's last fetch leaves open whether its {@link RollCall} is over. */
+    boolean mayAbstain(ReplicaKey voter) {
+        return byKey.values().stream()
+                .anyMatch(known -> known.mayAbstain() && known.follower().key().mayBe(voter));
     }
 
     List<Follower> all() {

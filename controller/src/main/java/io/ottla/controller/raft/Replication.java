@@ -75,8 +75,11 @@ final class Replication {
         // The first fetch tells no high watermark. A leader that lacks committed records then says where the logs
         // differ. Its Contradiction would look like any other error.
         boolean isFirst = !(member.role instanceof Role.Follower follower && follower.hasFetched());
-        long highWatermark = isFirst ? 0 : member.highWatermark.orElse(0);
-        return new RaftMessage.Fetch(member.role.epoch(), fetcher(), member.log.end(), highWatermark, limits);
+        // Neither does a voter in its roll call, so that no change of the voters relies on it.
+        ReplicaKey fetcher = fetcher();
+        boolean mayAbstain = member.rollCall.isPresent() && !fetcher.equals(ReplicaKey.NOBODY);
+        long highWatermark = isFirst || mayAbstain ? 0 : member.highWatermark.orElse(0);
+        return new RaftMessage.Fetch(member.role.epoch(), fetcher, member.log.end(), highWatermark, limits);
     }
 
     private ReplicaKey fetcher() {
@@ -224,7 +227,9 @@ final class Replication {
             return false;
         }
         long votersOffset = member.voterHistory.sets().lastKey();
-        long able = remaining.ids().stream()
+        long able = remaining.all().stream()
+                .filter(voter -> !member.followers.mayAbstain(voter.key()))
+                .map(voter -> voter.key().id())
                 .filter(id -> leader.progress().endOffsets().getOrDefault(id, 0L) > Math.max(0, votersOffset))
                 .filter(id ->
                         id == member.self.id() || nowMs - leader.contacts().lastOf(id) <= member.timeouts.fetchMs())
@@ -255,7 +260,7 @@ final class Replication {
             return;
         }
         long endOffset = fetch.logEnd().offset();
-        member.followers.fetched(fetch.replica(), endOffset, member.log.endOffset(), nowMs);
+        member.followers.fetched(fetch, member.log.endOffset(), nowMs);
         if (isVoter) {
             reached(leader, id, endOffset, contacts);
         }

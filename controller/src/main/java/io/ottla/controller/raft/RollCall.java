@@ -23,8 +23,7 @@ import java.util.TreeSet;
  * </pre>
  *
  * <p>Kafka's messages are enough for this. The answer to a pre-vote tells an epoch, and a request for a vote tells a
- * log. A voter asks for votes whenever it has no leader, and only then is this member's vote needed. A node
- * that was removed from the voters only looks for the leader, so its fetch tells its log.
+ * log. A voter asks for votes whenever it has no leader, and only then is this member's vote needed.
  *
  * <p>A new cluster begins in the same way, since its founders cannot tell that they are new.
  */
@@ -48,9 +47,6 @@ final class RollCall {
 
     /** The latest news of each log. Older news would block all votes if that node loses its disk, too. */
     private final Map<Integer, OffsetAndEpoch> logEnds = new TreeMap<>();
-
-    /** The log of each voter that has fetched here, in an epoch that this member has reached. */
-    private final Map<Integer, OffsetAndEpoch> fetchedLogEnds = new TreeMap<>();
 
     /** True if a node with records has fetched here, such as a broker that looks for the leader. */
     private boolean hasSeenRecords;
@@ -98,9 +94,6 @@ final class RollCall {
             logEnds.put(vote.candidate().id(), vote.logEnd());
         } else if (request instanceof RaftMessage.Fetch fetch) {
             hasSeenRecords |= fetch.logEnd().offset() > 0;
-            if (member.voters().isVoter(fetch.replica()) && fetch.epoch() <= member.role.epoch()) {
-                fetchedLogEnds.put(fetch.replica().id(), fetch.logEnd());
-            }
         }
     }
 
@@ -186,23 +179,7 @@ final class RollCall {
 
     /** The voters that have not told their logs. */
     private List<Integer> absent() {
-        return othersExcept(candidates).stream()
-                .filter(id -> toldLogEnd(id).isEmpty())
-                .toList();
-    }
-
-    /**
-     * The log that a voter has told. A fetch counts only if a candidate has all of its sender's records. Otherwise, the
-     * sender may belong to newer voters, which do not need this member's vote.
-     */
-    private Optional<OffsetAndEpoch> toldLogEnd(int id) {
-        return candidates.contains(id)
-                ? Optional.of(logEnds.get(id))
-                : Optional.ofNullable(fetchedLogEnds.get(id)).filter(this::isHeldByACandidate);
-    }
-
-    private boolean isHeldByACandidate(OffsetAndEpoch logEnd) {
-        return candidates.stream().anyMatch(id -> logEnds.get(id).compareTo(logEnd) >= 0);
+        return othersExcept(candidates);
     }
 
     private boolean hasHeardEnough(long waitedMs) {
@@ -236,8 +213,7 @@ final class RollCall {
             return !absent().isEmpty();
         }
         long withRecords = member.voters().ids().stream()
-                .flatMap(id -> toldLogEnd(id).stream())
-                .filter(end -> end.offset() > 0)
+                .filter(id -> candidates.contains(id) && logEnds.get(id).offset() > 0)
                 .count();
         return member.voters().size() - withRecords >= member.voters().majority()
                 || bestLogEnd().offset() < forgotten.reachedOffset();

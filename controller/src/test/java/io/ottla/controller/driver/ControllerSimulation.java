@@ -265,11 +265,15 @@ final class ControllerSimulation {
         }
     }
 
-    private void isolate(int id) {
+    void isolate(int id) {
         for (SimulatedController other : nodes) {
             cut.add(new Link(id, other.id()));
             cut.add(new Link(other.id(), id));
         }
+    }
+
+    void reconnect() {
+        cut.clear();
     }
 
     /** Goes to a later moment, and does what is due. */
@@ -312,7 +316,7 @@ final class ControllerSimulation {
     }
 
     private boolean passes(int from, int to) {
-        return isCalm || (random.nextInt(100) >= LOST_OF_100 && !cut.contains(new Link(from, to)));
+        return (isCalm || random.nextInt(100) >= LOST_OF_100) && !cut.contains(new Link(from, to));
     }
 
     private Optional<SimulatedController> nodeAt(String host) {

@@ -96,6 +96,31 @@ final class EmptiedVotersTest {
         assertThat(topicsOf(1)).contains("late");
     }
 
+    /** The format names the voters 1, 2 and 3. Node 4 has replaced node 3, which runs on without a vote. */
+    @Test
+    void aRemovedVoterDoesNotStandInForItsSuccessor() throws IOException {
+        found(3, 1, 1);
+        cluster.changeVoter(4);
+        cluster.heal();
+        cluster.changeVoter(3);
+        cluster.heal();
+        cluster.isolate(3);
+        cluster.runFor(1_000);
+        cluster.node(2).kill(false);
+        cluster.runFor(8_000);
+        cluster.call(Harness.topic("late", 1));
+        cluster.node(4).kill(false);
+        cluster.formatAgain(List.of(1));
+
+        cluster.reconnect();
+        start(1, 0);
+        start(2, 20_000);
+
+        assertThat(cluster.node(2).isActive()).isFalse();
+        cluster.heal();
+        assertThat(topicsOf(2)).contains("late");
+    }
+
     @Test
     void theOperatorCanGiveUpAnAbsentVoterWhichThenKeepsItsLog() throws IOException {
         leaveLateTopicOnNode2();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.controller.image.OffsetAndEpoch;
 import io.ottla.wire.io.Uuid;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,11 +61,6 @@ final class RollCallTest {
                 .isGranted();
     }
 
-    private void fetch(ReplicaKey sender, int epoch, OffsetAndEpoch logEnd) {
-        RaftMessage fetch = new RaftMessage.Fetch(epoch, sender, logEnd, 0, FetchLimits.NO_WAIT);
-        step(new RaftInput.Received(new Envelope(sender.id(), 1, fetch)));
-    }
-
     @Test
     void fetchesCountOnlyAfterAllVotersHaveAnswered() {
         start(Forgotten.MAYBE_NEW);
@@ -76,6 +72,29 @@ final class RollCallTest {
         answer(3, new RaftMessage.VoteAnswer(5, leader, false));
         answer(2, new RaftMessage.Records(5, leader, 0, RaftMessage.Records.UNKNOWN, 0, List.of()));
         assertThat(((RaftMessage.Fetch) lastSent.get(2).message()).replica()).isEqualTo(key(1));
+    }
+
+    /** The leader then neither makes it a voter again, nor removes a voter that it would wait for. */
+    @Test
+    void aCountedFetchTellsNoHighWatermarkUntilTheVoterHasCaughtUp() {
+        start(Forgotten.MAYBE_NEW);
+        OptionalInt leader = OptionalInt.of(2);
+        answer(3, new RaftMessage.VoteAnswer(5, OptionalInt.empty(), false));
+        answer(2, new RaftMessage.VoteAnswer(5, leader, false));
+
+        copy(0, 3, 6);
+        assertThat(((RaftMessage.Fetch) lastSent.get(2).message()).highWatermark())
+                .isZero();
+
+        copy(3, 6, 6);
+        assertThat(((RaftMessage.Fetch) lastSent.get(2).message()).highWatermark())
+                .isEqualTo(6);
+    }
+
+    private void copy(long fromOffset, long endOffset, long highWatermark) {
+        LogBatch batch = new LogBatch(5, fromOffset, endOffset, ByteBuffer.allocate(0), Optional.empty());
+        answer(2, new RaftMessage.Records(5, OptionalInt.of(2), fromOffset, highWatermark, 0, List.of(batch)));
+        step(new RaftInput.Durable(endOffset));
     }
 
     @Test
@@ -98,29 +117,6 @@ final class RollCallTest {
                 .isFalse();
         assertThat(votesFor(2, 6, SHORTER)).as("for the shorter log").isFalse();
         assertThat(votesFor(3, 6, LONGER)).isTrue();
-    }
-
-    /** Voter 1 has not yet copied the record that removes voter 3, which asks for no votes any more. */
-    @Test
-    void aRemovedVoterTellsItsLogByItsSearchForTheLeader() {
-        start(Forgotten.MAYBE_NEW);
-        votesFor(2, 5, LONGER);
-
-        fetch(key(3), 5, SHORTER);
-
-        assertThat(votesFor(2, 6, LONGER)).isTrue();
-    }
-
-    @Test
-    void aFetchEndsNoAbstentionIfItsSenderMayKnowMore() {
-        start(Forgotten.MAYBE_NEW);
-        votesFor(2, 5, SHORTER);
-
-        fetch(key(3), 5, LONGER);
-        fetch(key(3), 6, SHORTER);
-        fetch(new ReplicaKey(3, new Uuid(7, 7)), 5, EMPTY);
-
-        assertThat(core.abstention()).contains(new Abstention(List.of(3), false));
     }
 
     @Test
