@@ -6,6 +6,9 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.data.logs.Answered;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.partition.AppendReply;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
@@ -16,6 +19,7 @@ import io.ottla.wire.message.ProduceResponse;
 import io.ottla.wire.message.ProduceResponse.PartitionProduceResponse;
 import io.ottla.wire.record.metadata.RemoveTopicRecord;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -219,11 +223,39 @@ class ProduceRulesTest {
         Answered<ProduceResponse> earlyByName = broker.send(
                 requests.produce, 12, Requests.produceRequest(-1, "named", 0, Records.batch(broker.nowMs(), "a")));
         broker.turnShards();
-
-        assertError(ErrorCode.UNKNOWN_TOPIC_ID, only(early));
-        assertError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, only(earlyByName));
         broker.settle();
+
+        assertError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, only(early));
+        assertError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, only(earlyByName));
         assertThat(appendById(id).errorCode()).isZero();
+    }
+
+    /** The topic was replaced while the batch was on its way to the shard. */
+    @Test
+    void aShardRefusesABatchForAnotherTopicOfThatName() {
+        broker.createTopic("named", 1);
+        Partition partition = broker.partition("named", 0);
+        PartitionTable table = broker.service.partitions().tableOf(partition.name());
+        ByteBuffer batch = Records.batch(broker.nowMs(), "a").buffer();
+        Replies to = new Replies(new ArrayList<>());
+
+        table.shard().send(turn -> table.append(partition.name(), new Uuid(99, 99), batch, (short) 1, turn, to));
+        broker.settle();
+
+        assertThat(to.all()).containsExactly(AppendReply.refused(ErrorCode.UNKNOWN_TOPIC_ID));
+        assertThat(partition.highWatermark()).isZero();
+    }
+
+    private record Replies(List<AppendReply> all) implements AppendReply.Receiver {
+        @Override
+        public void accept(AppendReply reply) {
+            all.add(reply);
+        }
+
+        @Override
+        public boolean isAnswered() {
+            return !all.isEmpty();
+        }
     }
 
     private static PartitionProduceResponse only(Answered<ProduceResponse> answered) {

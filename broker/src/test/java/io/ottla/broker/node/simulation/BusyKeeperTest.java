@@ -61,7 +61,7 @@ class BusyKeeperTest {
         assertThat(isStillCreating(node)).isTrue();
     }
 
-    /** Otherwise, it would take the records of a new topic of the same name, and be deleted with them. */
+    /** Otherwise, the consumers of a new topic of the same name would get its records. */
     @Test
     void aDeletedTopicLeavesTheShardsAtOnce() {
         cluster.clients().stopWriting();
