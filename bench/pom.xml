@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>ottla-bench</artifactId>
   <name>Ottla :: bench</name>
@@ -78,6 +78,28 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
+      <!-- Removes the libraries of earlier builds, so that no old version stays on the class path. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>empty-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/lib</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Copies the libraries for the scripts in this folder. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -92,7 +114,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
           <!-- Kafka ships no store for tiered storage. bench/tiering gives it the one of its own tests. -->

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 final class Build {
     private static final int BUILT_BY_ANOTHER = 3;
 
-    /** Matches lines such as "[INFO] Building Ottla :: wire 0.1.0-SNAPSHOT [4/8]". */
+    /** Matches lines such as "[INFO] Building Ottla :: wire 1.0.0 [4/8]". */
     private static final Pattern MODULE = Pattern.compile("\\[INFO] Building Ottla :: (\\S+).*\\[(\\d+)/(\\d+)]");
 
     private static final String ERROR = "[ERROR] ";

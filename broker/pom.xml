@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>ottla-broker</artifactId>
   <name>Ottla :: broker</name>
@@ -270,7 +270,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/ottla/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
           <!-- Unpacks the native code of zstd, snappy and BoringSSL to native/PLATFORM. bin/launcher/options tells why. -->
@@ -354,7 +353,6 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/ottla/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
         </executions>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>ottla-demo</artifactId>
   <name>Ottla :: demo</name>
@@ -33,6 +33,28 @@
 
   <build>
     <plugins>
+      <!-- Removes the libraries of earlier builds, so that no old version stays on the class path. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>empty-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/lib</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Copies the class path to target/lib. The distribution has it as its folder "demo". -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -64,7 +86,6 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
         </executions>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-applications</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>ottla-applications-reactor</artifactId>
   <name>Ottla :: applications :: Reactor Kafka</name>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-reference</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>ottla-reference-3.9</artifactId>
   <packaging>pom</packaging>

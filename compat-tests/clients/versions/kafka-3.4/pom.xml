@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ottla</groupId>
     <artifactId>ottla-client-any-version</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../any-version.xml</relativePath>
   </parent>
   <artifactId>ottla-client-version-3.4</artifactId>
