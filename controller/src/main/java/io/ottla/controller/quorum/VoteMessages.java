@@ -46,7 +46,8 @@ public final class VoteMessages {
                 .voterId(voterId)
                 .topics(List.of(new VoteRequest.TopicData()
                         .topicName(TopicNames.METADATA_LOG)
-                        .partitions(List.of(partition))));
+                        .partitions(List.of(partition))))
+                .unknownTaggedFields(VotersField.of(vote.voterIds()));
     }
 
     public static CheckedRequest<RaftMessage.Vote, VoteResponse> check(
@@ -71,7 +72,8 @@ public final class VoteMessages {
                 partition.replicaEpoch(),
                 new ReplicaKey(partition.replicaId(), partition.replicaDirectoryId()),
                 new OffsetAndEpoch(partition.lastOffset(), partition.lastOffsetEpoch()),
-                partition.preVote());
+                partition.preVote(),
+                VotersField.in(request.unknownTaggedFields()));
         return new CheckedRequest.Valid<>(partition.replicaId(), vote);
     }
 

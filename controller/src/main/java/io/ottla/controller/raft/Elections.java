@@ -244,7 +244,7 @@ final class Elections {
     // --- Requests that are due. Each method returns the time of the next one -----------------------------------------
 
     long askForVotes(Votes votes, boolean isPreVote, long nowMs) {
-        RaftMessage.Vote vote = new RaftMessage.Vote(member.role.epoch(), member.self, member.log.end(), isPreVote);
+        RaftMessage.Vote vote = member.requestForVote(isPreVote);
         long nextMs = Role.FOREVER;
         for (int id : member.voters().ids()) {
             if (!votes.hasAnswered(id)) {

@@ -88,6 +88,11 @@ final class Member {
         return rollCall.isEmpty() || rollCall.get().allowsVote(epoch, logEnd);
     }
 
+    RaftMessage.Vote requestForVote(boolean isPreVote) {
+        return new RaftMessage.Vote(
+                role.epoch(), self, log.end(), isPreVote, voterHistory.possibleIds(committedOffset()));
+    }
+
     /** The leader of the epoch. A leader that has resigned no longer names itself. */
     OptionalInt knownLeader() {
         return role instanceof Role.Resigned ? OptionalInt.empty() : election.leaderId();

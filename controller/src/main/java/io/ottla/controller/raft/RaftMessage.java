@@ -28,8 +28,21 @@ public sealed interface RaftMessage {
         OptionalInt leaderId();
     }
 
-    /** @param logEnd the end of the candidate's log; a voter whose own log ends later refuses */
-    record Vote(int epoch, ReplicaKey candidate, OffsetAndEpoch logEnd, boolean isPreVote) implements Request {}
+    /**
+     * @param logEnd the end of the candidate's log; a voter whose own log ends later refuses
+     * @param voterIds the nodes that may have a vote by that log, for the {@link RollCall}
+     */
+    record Vote(int epoch, ReplicaKey candidate, OffsetAndEpoch logEnd, boolean isPreVote, List<Integer> voterIds)
+            implements Request {
+        public Vote {
+            voterIds = List.copyOf(voterIds);
+        }
+
+        /** A request that names no voters, as Kafka's. */
+        public Vote(int epoch, ReplicaKey candidate, OffsetAndEpoch logEnd, boolean isPreVote) {
+            this(epoch, candidate, logEnd, isPreVote, List.of());
+        }
+    }
 
     record VoteAnswer(int epoch, OptionalInt leaderId, boolean isGranted) implements Answer {}
 

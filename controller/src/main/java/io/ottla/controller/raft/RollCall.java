@@ -1,6 +1,7 @@
 package io.ottla.controller.raft;
 
 import io.ottla.controller.image.OffsetAndEpoch;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Keeps a voter that may have {@link Forgotten} votes and records from breaking the promises that it gave before. Lasts
@@ -24,6 +26,9 @@ import java.util.TreeSet;
  *
  * <p>Kafka's messages are enough for this. The answer to a pre-vote tells an epoch, and a request for a vote tells a
  * log. A voter asks for votes whenever it has no leader, and only then is this member's vote needed.
+ *
+ * <p>An empty log has only the voters of its format, which may be out of date. So the member also waits for the voters
+ * that the candidate with the best log names. Kafka's candidates name none.
  *
  * <p>A new cluster begins in the same way, since its founders cannot tell that they are new.
  */
@@ -42,8 +47,8 @@ final class RollCall {
     /** The nodes that have answered a request, and so told their epochs. */
     private final Set<Integer> answered = new TreeSet<>();
 
-    /** The nodes that have asked for a vote, and so told their logs. */
-    private final Set<Integer> candidates = new TreeSet<>();
+    /** The latest request of each node that has asked for a vote, and so told its log. */
+    private final Map<Integer, RaftMessage.Vote> candidates = new TreeMap<>();
 
     /** The latest news of each log. Older news would block all votes if that node loses its disk, too. */
     private final Map<Integer, OffsetAndEpoch> logEnds = new TreeMap<>();
@@ -80,7 +85,7 @@ final class RollCall {
         long nextMs = Role.FOREVER;
         boolean isIdle = member.role instanceof Role.Unattached || member.role instanceof Role.Follower;
         if (isIdle && member.isVoter()) {
-            RaftMessage.Vote preVote = new RaftMessage.Vote(member.role.epoch(), member.self, member.log.end(), true);
+            RaftMessage.Vote preVote = member.requestForVote(true);
             for (int id : othersExcept(answered)) {
                 nextMs = Math.min(nextMs, member.send(id, preVote, nowMs));
             }
@@ -90,7 +95,7 @@ final class RollCall {
 
     void note(RaftMessage.Request request) {
         if (request instanceof RaftMessage.Vote vote) {
-            candidates.add(vote.candidate().id());
+            candidates.put(vote.candidate().id(), vote);
             logEnds.put(vote.candidate().id(), vote.logEnd());
         } else if (request instanceof RaftMessage.Fetch fetch) {
             hasSeenRecords |= fetch.logEnd().offset() > 0;
@@ -179,13 +184,25 @@ final class RollCall {
 
     /** The voters that have not told their logs. */
     private List<Integer> absent() {
-        return othersExcept(candidates);
+        return possibleVoters()
+                .filter(id -> id != member.self.id() && !candidates.containsKey(id))
+                .toList();
+    }
+
+    /** The voters of this member's log, and those of the best candidate if its log is better. */
+    private Stream<Integer> possibleVoters() {
+        Stream<Integer> named = candidates.values().stream()
+                .max(Comparator.comparing(RaftMessage.Vote::logEnd))
+                .filter(best -> best.logEnd().compareTo(member.log.end()) > 0)
+                .stream()
+                .flatMap(best -> best.voterIds().stream());
+        return Stream.concat(member.voters().ids().stream(), named).distinct().sorted();
     }
 
     private boolean hasHeardEnough(long waitedMs) {
         VoterSet voters = member.voters();
         List<Integer> absent = absent();
-        if (voters.size() - absent.size() < voters.majority()) {
+        if (voters.size() - othersExcept(candidates.keySet()).size() < voters.majority()) {
             return false;
         }
         if (forgotten.isLossAccepted()) {
@@ -212,11 +229,10 @@ final class RollCall {
         if (seemsNew()) {
             return !absent().isEmpty();
         }
-        long withRecords = member.voters().ids().stream()
-                .filter(id -> candidates.contains(id) && logEnds.get(id).offset() > 0)
+        long withoutRecords = possibleVoters()
+                .filter(id -> !candidates.containsKey(id) || logEnds.get(id).offset() == 0)
                 .count();
-        return member.voters().size() - withRecords >= member.voters().majority()
-                || bestLogEnd().offset() < forgotten.reachedOffset();
+        return withoutRecords >= member.voters().majority() || bestLogEnd().offset() < forgotten.reachedOffset();
     }
 
     private OffsetAndEpoch bestLogEnd() {

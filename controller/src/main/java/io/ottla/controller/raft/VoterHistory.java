@@ -1,6 +1,7 @@
 package io.ottla.controller.raft;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -46,6 +47,15 @@ public record VoterHistory(NavigableMap<Long, VoterSet> sets) {
                 .filter(voters -> !voters.hasSameIds(latest()))
                 .findFirst()
                 .orElse(latest());
+    }
+
+    /** The ids of the latest voters. Until their record is committed, the voters before them are included. */
+    List<Integer> possibleIds(long highWatermark) {
+        return sets.descendingMap().values().stream()
+                .limit(isSettled(highWatermark) ? 1 : 2)
+                .flatMap(voters -> voters.ids().stream())
+                .distinct()
+                .toList();
     }
 
     /** Tells if the record of the latest voters is committed. */

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests voters that return with empty folders, on which the founding format was repeated. */
 @Tag("full")
@@ -96,9 +97,13 @@ final class EmptiedVotersTest {
         assertThat(topicsOf(1)).contains("late");
     }
 
-    /** The format names the voters 1, 2 and 3. Node 4 has replaced node 3, which runs on without a vote. */
-    @Test
-    void aRemovedVoterDoesNotStandInForItsSuccessor() throws IOException {
+    /**
+     * The format names the voters 1, 2 and 3. Node 4 has replaced node 3, which runs on without a vote. After a restart,
+     * node 3 doubts its removal, and asks for votes.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRemovedVoterDoesNotStandInForItsSuccessor(boolean restarts) throws IOException {
         found(3, 1, 1);
         cluster.changeVoter(4);
         cluster.heal();
@@ -113,6 +118,10 @@ final class EmptiedVotersTest {
         cluster.formatAgain(List.of(1));
 
         cluster.reconnect();
+        if (restarts) {
+            cluster.node(3).kill(false);
+            start(3, 0);
+        }
         start(1, 0);
         start(2, 20_000);
 

@@ -11,12 +11,15 @@ import io.ottla.wire.message.EndQuorumEpochRequest;
 import io.ottla.wire.message.FetchRequest;
 import io.ottla.wire.message.FetchSnapshotRequest;
 import io.ottla.wire.message.VoteRequest;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import org.apache.kafka.common.message.BeginQuorumEpochRequestData;
 import org.apache.kafka.common.message.EndQuorumEpochRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchSnapshotRequestData;
 import org.apache.kafka.common.message.VoteRequestData;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.raft.RaftUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +70,19 @@ class RequestsLikeReferenceTest {
         VoteRequest request = VoteRequest.read(Reference.reader(sent, version), version);
         RaftMessage.Vote vote = new RaftMessage.Vote(
                 8, version > 0 ? Reference.key(2) : quorum(false).voterKey(2), LOG_END, isPreVote);
+        assertThat(VoteMessages.check(quorum(true), request, version)).isEqualTo(new CheckedRequest.Valid<>(2, vote));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theVotersThatACandidateNamesSurviveTheReferencesReader(int version) {
+        RaftMessage.Vote vote = new RaftMessage.Vote(8, Reference.key(2), LOG_END, false, List.of(1, 2, 70_000));
+        String sent = Reference.hex(VoteMessages.request(quorum(true), 1, vote, version), version);
+        ByteBuffer bytes = ByteBuffer.wrap(HexFormat.of().parseHex(sent));
+        VoteRequestData read = new VoteRequestData(new ByteBufferAccessor(bytes), (short) version);
+
+        VoteRequest request = VoteRequest.read(Reference.reader(read, version), version);
+
         assertThat(VoteMessages.check(quorum(true), request, version)).isEqualTo(new CheckedRequest.Valid<>(2, vote));
     }
 

@@ -54,8 +54,8 @@ final class RollCallTest {
         step(new RaftInput.Received(new Envelope(peer, lastSent.get(peer).correlation(), answer)));
     }
 
-    private boolean votesFor(int id, int epoch, OffsetAndEpoch logEnd) {
-        Envelope request = new Envelope(id, 1, new RaftMessage.Vote(epoch, key(id), logEnd, false));
+    private boolean votesFor(int id, int epoch, OffsetAndEpoch logEnd, Integer... voters) {
+        Envelope request = new Envelope(id, 1, new RaftMessage.Vote(epoch, key(id), logEnd, false, List.of(voters)));
         return ((RaftMessage.VoteAnswer)
                         step(new RaftInput.Received(request)).getFirst().message())
                 .isGranted();
@@ -117,6 +117,28 @@ final class RollCallTest {
                 .isFalse();
         assertThat(votesFor(2, 6, SHORTER)).as("for the shorter log").isFalse();
         assertThat(votesFor(3, 6, LONGER)).isTrue();
+    }
+
+    @Test
+    void theVotersOfTheBestLogAreAwaitedToo() {
+        start(Forgotten.MAYBE_NEW);
+        votesFor(3, 5, SHORTER, 1, 2, 3, 5);
+
+        assertThat(votesFor(2, 6, LONGER, 1, 2, 4)).isFalse();
+        assertThat(core.abstention()).contains(new Abstention(List.of(4), false));
+
+        votesFor(4, 6, LONGER, 1, 2, 4);
+        assertThat(votesFor(2, 7, LONGER, 1, 2, 4)).isTrue();
+    }
+
+    /** Voter 3 and an emptied one may have gone on without the removal. */
+    @Test
+    void aCandidateNamesARemovedVoterUntilTheRemovalIsCommitted() {
+        VoterHistory history = VoterHistory.of(SimulatedMember.Entry.voterSet(List.of(1, 2, 3)))
+                .with(8, SimulatedMember.Entry.voterSet(List.of(1, 2)));
+
+        assertThat(history.possibleIds(8)).containsExactly(1, 2, 3);
+        assertThat(history.possibleIds(9)).containsExactly(1, 2);
     }
 
     @Test
