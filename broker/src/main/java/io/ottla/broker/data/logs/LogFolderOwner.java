@@ -256,8 +256,9 @@ final class LogFolderOwner {
                         keeper.nowMs());
                 ledgers.created(log, view.image().topics().partition(topicId, name.partition()));
                 PartitionTable table = partitions.tableOf(name);
-                views.opened(log, topicId, 0)
-                        .ifPresent(opened -> table.shard().sendEvenIfFull(new Installation(table, List.of(opened))));
+                table.shard()
+                        .sendEvenIfFull(
+                                new Installation(table, views, List.of(new Installation.Item(log, topicId, 0))));
                 status.replicaDirs().created(new ReplicaId(topicId, name.partition()));
                 status.reportFolder(topicId, name.partition());
                 return;

@@ -4,7 +4,6 @@ import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.Installation;
 import io.ottla.broker.data.partition.InternalTopics;
-import io.ottla.broker.data.partition.OpenedLog;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.TopicSettings;
@@ -243,24 +242,14 @@ final class StartupRecovery {
      * changes of leaders until then.
      */
     private void handToShards(List<Recovered> logs) {
-        Map<PartitionTable, List<Recovered>> byTable = new LinkedHashMap<>();
-        for (Recovered recovered : logs) {
-            byTable.computeIfAbsent(partitions.tableOf(recovered.log().partition()), table -> new ArrayList<>())
-                    .add(recovered);
-        }
-        byTable.forEach((table, own) ->
-                table.shard().sendEvenIfFull(turn -> new Installation(table, withLeaders(own)).deliver(turn)));
-    }
-
-    /** Leaves out the partitions that were deleted meanwhile. Runs on a shard. */
-    private List<OpenedLog> withLeaders(List<Recovered> logs) {
-        List<OpenedLog> opened = new ArrayList<>(logs.size());
+        Map<PartitionTable, List<Installation.Item>> byTable = new LinkedHashMap<>();
         for (Recovered recovered : logs) {
             Known known = recovered.known();
-            views.opened(recovered.log(), known.topicId(), known.found().highWatermark())
-                    .ifPresent(opened::add);
+            byTable.computeIfAbsent(partitions.tableOf(recovered.log().partition()), table -> new ArrayList<>())
+                    .add(new Installation.Item(
+                            recovered.log(), known.topicId(), known.found().highWatermark()));
         }
-        return opened;
+        byTable.forEach((table, own) -> table.shard().sendEvenIfFull(new Installation(table, views, own)));
     }
 
     private static Uuid topicIdOf(FoundPartition found, ClusterView view) {

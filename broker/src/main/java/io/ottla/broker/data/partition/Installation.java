@@ -2,19 +2,27 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
+import io.ottla.storage.log.RecoveredLog;
+import io.ottla.wire.io.Uuid;
 import java.util.List;
 
-/** Hands opened logs to the shard that owns them. */
-public record Installation(PartitionTable table, List<OpenedLog> logs) implements ShardMessage {
+/**
+ * Hands opened logs to the shard that owns them. The shard looks their partitions up, so that no deletion or change of
+ * the leader can overtake this message. A partition that was deleted meanwhile is left out.
+ */
+public record Installation(PartitionTable table, ClusterViews views, List<Item> logs) implements ShardMessage {
+    public record Item(RecoveredLog log, Uuid topicId, long highWatermark) {}
+
     @Override
     public void deliver(ShardTurn turn) {
-        for (OpenedLog opened : logs) {
-            table.lifecycle().opened(opened, turn);
+        for (Item item : logs) {
+            views.opened(item.log(), item.topicId(), item.highWatermark())
+                    .ifPresent(opened -> table.lifecycle().opened(opened, turn));
         }
     }
 
     @Override
     public void failed(Throwable cause) {
-        logs.forEach(opened -> table.openingFailed(opened.log().partition()));
+        logs.forEach(item -> table.openingFailed(item.log().partition()));
     }
 }
