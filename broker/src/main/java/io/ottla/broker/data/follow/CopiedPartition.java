@@ -93,6 +93,11 @@ final class CopiedPartition {
         return copiedBytes;
     }
 
+    /** The high watermark in the leader's last answer. */
+    long leaderHighWatermark() {
+        return leaderHighWatermark;
+    }
+
     /** Tells if the leader has committed records that this log lacks. */
     boolean isBehind() {
         return partition.log().logEndOffset() < leaderHighWatermark;

@@ -12,6 +12,7 @@ import io.ottla.controller.configdef.ConfigValues;
  * @param partitionMaxBytes the limit for each partition in an answer, unless the answer's first batch alone is larger
  * @param backoffMs the longest pause after a failure
  * @param timeoutMs how long to wait for an answer
+ * @param servesConsumers true if leaders may send consumers here ({@code replica.selector.class})
  */
 public record FollowSettings(
         int nodeId,
@@ -20,7 +21,8 @@ public record FollowSettings(
         int responseMaxBytes,
         int partitionMaxBytes,
         int backoffMs,
-        int timeoutMs) {
+        int timeoutMs,
+        boolean servesConsumers) {
     private static final int ANSWER_WITHOUT_RECORDS_BYTES_MAX = 64 << 20;
 
     public static FollowSettings of(int nodeId, ConfigValues values) {
@@ -31,7 +33,10 @@ public record FollowSettings(
                 values.intValue("replica.fetch.response.max.bytes"),
                 values.intValue("replica.fetch.max.bytes"),
                 values.intValue("replica.fetch.backoff.ms"),
-                values.intValue("replica.socket.timeout.ms"));
+                values.intValue("replica.socket.timeout.ms"),
+                values.optionalText("replica.selector.class")
+                        .filter(name -> !name.isBlank())
+                        .isPresent());
     }
 
     /**

@@ -90,19 +90,24 @@ final class LeaderSession {
     private List<FetchTopic> changedTopics() {
         Map<Uuid, FetchTopic> topics = new LinkedHashMap<>();
         for (ReplicaId replica : changed) {
-            FetchPosition position = wanted.get(replica).ask();
             known.add(replica);
             topics.computeIfAbsent(replica.topicId(), topic -> new FetchTopic().topicId(topic))
                     .partitions()
-                    .add(new FetchPartition()
-                            .partition(replica.partition())
-                            .currentLeaderEpoch(position.leaderEpoch())
-                            .fetchOffset(position.offset())
-                            .lastFetchedEpoch(position.lastEpoch())
-                            .logStartOffset(position.logStartOffset())
-                            .partitionMaxBytes(settings.partitionMaxBytes()));
+                    .add(ask(wanted.get(replica)).partition(replica.partition()));
         }
         return new ArrayList<>(topics.values());
+    }
+
+    /** A follower that names its high watermark hears of each commit at once (KIP-1166). Only consumers need that. */
+    private FetchPartition ask(CopiedPartition copied) {
+        FetchPosition position = copied.ask();
+        FetchPartition asked = new FetchPartition()
+                .currentLeaderEpoch(position.leaderEpoch())
+                .fetchOffset(position.offset())
+                .lastFetchedEpoch(position.lastEpoch())
+                .logStartOffset(position.logStartOffset())
+                .partitionMaxBytes(settings.partitionMaxBytes());
+        return settings.servesConsumers() ? asked.highWatermark(copied.leaderHighWatermark()) : asked;
     }
 
     private List<ForgottenTopic> forgottenTopics() {

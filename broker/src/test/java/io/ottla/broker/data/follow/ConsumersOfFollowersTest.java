@@ -26,7 +26,7 @@ class ConsumersOfFollowersTest {
     private static final int LEADER = 2;
     private static final int WAIT_MS = 5_000;
     private static final FollowSettings SETTINGS =
-            new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 10 << 20, 1 << 20, 1_000, 30_000);
+            new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 10 << 20, 1 << 20, 1_000, 30_000, true);
 
     private final SimulatedBroker broker = SimulatedBroker.start(1);
     private final Requests requests = new Requests(broker);
@@ -78,6 +78,13 @@ class ConsumersOfFollowersTest {
         PartitionData read = Requests.only(waiting.response());
         assertThat(Records.values(read.records())).containsExactly("0:a");
         assertThat(read.highWatermark()).isEqualTo(1);
+    }
+
+    @Test
+    void theFollowerNamesItsHighWatermarkToHearOfTheNextAtOnce() {
+        answer(ScriptedLeader.records(0, 1, "a", "b").highWatermark(1));
+
+        assertThat(leader.asked().highWatermark()).isEqualTo(1);
     }
 
     /** The record is already committed when the follower gets it. Consumers still wait for the follower's flush. */

@@ -43,7 +43,7 @@ class CopyFromLeaderTest {
     private static final int LEADER = 2;
     private static final int RETRY_MS = 1_000;
     private static final FollowSettings SETTINGS =
-            new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 10 << 20, 1 << 20, RETRY_MS, 30_000);
+            new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 10 << 20, 1 << 20, RETRY_MS, 30_000, false);
 
     private final SimulatedBroker broker = SimulatedBroker.start(1);
     private final Shard shard = broker.shards.all().getFirst();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class DroppedSessionTest {
     private static final int LEADER = 2;
     private static final FollowSettings SETTINGS =
-            new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 10 << 20, 1 << 20, 1_000, 30_000);
+            new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 10 << 20, 1 << 20, 1_000, 30_000, false);
 
     private final SimulatedBroker broker = SimulatedBroker.start(1);
     private final ScriptedLeader leader =

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
  * answer counts as a timeout, so the follower asks again.
  */
 class EmptyAnswersOfLeadersTest {
-    private static final FollowSettings SETTINGS = new FollowSettings(1, 500, 1, 10 << 20, 1 << 20, 1_000, 30_000);
+    private static final FollowSettings SETTINGS =
+            new FollowSettings(1, 500, 1, 10 << 20, 1 << 20, 1_000, 30_000, false);
 
     private final Shards shards = Shards.withoutThreads(1, 1_024);
 

@@ -30,7 +30,8 @@ class KeptRecordsTest {
     @BeforeEach
     void follow() {
         PartitionTable table = broker.service.partitions().tableOf(shard);
-        FollowSettings settings = new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 1 << 20, 1 << 20, 1_000, 30_000);
+        FollowSettings settings =
+                new FollowSettings(SimulatedBroker.NODE_ID, 500, 1, 1 << 20, 1 << 20, 1_000, 30_000, false);
         follower = new ShardFollower(
                 table,
                 leader,
