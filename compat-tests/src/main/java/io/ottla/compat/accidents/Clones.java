@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Accidents in which a copy of a running node starts, and the active controller then restarts. */
-final class Clones {
+public final class Clones {
     private static final Pattern REFUSED =
             Pattern.compile("Another process runs as controller|DUPLICATE_BROKER_REGISTRATION");
     private static final Pattern REGISTERED = Pattern.compile("Broker \\d+ is active|Successfully registered broker");
@@ -53,13 +53,17 @@ final class Clones {
         return text.matcher(Files.readString(node.logFile())).find();
     }
 
-    private static TargetSettings copyOf(Target original, boolean advertisesOriginal) throws Exception {
-        TargetSettings copy = TargetSettings.in(original.settings().workFolder().resolveSibling("copy"));
+    /** Copies the data folder of a running node, and returns the settings of a node on it, with other ports. */
+    public static TargetSettings copyOf(Target original, boolean advertisesOriginal)
+            throws IOException, InterruptedException {
+        TargetSettings copy = TargetSettings.in(original.settings().workFolder().resolveSibling("copy"))
+                .at(original.settings().network());
+        Path data = original.dataFolder().toRealPath();
         Files.createDirectories(copy.workFolder());
         original.signal("STOP");
-        try (Stream<Path> files = Files.walk(original.dataFolder())) {
+        try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.toList()) {
-                Files.copy(file, copy.dataFolder().resolve(original.dataFolder().relativize(file)));
+                Files.copy(file, copy.dataFolder().resolve(data.relativize(file)));
             }
         } finally {
             original.signal("CONT");
@@ -67,7 +71,8 @@ final class Clones {
         for (var property : original.settings().properties().entrySet()) {
             copy = copy.with(property.getKey(), property.getValue());
         }
-        String clients = "PLAINTEXT://" + copy.host() + ":" + copy.port();
+        String listeners = original.settings().properties().get("listeners");
+        String clients = listeners.substring(0, listeners.indexOf(':')) + "://" + copy.host() + ":" + copy.port();
         copy = copy.with("listeners", clients + ",CONTROLLER://" + copy.host() + ":" + copy.controllerPort());
         return advertisesOriginal ? copy : copy.with("advertised.listeners", clients);
     }

@@ -7,16 +7,16 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
 
 /** The time for which clients try again before they give up. */
-record Patience(Duration limit) {
+public record Patience(Duration limit) {
     /** One attempt. An error of a client counts as a failure. */
-    interface Attempt {
+    public interface Attempt {
         boolean succeeds() throws ExecutionException, InterruptedException, IOException;
     }
 
     private static final long PAUSE_MS = 20;
 
     /** Repeats an attempt, and returns the time until it succeeded. */
-    Optional<Duration> time(Attempt attempt) throws InterruptedException {
+    public Optional<Duration> time(Attempt attempt) throws InterruptedException {
         long sinceNanos = System.nanoTime();
         while (!succeeds(attempt)) {
             if (System.nanoTime() - sinceNanos > limit.toNanos()) {
@@ -28,7 +28,7 @@ record Patience(Duration limit) {
     }
 
     /** Repeats an attempt that has to succeed. */
-    void await(String what, Attempt attempt) throws InterruptedException {
+    public void await(String what, Attempt attempt) throws InterruptedException {
         if (time(attempt).isEmpty()) {
             throw new IllegalStateException("waited " + limit.toSeconds() + " s for " + what);
         }

@@ -1,6 +1,5 @@
 package io.ottla.compat.accidents;
 
-import io.ottla.compat.process.BrokerNetwork;
 import io.ottla.compat.process.TargetSettings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,10 +7,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 /** Slows down the writes of a broker's process to one folder, by a library that the process loads. Needs {@code cc}. */
-final class SlowWrites implements AutoCloseable {
+public final class SlowWrites implements AutoCloseable {
     private final Path order;
 
     private SlowWrites(Path order) {
@@ -19,7 +17,7 @@ final class SlowWrites implements AutoCloseable {
     }
 
     /** Compiles the library, and returns the settings of a node that loads it. */
-    static TargetSettings prepare(TargetSettings node) throws IOException, InterruptedException {
+    public static TargetSettings prepare(TargetSettings node) throws IOException, InterruptedException {
         Path library = Files.createDirectories(node.workFolder()).resolve("slow-writes.so");
         Process compiler = new ProcessBuilder("cc", "-shared", "-fPIC", "-o", library.toString(), "-xc", "-", "-ldl")
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -31,12 +29,11 @@ final class SlowWrites implements AutoCloseable {
         if (compiler.waitFor() != 0) {
             throw new IOException("could not compile " + library);
         }
-        return node.at(new BrokerNetwork(
-                node.host(), List.of("env", "LD_PRELOAD=" + library, "SLOW_WRITES=" + orderOf(node))));
+        return node.at(node.network().preloading(library).withVariables("SLOW_WRITES=" + orderOf(node)));
     }
 
     /** Delays each write of a prepared node to {@code folder}, until the result is closed. */
-    static SlowWrites begin(TargetSettings node, Path folder, Duration delay) throws IOException {
+    public static SlowWrites begin(TargetSettings node, Path folder, Duration delay) throws IOException {
         return new SlowWrites(
                 Files.createSymbolicLink(orderOf(node), Path.of(delay.toMillis() + " " + folder.toRealPath())));
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The folder of one replica, and the harm that can come to it while its broker is down. */
-record StoredLog(Path folder) {
+public record StoredLog(Path folder) {
     /** A batch begins with its offset (8 bytes), its length (4) and its leader epoch (4). Its CRC covers none of them. */
     private static final int LENGTH_AT = 8;
 
@@ -26,7 +26,7 @@ record StoredLog(Path folder) {
     }
 
     /** Deletes a segment with its indexes. The oldest has the number 0. */
-    void deleteSegment(int number) throws IOException {
+    public void deleteSegment(int number) throws IOException {
         String baseOffset = segments().get(number).getFileName().toString().replace(".log", "");
         for (String suffix : List.of(".log", ".index", ".timeindex")) {
             Files.deleteIfExists(folder.resolve(baseOffset + suffix));
@@ -51,7 +51,8 @@ record StoredLog(Path folder) {
         return ByteBuffer.wrap(all.toByteArray());
     }
 
-    private List<Path> segments() throws IOException {
+    /** The files of the segments, the oldest first. */
+    public List<Path> segments() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.toString().endsWith(".log"))
                     .sorted()

@@ -43,10 +43,11 @@ public record NodeSecurity(
      * after an election, but the election needs logins already.
      *
      * @param folder the folder for the certificates
+     * @param hosts the nodes' addresses, unless they are on loopback
      */
-    public static NodeSecurity strictest(Path folder, List<TargetKind> kinds) {
+    public static NodeSecurity strictest(Path folder, List<TargetKind> kinds, String... hosts) {
         Path authority = folder.resolve("ca.pem");
-        makeCertificates(folder);
+        makeCertificates(folder, hosts);
         String ofControllers = kinds.contains(TargetKind.REFERENCE) ? PLAIN : SCRAM;
         Map<String, String> ofNodes = new HashMap<>(Map.of(
                 "listener.security.protocol.map",
@@ -108,8 +109,11 @@ public record NodeSecurity(
                 JAAS.get(mechanism));
     }
 
-    private static void makeCertificates(Path folder) {
+    private static void makeCertificates(Path folder, String... hosts) {
         List<String> command = Founding.BY_OTTLA.command(List.of("certificates", "--output", folder.toString()));
+        for (String host : hosts) {
+            command.add("--host=" + host);
+        }
         ToolResult result = ToolProcess.run(command, null, MADE_WITHIN);
         if (result.exitCode() != 0) {
             throw new AssertionError("cannot make certificates: " + result);

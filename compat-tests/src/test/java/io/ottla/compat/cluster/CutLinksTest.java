@@ -6,6 +6,7 @@ import io.ottla.compat.OwnTarget;
 import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.Networks;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
 import java.nio.file.Path;

@@ -140,6 +140,8 @@ public final class SmallDisk implements AutoCloseable {
 
     private void unmount() {
         try {
+            // The JVM may end while the disk hangs. After a lazy unmount, nothing could thaw it.
+            run("fsfreeze", "--unfreeze", folder.toString());
             if (!run("umount", folder.toString()) && !run("umount", "--lazy", folder.toString())) {
                 throw new IllegalStateException("still mounted: " + folder);
             }

@@ -1,6 +1,5 @@
-package io.ottla.compat.cluster;
+package io.ottla.compat.process;
 
-import io.ottla.compat.process.BrokerNetwork;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
 import java.io.UncheckedIOException;
@@ -13,12 +12,15 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A network namespace for each node of a cluster, all on one bridge. Tests can cut a node off from the other nodes, but
  * can always reach it. Needs {@code ip}, {@code nft} and the right to use them.
  */
-final class Networks implements AutoCloseable {
+public final class Networks implements AutoCloseable {
     private static final Duration AT_MOST = Duration.ofSeconds(30);
     private static final String CUT = "ottla_cut";
 
-    /** From a range that is reserved for benchmarks (RFC 2544), and so should not clash with a real network. */
-    private static final String PREFIX = "198.18.77.";
+    /**
+     * From a range that is reserved for benchmarks (RFC 2544), and so should not clash with a real network. The process
+     * id keeps runs on one machine apart.
+     */
+    private static final String PREFIX = "198.18." + ProcessHandle.current().pid() % 256 + ".";
 
     /** The address of the tests on the bridge. */
     private static final String OWN_ADDRESS = PREFIX + "254";
@@ -33,7 +35,7 @@ final class Networks implements AutoCloseable {
         this.count = count;
     }
 
-    static boolean arePermitted() {
+    public static boolean arePermitted() {
         try (Networks one = of(1)) {
             one.cutOff(1);
             return true;
@@ -42,7 +44,7 @@ final class Networks implements AutoCloseable {
         }
     }
 
-    static Networks of(int count) {
+    public static Networks of(int count) {
         Networks networks = new Networks(count);
         try {
             networks.open();
@@ -72,12 +74,12 @@ final class Networks implements AutoCloseable {
         return bridge + "n" + id;
     }
 
-    BrokerNetwork ofNode(int id) {
+    public BrokerNetwork ofNode(int id) {
         return new BrokerNetwork(PREFIX + id, List.of("ip", "netns", "exec", name(id)));
     }
 
     /** Drops every packet between the node and the others. */
-    void cutOff(int id) {
+    public void cutOff(int id) {
         inside(id, "nft", "add", "table", "ip", CUT);
         inside(id, "nft", "add", "chain", "ip", CUT, "in", "{ type filter hook input priority 0; }");
         inside(id, "nft", "add", "rule", "ip", CUT, "in", "iifname", "eth0", "ip", "saddr", "!=", OWN_ADDRESS, "drop");
@@ -86,14 +88,21 @@ final class Networks implements AutoCloseable {
     }
 
     /** Drops every packet from one node to another. The other direction stays open. */
-    void cut(int from, int to) {
+    public void cut(int from, int to) {
         inside(from, "nft", "add", "table", "ip", CUT);
         inside(from, "nft", "add", "chain", "ip", CUT, "out", "{ type filter hook output priority 0; }");
         inside(from, "nft", "add", "rule", "ip", CUT, "out", "oifname", "eth0", "ip", "daddr", PREFIX + to, "drop");
     }
 
-    /** Undoes {@link #cutOff} for this node, and each {@link #cut} from this node to another. */
-    void heal(int id) {
+    /** Drops every packet for one port of a node, also those of the tests. */
+    public void block(int id, int port) {
+        inside(id, "nft", "add", "table", "ip", CUT);
+        inside(id, "nft", "add", "chain", "ip", CUT, "in", "{ type filter hook input priority 0; }");
+        inside(id, "nft", "add", "rule", "ip", CUT, "in", "tcp", "dport", Integer.toString(port), "drop");
+    }
+
+    /** Undoes {@link #cutOff} and {@link #block} for this node, and each {@link #cut} from this node to another. */
+    public void heal(int id) {
         // Adds the table if it is missing: the deletion of a missing table would fail.
         inside(id, "nft", "add", "table", "ip", CUT);
         inside(id, "nft", "delete", "table", "ip", CUT);
