@@ -74,7 +74,7 @@ final class BrokerRole {
         tier.exportThrough(deadLetters, service);
         shares = new ShareWiring(node, service, shareStates, deadLetters, traffic.quotas());
         repair = new RepairWiring(node, network, service, replication, membership::epoch);
-        stalls = new StallWiring(node, network, membership, partitions);
+        stalls = new StallWiring(node, network, membership, partitions, replication.others());
         var logReports = new LogReportWiring(node, service);
         var scrub = new ScrubWiring(node, service.partitions());
         telemetry = new TelemetryWiring(node);
@@ -113,6 +113,7 @@ final class BrokerRole {
     void serve(Controller controller, TopicsImage beforeStop, Optional<QuorumEndpoint> quorum)
             throws TimeoutException, InterruptedException {
         ControllerAccess cluster = new ControllerAccess(controller, quorum.map(QuorumEndpoint::link), beforeStop);
+        quorum.ifPresent(endpoint -> stalls.tellOthersOn(endpoint.loop()));
         parts.forEach(part -> part.follow(cluster));
         network.serve(handlers(cluster, quorum), traffic.quotas());
         parts.forEach(part -> part.beforeJoin(cluster));
@@ -141,7 +142,8 @@ final class BrokerRole {
                 network.nodeAddresses(),
                 network.tls(),
                 node.mutations());
-        handlers.add(DiscoveryHandlers.ofCluster(cluster.controller()::image, network.nodeAddresses(), this::signs));
+        handlers.add(DiscoveryHandlers.ofCluster(
+                cluster.controller()::image, network.nodeAddresses(), this::signs, stalls.notices()));
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers).orElseGet(QuorumHandlers::forLoneVoter));
         return handlers.table(cluster.link());
@@ -175,7 +177,6 @@ final class BrokerRole {
         List<Sign> signs = new ArrayList<>(Signs.ofReplicas(troubledReplicas()));
         signs.addAll(Signs.ofKept(keptOffsets()));
         signs.addAll(Signs.ofBudget(node.budget()));
-        stalls.trouble().ifPresent(what -> signs.add(Sign.ofBroker(Sign.Type.DISK_HANGS, 1, what)));
         tier.tiering().ifPresent(tiering -> signs.addAll(Signs.ofTier(tiering.snapshot())));
         network.tls()
                 .map(TlsEndpoints::certificates)

@@ -11,10 +11,12 @@ import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.shard.Lazy;
 import io.ottla.storage.TopicPartition;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Ends the transactions that their coordinators do not know. It starts once the cluster has such coordinators. */
 final class OrphanWiring implements BrokerPart {
@@ -62,19 +64,18 @@ final class OrphanWiring implements BrokerPart {
         });
     }
 
-    private List<TopicPartition> found(Function<Orphans, List<TopicPartition>> which) {
+    private <T> List<T> found(Function<Orphans, List<T>> which) {
         return orphans.ifMade().map(which).orElse(List.of());
     }
 
     @Override
     public List<Sign> signs() {
-        return Stream.concat(
-                        found(Orphans::hanging).stream()
-                                .distinct()
-                                .map(one -> Sign.ofPartition(Sign.Type.TRANSACTION_HANGS, one)),
-                        found(Orphans::aborted).stream()
-                                .distinct()
-                                .map(one -> Sign.ofPartition(Sign.Type.TRANSACTION_ABORTED, one)))
-                .toList();
+        Map<TopicPartition, Long> firstOffsets = new TreeMap<>();
+        found(Orphans::hanging).forEach(one -> firstOffsets.merge(one.partition(), one.firstOffset(), Math::min));
+        List<Sign> signs = new ArrayList<>();
+        firstOffsets.forEach((partition, offset) ->
+                signs.add(new Sign(Sign.Type.TRANSACTION_HANGS, Optional.of(partition), 1, offset.toString())));
+        found(Orphans::aborted).forEach(one -> signs.add(Sign.ofPartition(Sign.Type.TRANSACTION_ABORTED, one)));
+        return signs;
     }
 }

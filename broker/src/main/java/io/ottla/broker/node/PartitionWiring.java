@@ -105,7 +105,7 @@ final class PartitionWiring implements BrokerPart, ImageListener {
     @Override
     public List<Sign> signs() {
         List<Sign> signs = new ArrayList<>();
-        slowDisks.slow().forEach(dir -> signs.add(Sign.ofBroker(Sign.Type.DISK_SLOW, 1, dir.toString())));
+        slowDisks.slowForLong().forEach(dir -> signs.add(Sign.ofBroker(Sign.Type.DISK_SLOW, 1, dir.toString())));
         service()
                 .spaces()
                 .fullInMs()

@@ -159,6 +159,10 @@ final class QuorumEndpoint implements AutoCloseable {
         return server.listeners();
     }
 
+    PeerLoop loop() {
+        return loop;
+    }
+
     Server server() {
         return server;
     }

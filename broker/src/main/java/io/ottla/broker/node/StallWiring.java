@@ -4,8 +4,14 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.control.membership.HungDisks;
 import io.ottla.broker.control.membership.StallWatch;
 import io.ottla.broker.control.membership.StallWatch.Work;
+import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.observe.status.sign.HangNotices;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.peer.PeerCalls;
+import io.ottla.broker.peer.PeerLoop;
+import io.ottla.broker.shard.Lazy;
 import io.ottla.broker.shard.Shard;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.Controller;
@@ -14,6 +20,7 @@ import io.ottla.controller.decide.Decision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The watch for disks that hang, and the work that they may hold up. */
 final class StallWiring implements BrokerPart {
@@ -30,14 +37,33 @@ final class StallWiring implements BrokerPart {
     private final NetworkWiring network;
     private final MembershipWiring membership;
     private final PartitionWiring partitions;
+    private final Optional<OtherBrokers> others;
+    private final HangNotices notices;
     private Controller controller;
+    private Lazy<PeerCalls> toOthers;
     private Optional<HungDisks> disks = Optional.empty();
 
-    StallWiring(Node node, NetworkWiring network, MembershipWiring membership, PartitionWiring partitions) {
+    StallWiring(
+            Node node,
+            NetworkWiring network,
+            MembershipWiring membership,
+            PartitionWiring partitions,
+            Optional<OtherBrokers> others) {
         this.node = node;
         this.network = network;
         this.membership = membership;
         this.partitions = partitions;
+        this.others = others;
+        this.notices = new HangNotices(node.machine()::steadyMs);
+    }
+
+    /** @param loop takes no turns of shards, so no disk holds it up. Its end closes the connections */
+    void tellOthersOn(PeerLoop loop) {
+        toOthers = new Lazy<>(() -> loop.connections(network.toBrokers(), node.random()));
+    }
+
+    HangNotices notices() {
+        return notices;
     }
 
     /** Disks are watched if other brokers may take over, or if the metrics or the console can tell of a hang. */
@@ -56,9 +82,27 @@ final class StallWiring implements BrokerPart {
     public void afterJoin() {
         if (isNeeded(node.settings())) {
             StallWatch watch = new StallWatch(node.machine()::pendingDiskCalls, watchedWork());
-            disks = Optional.of(new HungDisks(watch, membership.member(), network::refuseRequests, node.metrics()));
+            disks = Optional.of(new HungDisks(watch, membership.member(), this::checked, node.metrics()));
             membership.owner().sendEvenIfFull(disks.get()::check);
         }
+    }
+
+    private void checked(Optional<String> refusal) {
+        network.refuseRequests(refusal);
+        trouble().ifPresent(hang -> others.ifPresent(brokers -> tell(brokers, hang)));
+    }
+
+    private void tell(OtherBrokers brokers, String hang) {
+        brokers.images().get().nodes().brokers().keySet().stream()
+                .filter(id -> id != node.id())
+                .flatMap(id -> brokers.addressOf(id).stream())
+                .forEach(address -> toOthers.get().call(address, HangNotices.call(node.id(), hang), outcome -> {}));
+    }
+
+    @Override
+    public List<Sign> signs() {
+        Stream<Sign> own = trouble().map(hang -> Sign.ofBroker(Sign.Type.DISK_HANGS, node.id(), hang)).stream();
+        return Stream.concat(own, notices.signs().stream()).toList();
     }
 
     /** Describes the disk that hangs; empty if none does. Called from any thread, after the start. */

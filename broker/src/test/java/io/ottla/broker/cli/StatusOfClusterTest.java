@@ -41,7 +41,10 @@ class StatusOfClusterTest {
     void aDeadNodeIsNamedAndThePrintedCommandAddsReplicas() throws Exception {
         try (OttlaCluster cluster = OttlaCluster.start(3)) {
             String servers = cluster.bootstrapServers();
-            create(cluster, new NewTopic("alone", Map.of(0, List.of(3))), new NewTopic("shared", 1, (short) 3));
+            create(
+                    cluster,
+                    new NewTopic("alone", Map.of(0, List.of(3))).configs(Map.of("min.insync.replicas", "1")),
+                    new NewTopic("shared", 1, (short) 3));
             StatusRun.until(1, "no-spare-replica", servers, "--may-stop=3", "--wait");
 
             cluster.control().broker(3).kill();

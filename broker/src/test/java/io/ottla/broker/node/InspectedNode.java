@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** For tests in other packages: starts a node on any machine, and shows its partitions. */
 public final class InspectedNode {
+    private static final int BROKER_ID_MAX = 9;
+
     private final NodeStart start;
 
     public InspectedNode(Settings settings, Machine machine, Consumer<Throwable> onFatal) {
@@ -34,8 +37,17 @@ public final class InspectedNode {
     public List<String> conditions(Set<String> topics, boolean seesCluster) {
         List<Sign> signs =
                 Sign.shown(start.broker().orElseThrow().findings().signs().get(), topics::contains, seesCluster);
-        var own = new ClusterState.Broker(0, "", ClusterState.Presence.RUNNING, "", List.of(), signs);
-        var state = new ClusterState(0, "", List.of(own), Optional.empty(), List.of(), List.of(), List.of(), List.of());
+        // A sign may be about another broker.
+        List<ClusterState.Broker> brokers = IntStream.rangeClosed(0, BROKER_ID_MAX)
+                .mapToObj(id -> new ClusterState.Broker(
+                        id,
+                        "",
+                        ClusterState.Presence.RUNNING,
+                        Optional.empty(),
+                        List.of(),
+                        id == 0 ? signs : List.of()))
+                .toList();
+        var state = new ClusterState(0, "", brokers, Optional.empty(), List.of(), List.of(), List.of(), List.of());
         return Status.of(state).findings().stream()
                 .map(one -> one.sentence() + ". " + one.cause())
                 .toList();

@@ -29,6 +29,7 @@ import io.ottla.broker.dispatch.WideRequest;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.dispatch.quota.QuotaWindow;
+import io.ottla.broker.observe.status.sign.HangNotices;
 import io.ottla.controller.QuorumInfo;
 import io.ottla.controller.quorum.KnownQuorum;
 import io.ottla.controller.raft.ReplicaKey;
@@ -79,7 +80,8 @@ class RefusedVersionsTest {
         ClientQuotas quotas =
                 new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited());
         GroupRequests groups = new GroupRequests(null);
-        handlers.add(DiscoveryHandlers.ofCluster(controller::image, new NodeAddresses(1, Set.of()), List::of));
+        handlers.add(DiscoveryHandlers.ofCluster(
+                controller::image, new NodeAddresses(1, Set.of()), List::of, new HangNotices(() -> 0)));
         handlers.add(DataHandlers.of(broker.service, null, quotas, settings, new Random(1), StateBudget.unlimited()));
         handlers.add(ShareGroupHandlers.of(groups, () -> null, null, controller::image));
         handlers.add(ShareHandlers.of(() -> null, quotas, 1));

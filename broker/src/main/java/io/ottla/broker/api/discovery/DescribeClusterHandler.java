@@ -4,6 +4,7 @@ import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Permit;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.observe.status.sign.HangNotices;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.SignsField;
 import io.ottla.controller.access.Operation;
@@ -15,6 +16,7 @@ import io.ottla.wire.message.DescribeClusterRequest;
 import io.ottla.wire.message.DescribeClusterResponse;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -27,9 +29,14 @@ import java.util.function.Supplier;
 final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest, DescribeClusterResponse> {
     private final ClusterMembers members;
     private final Supplier<List<Sign>> signs;
+    private final Consumer<List<RawTaggedField>> notices;
 
-    /** @param members the nodes that the listener describes */
-    DescribeClusterHandler(ClusterMembers members, Supplier<List<Sign>> signs) {
+    /**
+     * @param members the nodes that the listener describes
+     * @param notices gets the tagged fields of a broker's request with one of the {@link HangNotices}
+     */
+    DescribeClusterHandler(ClusterMembers members, Supplier<List<Sign>> signs, Consumer<List<RawTaggedField>> notices) {
+        this.notices = notices;
         this.members = members;
         this.signs = signs;
     }
@@ -50,6 +57,9 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
     @Override
     public void handle(
             RequestContext context, DescribeClusterRequest request, Responder<DescribeClusterResponse> responder) {
+        if (HangNotices.isIn(request.unknownTaggedFields()) && context.access().may(Operation.CLUSTER_ACTION)) {
+            notices.accept(request.unknownTaggedFields());
+        }
         if (!SignsField.isWanted(request.unknownTaggedFields())
                 || !context.access().sees(Operation.DESCRIBE)) {
             responder.send(answer(context, request));

@@ -2,6 +2,7 @@ package io.ottla.broker.api.discovery;
 
 import io.ottla.broker.coordinator.CoordinatorTopics;
 import io.ottla.broker.dispatch.ApiHandler;
+import io.ottla.broker.observe.status.sign.HangNotices;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.controller.Controller;
 import io.ottla.controller.image.ClusterImage;
@@ -28,11 +29,14 @@ public final class DiscoveryHandlers {
 
     /** @param signs the broker's own faults, which it tells with the brokers of the cluster */
     public static List<ApiHandler<?, ?>> ofCluster(
-            Supplier<ClusterImage> images, NodeAddresses addresses, Supplier<List<Sign>> signs) {
-        return List.of(new DescribeClusterHandler(new BrokerMembers(images, addresses), signs));
+            Supplier<ClusterImage> images, NodeAddresses addresses, Supplier<List<Sign>> signs, HangNotices notices) {
+        return List.of(new DescribeClusterHandler(
+                new BrokerMembers(images, addresses),
+                signs,
+                fields -> notices.take(fields, id -> images.get().nodes().broker(id) != null)));
     }
 
     public static List<ApiHandler<?, ?>> ofController(Controller controller) {
-        return List.of(new DescribeClusterHandler(new ControllerMembers(controller), List::of));
+        return List.of(new DescribeClusterHandler(new ControllerMembers(controller), List::of, fields -> {}));
     }
 }

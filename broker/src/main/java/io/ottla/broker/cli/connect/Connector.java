@@ -15,6 +15,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
@@ -84,9 +85,20 @@ public final class Connector {
         String problems = addresses.stream()
                 .map(address -> address + ": " + describe(failureAt.apply(address)))
                 .collect(Collectors.joining("; "));
-        boolean foundNoBroker = addresses.stream().map(failureAt).allMatch(Connector::isOfAddress);
         return new IOException("cannot ask " + problems + ". "
-                + (foundNoBroker ? "Check the address, and that the broker runs" : adviceOnSecurity()));
+                + adviceOn(addresses.stream().map(failureAt).toList()));
+    }
+
+    private String adviceOn(List<Exception> failures) {
+        List<Exception> ofPorts =
+                failures.stream().filter(one -> !isOfAddress(one)).toList();
+        if (ofPorts.isEmpty()) {
+            return "Check the address, and that the broker runs";
+        }
+        return ofPorts.stream().allMatch(SocketTimeoutException.class::isInstance)
+                ? "A broker that starts is silent until a controller is active, so start all controllers. If they run,"
+                        + " check the broker's log, the address and the firewall"
+                : adviceOnSecurity();
     }
 
     private static String describe(Exception failure) {

@@ -10,7 +10,7 @@ import io.ottla.storage.TopicPartition;
  *
  * @param coordinatorEpoch that of the producer's last marker in the partition; -1 if there is none
  */
-record OpenTransaction(
+public record OpenTransaction(
         TopicPartition partition,
         int leaderEpoch,
         ProducerIdAndEpoch producer,

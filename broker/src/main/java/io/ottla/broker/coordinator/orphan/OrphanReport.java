@@ -17,7 +17,7 @@ final class OrphanReport {
     private final Counter aborts;
     private final Map<TopicPartition, Long> lastAbortsMs = new TreeMap<>();
     private volatile List<TopicPartition> aborted = List.of();
-    private volatile List<TopicPartition> hanging = List.of();
+    private volatile List<OpenTransaction> hanging = List.of();
 
     OrphanReport(Counter aborts) {
         this.aborts = aborts;
@@ -35,7 +35,7 @@ final class OrphanReport {
                     late.getFirst().firstOffset(),
                     late.getFirst().partition());
         }
-        hanging = late.stream().map(OpenTransaction::partition).toList();
+        hanging = List.copyOf(late);
         lastAbortsMs.values().removeIf(abortMs -> steadyMs - abortMs >= ABORTS_SHOWN_MS);
         aborted = List.copyOf(lastAbortsMs.keySet());
     }
@@ -66,8 +66,8 @@ final class OrphanReport {
         return aborted;
     }
 
-    /** The partition of each transaction that hangs. */
-    List<TopicPartition> hanging() {
+    /** The transactions that hang. */
+    List<OpenTransaction> hanging() {
         return hanging;
     }
 }

@@ -48,8 +48,8 @@ public final class Orphans {
         return reports.stream().flatMap(report -> report.aborted().stream()).toList();
     }
 
-    /** The partition of each transaction that no coordinator has claimed for {@code transaction.max.timeout.ms}. */
-    public List<TopicPartition> hanging() {
+    /** The transactions that no coordinator has claimed for {@code transaction.max.timeout.ms}. */
+    public List<OpenTransaction> hanging() {
         return reports.stream().flatMap(report -> report.hanging().stream()).toList();
     }
 }

@@ -24,6 +24,7 @@ final class FolderPaces {
     private final SlowDisks disks;
     private final Map<Path, WritePace> paces = new HashMap<>();
     private final LineLimit lines = new LineLimit(more -> LOG.info("Left out {} more lines about slow disks", more));
+    private Set<Path> slowForLong = Set.of();
     private boolean isForgettingDue;
 
     FolderPaces(Shard shard, SlowDisks disks) {
@@ -65,12 +66,13 @@ final class FolderPaces {
         Path dir = dirOf(partition);
         WritePace pace = paces.computeIfAbsent(dir, any -> new WritePace());
         boolean wasSlow = pace.isSlow();
+        boolean wasSlowForLong = slowForLong.contains(dir);
         boolean wasCompared = pace.isOutpaced() || pace.isMatched();
         pace.wrote(bytes, beganMs, endedMs);
         if (pace.isClear()) {
             paces.remove(dir);
         }
-        if (pace.isSlow() != wasSlow || wasCompared) {
+        if (pace.isSlow() != wasSlow || pace.isSlowForLong(endedMs) != wasSlowForLong || wasCompared) {
             publish();
         }
         if (pace.isSlow() && !wasSlow && lines.admits(turn)) {
@@ -110,10 +112,11 @@ final class FolderPaces {
     }
 
     private void publish() {
+        slowForLong = dirs(pace -> pace.isSlowForLong(disks.nowMs()));
         disks.found(
                 shard,
                 new SlowDisks.Finding(
-                        dirs(WritePace::isSlow), dirs(WritePace::isOutpaced), dirs(WritePace::isMatched)));
+                        dirs(WritePace::isSlow), slowForLong, dirs(WritePace::isOutpaced), dirs(WritePace::isMatched)));
     }
 
     private Set<Path> dirs(Predicate<WritePace> wanted) {

@@ -23,7 +23,7 @@ public final class SlowDisks {
     private final AtomicReferenceArray<Finding> findings;
 
     /** One shard's folders, by the verdicts of their {@link WritePace}. */
-    record Finding(Set<Path> slow, Set<Path> outpaced, Set<Path> matched) {}
+    record Finding(Set<Path> slow, Set<Path> slowForLong, Set<Path> outpaced, Set<Path> matched) {}
 
     /**
      * @param clockMs a clock that never jumps
@@ -36,7 +36,7 @@ public final class SlowDisks {
         this.clockMs = clockMs;
         this.writers = writers;
         this.findings = new AtomicReferenceArray<>(shards.all().size());
-        shards.all().forEach(shard -> findings.set(shard.index(), new Finding(Set.of(), Set.of(), Set.of())));
+        shards.all().forEach(shard -> findings.set(shard.index(), new Finding(Set.of(), Set.of(), Set.of(), Set.of())));
     }
 
     /** Lets the shards time their writes from now on. */
@@ -47,8 +47,17 @@ public final class SlowDisks {
     }
 
     public List<Path> slow() {
+        return dirs(Finding::slow);
+    }
+
+    /** The folders whose writes have been slow for some seconds, and still are. */
+    public List<Path> slowForLong() {
+        return dirs(Finding::slowForLong);
+    }
+
+    private List<Path> dirs(Function<Finding, Set<Path>> which) {
         return findings()
-                .flatMap(finding -> finding.slow().stream())
+                .flatMap(finding -> which.apply(finding).stream())
                 .distinct()
                 .sorted()
                 .toList();

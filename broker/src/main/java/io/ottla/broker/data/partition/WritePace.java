@@ -28,6 +28,9 @@ final class WritePace {
     private static final long CRAWLING_MS = 6_000;
     private static final long LONG_CRAWLING_MS = 20_000;
     private static final int OUTPACED_IN_A_ROW = 2;
+    private static final long LASTING_MS = 5_000;
+    private static final long LASTING_MEMORY_MS = 60_000;
+    private static final int QUICK_TO_END_LASTING = 3;
     private static final long MEMORY_MS = 300_000;
 
     /** This is longer than a replica stays aside, and so without writes. */
@@ -39,6 +42,9 @@ final class WritePace {
     private int contrary;
 
     private long lastSlowMs;
+
+    /** The end of the first slow write since the last few quick ones. */
+    private long slowSinceMs = Long.MAX_VALUE;
 
     /** The very slow writes in a row. Those that overlap count once, since one pause delays them all. */
     private int rounds;
@@ -53,6 +59,11 @@ final class WritePace {
         boolean wasSlow = tookMs >= Math.min(SLOW_MS + bytes / BYTES_PER_MS, SLOW_AT_ANY_SIZE_MS);
         lastSlowMs = wasSlow ? endedMs : lastSlowMs;
         contrary = wasSlow == isSlow ? 0 : contrary + 1;
+        if (wasSlow) {
+            slowSinceMs = Math.min(slowSinceMs, endedMs);
+        } else if (!isSlow || contrary >= QUICK_TO_END_LASTING) {
+            slowSinceMs = Long.MAX_VALUE;
+        }
         if (contrary >= (isSlow ? QUICK_IN_A_ROW : SLOW_IN_A_ROW) || (!isSlow && tookMs >= VERY_SLOW_MS)) {
             isSlow = !isSlow;
             contrary = 0;
@@ -78,6 +89,13 @@ final class WritePace {
 
     boolean isSlow() {
         return isSlow;
+    }
+
+    /** True if an operator should know. A pause, or a hang that has ended, makes a folder slow for its shard alone. */
+    boolean isSlowForLong(long nowMs) {
+        return isSlow
+                && slowSinceMs <= lastSlowMs - LASTING_MS
+                && (isCrawling() || nowMs - lastSlowMs <= LASTING_MEMORY_MS);
     }
 
     boolean isVerySlow() {

@@ -4,10 +4,12 @@ import io.ottla.broker.observe.lag.Position;
 import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.ClusterState.Presence;
 import io.ottla.broker.observe.status.Gap;
+import io.ottla.broker.observe.status.Silence;
 import io.ottla.broker.observe.status.print.CommandLines;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.storage.TopicPartition;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,13 +42,13 @@ record SnapshotFacts(Snapshot snapshot, int brokerId, List<Sign> signs) {
         List<ClusterState.Folder> folders = snapshot.folders().stream()
                 .filter(folder -> folder.brokerId() == broker.id())
                 .map(one -> new ClusterState.Folder(
-                        one.path(), one.error() == null, one.totalBytes(), one.usableBytes(), ""))
+                        one.path(), one.error() == null, one.totalBytes(), one.usableBytes(), "", -1))
                 .toList();
         return new ClusterState.Broker(
                 broker.id(),
                 new PeerAddress(broker.host(), broker.port()).toString(),
                 presence,
-                presence == Presence.SILENT ? "the connection fails (" + reason + ")" : "",
+                presence == Presence.SILENT ? Optional.of(Silence.of(new IOException(reason))) : Optional.empty(),
                 folders,
                 broker.id() == brokerId ? signs : List.of());
     }

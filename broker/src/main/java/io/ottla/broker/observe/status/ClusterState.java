@@ -44,6 +44,21 @@ public record ClusterState(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** The words of a broker about its disk that hangs. Others pass them on, since it may not answer itself. */
+    public Optional<String> hangOf(int id) {
+        return brokers.stream()
+                .flatMap(broker -> broker.signAbout(id, Sign.Type.DISK_HANGS).stream())
+                .map(Sign::detail)
+                .findFirst();
+    }
+
+    /** The brokers that say that they cannot reach this one. */
+    public List<Broker> missing(int id) {
+        return brokers.stream()
+                .filter(broker -> broker.signAbout(id, Sign.Type.UNREACHED).isPresent())
+                .toList();
+    }
+
     public boolean seesAllTopics() {
         return gaps.stream().noneMatch(gap -> gap.part() == Gap.Part.CLUSTER || gap.part() == Gap.Part.TOPICS);
     }
@@ -58,16 +73,28 @@ public record ClusterState(
 
     /**
      * @param address empty if it is unknown
-     * @param problem why it gave no answer; empty if it has answered, or was not asked
+     * @param silence empty if it has answered, or was not asked
      */
     public record Broker(
-            int id, String address, Presence presence, String problem, List<Folder> folders, List<Sign> signs) {
+            int id,
+            String address,
+            Presence presence,
+            Optional<Silence> silence,
+            List<Folder> folders,
+            List<Sign> signs) {
         public boolean isRunning() {
             return presence == Presence.RUNNING;
         }
 
         public boolean shows(Sign.Type type) {
             return signs.stream().anyMatch(sign -> sign.type() == type);
+        }
+
+        /** @param type one whose amount is the id of a broker */
+        public Optional<Sign> signAbout(int brokerId, Sign.Type type) {
+            return signs.stream()
+                    .filter(sign -> sign.type() == type && sign.amount() == brokerId)
+                    .findFirst();
         }
 
         /** The time until the volume of a folder is full; empty if it does not fill, or if that is unknown. */
@@ -85,8 +112,10 @@ public record ClusterState(
      *
      * @param totalBytes the size of its volume; -1 if it is unknown
      * @param largestTopic empty if it is unknown
+     * @param logBytes the size of its logs; -1 if it is unknown
      */
-    public record Folder(String path, boolean isOnline, long totalBytes, long usableBytes, String largestTopic) {
+    public record Folder(
+            String path, boolean isOnline, long totalBytes, long usableBytes, String largestTopic, long logBytes) {
         public boolean hasSize() {
             return isOnline && totalBytes > 0;
         }

@@ -14,6 +14,8 @@ public record Quorum(int activeId, List<Voter> voters) {
     public static final Quorum INACTIVE = new Quorum(-1, List.of());
 
     /** A healthy voter fetches twice a second. */
+    private static final long OVERDUE_MS = 1_000;
+
     private static final long SILENT_MS = 5_000;
 
     public enum State {
@@ -27,6 +29,13 @@ public record Quorum(int activeId, List<Voter> voters) {
     /** Judges by one answer. A voter that has just died still counts as caught up. */
     public static Quorum of(PartitionData answer) {
         return since(timeOf(answer) - SILENT_MS, answer.highWatermark(), answer);
+    }
+
+    /** True if a voter has missed a fetch, but one answer does not show yet that it is silent. */
+    public static boolean isInDoubt(PartitionData answer) {
+        return answer.currentVoters().stream()
+                .mapToLong(voter -> timeOf(answer) - voter.lastFetchTimestamp())
+                .anyMatch(silentMs -> silentMs >= OVERDUE_MS && silentMs < SILENT_MS);
     }
 
     /** Demands of each voter that it has fetched since the first answer, and has what was committed then. */

@@ -18,8 +18,8 @@ class DescribeClusterHandlerTest {
             new TestCluster().broker(1, false, "PLAINTEXT").broker(2, true, "PLAINTEXT");
 
     private DescribeClusterResponse call(int version, DescribeClusterRequest request) {
-        DescribeClusterHandler handler =
-                new DescribeClusterHandler(new BrokerMembers(cluster::image, new NodeAddresses(1, Set.of())), List::of);
+        DescribeClusterHandler handler = new DescribeClusterHandler(
+                new BrokerMembers(cluster::image, new NodeAddresses(1, Set.of())), List::of, fields -> {});
         return Calls.call(handler, version, request, DescribeClusterResponse::read);
     }
 

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -45,6 +46,12 @@ class ConnectAdviceTest {
     void oneBrokerThatHangsUpBringsTheAdviceOnSecurity() {
         failure(new EOFException("closed"), new ConnectException("Connection refused"))
                 .withMessageContaining("no TLS and no login");
+    }
+
+    @Test
+    void aSilentBrokerMayWaitForControllers() {
+        failure(new SocketTimeoutException("Read timed out"), new ConnectException("Connection refused"))
+                .withMessageContaining("start all controllers");
     }
 
     @Test

@@ -36,6 +36,18 @@ class WritePaceTest {
     }
 
     @Test
+    void onlyWritesThatStaySlowConcernAnOperator() {
+        write(1, 100, 30_000);
+        assertThat(pace.isSlowForLong(nowMs)).isFalse();
+        write(25, 100, 200);
+        assertThat(pace.isSlowForLong(nowMs)).isTrue();
+        assertThat(pace.isSlowForLong(nowMs + 61_000)).isFalse();
+        write(3, 100, 0);
+        write(1, 100, 200);
+        assertThat(pace.isSlowForLong(nowMs)).isFalse();
+    }
+
+    @Test
     void aSaturatedDiskMayTakeLongerForLargeWrites() {
         write(100, 1 << 20, 50);
         assertThat(pace.isClear()).isTrue();

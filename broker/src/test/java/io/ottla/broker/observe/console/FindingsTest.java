@@ -55,7 +55,7 @@ class FindingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             DAMAGED   | 3 | BAD     | 1 damaged replica on broker 1, not repaired yet
-            FULL      | 3 | BAD     | 1 replica of broker 1 set aside: the disk is full
+            FULL      | 3 | BAD     | A disk of broker 1 is full
             STALE     | 3 | WARNING | 1 stale replica on broker 1, not copied anew yet
             REPAIRING | 3 | WARNING | 1 replica of broker 1 under repair
             REPAIRED  | 3 | WARNING | 3 committed records cut off, and kept on broker 1

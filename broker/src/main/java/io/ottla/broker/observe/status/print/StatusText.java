@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Writes a status for people: the verdict, an overview, the findings, and what was not seen. */
 public record StatusText(CommandLines commands) {
@@ -77,12 +78,15 @@ public record StatusText(CommandLines commands) {
 
     private static String partitions(ClusterState state) {
         List<Partition> all = state.partitions().toList();
-        long led = all.stream().filter(Partition::hasLeader).count();
-        long whole = all.stream()
-                .filter(one -> one.hasLeader() && one.behind().isEmpty())
+        // Without an active controller, the metadata still counts on brokers that have ended.
+        Set<Integer> running = state.runningIds();
+        List<Partition> led =
+                all.stream().filter(one -> running.contains(one.leader())).toList();
+        long whole = led.stream()
+                .filter(one -> one.behind().isEmpty() && running.containsAll(one.inSync()))
                 .count();
         return String.format(
-                Locale.ROOT, "%,d; %,d with a leader, %,d with all replicas in sync", all.size(), led, whole);
+                Locale.ROOT, "%,d; %,d with a leader, %,d with all replicas in sync", all.size(), led.size(), whole);
     }
 
     private record Disk(Broker broker, Folder folder) {}

@@ -2,9 +2,11 @@ package io.ottla.broker.observe.status.rule;
 
 import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.ClusterState.Broker;
+import io.ottla.broker.observe.status.ClusterState.Presence;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.broker.observe.status.sign.Sign;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -20,32 +22,38 @@ record Absences(ClusterState state, SortedSet<Integer> brokers) {
     /** Returns a sentence for each broker. */
     String cause() {
         return brokers.stream()
-                .map(id -> "Broker " + id + " "
-                        + state.broker(id).map(Absences::reason).orElse("is down") + ".")
+                .map(id -> "Broker " + id + " " + faultOf(id).orElse("runs, but has not caught up") + ".")
                 .collect(Collectors.joining(" "));
     }
 
-    private static String reason(Broker broker) {
-        return switch (broker.presence()) {
-            case DOWN -> "is down";
-            case SILENT -> "does not answer";
-            case RUNNING -> faultOf(broker);
+    /** Returns empty for a broker that has no finding of its own. */
+    private Optional<String> faultOf(int id) {
+        if (state.hangOf(id).isPresent()) {
+            return Optional.of("has a disk that hangs");
+        }
+        return switch (state.broker(id).map(Broker::presence).orElse(Presence.DOWN)) {
+            case DOWN -> Optional.of("is down");
+            case SILENT -> Optional.of("does not answer");
+            case RUNNING -> Optional.ofNullable(faultOf(state.broker(id).orElseThrow()));
         };
     }
 
-    private static String faultOf(Broker broker) {
-        if (broker.folders().stream().anyMatch(folder -> !folder.isOnline())) {
+    private String faultOf(Broker running) {
+        if (running.folders().stream().anyMatch(folder -> !folder.isOnline())) {
             return "has a data folder that is offline";
         }
-        if (broker.shows(Sign.Type.REPLICA_FULL)) {
+        if (running.shows(Sign.Type.REPLICA_FULL)) {
             return "has a full disk";
         }
-        if (broker.shows(Sign.Type.REPLICA_SLOW)) {
+        if (running.shows(Sign.Type.REPLICA_SLOW)) {
             return "has a slow disk";
         }
-        return broker.shows(Sign.Type.REPLICA_REPAIRING) || broker.shows(Sign.Type.REPLICA_STALE)
+        if (!state.missing(running.id()).isEmpty()) {
+            return "is out of reach of others";
+        }
+        return running.shows(Sign.Type.REPLICA_REPAIRING) || running.shows(Sign.Type.REPLICA_STALE)
                 ? "copies logs anew"
-                : "runs, but has not caught up";
+                : null;
     }
 
     /** Those of the brokers that do not run. */
@@ -55,9 +63,14 @@ record Absences(ClusterState state, SortedSet<Integer> brokers) {
     }
 
     String remedy() {
-        return stopped().isEmpty()
+        if (!stopped().isEmpty()) {
+            return "Bring back " + Words.numbered("broker", stopped()) + ".";
+        }
+        List<Integer> faulty =
+                brokers.stream().filter(id -> faultOf(id).isPresent()).toList();
+        return faulty.isEmpty()
                 ? "Wait until the replicas are in sync. If this lasts, check the log, the disks and the network of "
                         + Words.numbered("broker", brokers) + "."
-                : "Bring back " + Words.numbered("broker", stopped()) + ".";
+                : "Follow the finding about " + Words.numbered("broker", faulty) + ".";
     }
 }

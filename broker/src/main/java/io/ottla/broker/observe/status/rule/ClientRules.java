@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** The rules for groups that fall behind, and for transactions that stay open. */
 final class ClientRules {
-    /** A group without members is behind at this many records, however young they are. */
+    /** A group without members is behind at this many records. Consumers that assign their partitions are no members. */
     private static final long UNREAD_RECORDS = 1_000;
 
     /** Five times the default of {@code transaction.timeout.ms}. */
@@ -39,7 +39,7 @@ final class ClientRules {
 
     /** False for a group that has stopped with few records left. It is probably abandoned, and harms nobody. */
     private static boolean isBehind(Group group) {
-        return group.isEmpty() ? group.lag() >= UNREAD_RECORDS : group.isLate();
+        return group.isLate() && (!group.isEmpty() || group.lag() >= UNREAD_RECORDS);
     }
 
     /** Names the group that is furthest behind. Groups with members come first, since the others may be abandoned. */
@@ -70,9 +70,10 @@ final class ClientRules {
                                 "--delete",
                                 "--group=" + group.id(),
                                 CONNECTION)
-                : finding.because("Its consumers are too slow or too few, or fail at a record.")
+                : finding.because(
+                                "Its consumers are too slow or too few, or fail at a record. Or producers stamp records with earlier times.")
                         .remedy(
-                                "Check their logs, or start more of them. This shows the partitions that lag:",
+                                "Check their logs, or start more of them. For a look at the partitions that lag:",
                                 tool,
                                 "--describe",
                                 "--group=" + group.id(),

@@ -5,36 +5,28 @@ import static io.ottla.broker.observe.status.Words.some;
 
 import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.ClusterState.Broker;
-import io.ottla.broker.observe.status.ClusterState.Folder;
 import io.ottla.broker.observe.status.ClusterState.Partition;
 import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.observe.status.Quorum;
+import io.ottla.broker.observe.status.Silence;
 import io.ottla.broker.observe.status.Subject;
 import io.ottla.broker.observe.status.Words;
-import java.time.Duration;
+import io.ottla.broker.observe.status.sign.Sign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
-/** The rules for controllers, brokers and their data folders. */
+/** The rules for controllers and brokers that are away. */
 final class NodeRules {
-    private static final int FREE_PERCENT_MIN = 10;
-
-    // As in the alert for a volume that fills. With more room, retention usually sets in first.
-    private static final int FORECAST_FREE_PERCENT = 40;
-    private static final Duration FORECAST_NOTICE = Duration.ofDays(1);
+    private static final String START = "Start it, by its service or by 'ottla start'.";
 
     private NodeRules() {}
 
     static List<Finding> apply(ClusterState state) {
         List<Finding> findings = new ArrayList<>();
         state.quorum().ifPresent(quorum -> findings.addAll(ofQuorum(state, quorum)));
-        for (Broker broker : state.brokers()) {
-            ofPresence(state, broker).ifPresent(findings::add);
-            broker.folders().forEach(folder -> ofFolder(broker, folder).ifPresent(findings::add));
-        }
+        state.brokers().forEach(broker -> ofPresence(state, broker).ifPresent(findings::add));
         return findings;
     }
 
@@ -66,22 +58,69 @@ final class NodeRules {
                         .remedy("Wait until it has caught up. If this lasts, check its disk.");
     }
 
+    /** One finding at most, since a disk that hangs or a closed port also makes a broker look silent or down. */
     private static Optional<Finding> ofPresence(ClusterState state, Broker broker) {
-        return switch (broker.presence()) {
-            case RUNNING -> Optional.empty();
+        return state.hangOf(broker.id()).map(words -> hangs(broker, words)).or(() -> switch (broker.presence()) {
+            case RUNNING -> unreached(state, broker);
             case DOWN -> Optional.of(down(state, broker));
             case SILENT -> Optional.of(silent(state, broker));
+        });
+    }
+
+    private static Finding hangs(Broker broker, String words) {
+        return Finding.of(Kind.DISK_HANGS, Subject.ofNode(broker.id()), "A disk of broker " + broker.id() + " hangs")
+                .because(SignRules.said(words))
+                .remedy("Check the device and the kernel's log, and replace a dead disk. The broker returns by itself"
+                        + " once the disk answers.");
+    }
+
+    /** The fault is that of the broker that several others miss. If only one misses it, that one is named. */
+    private static Optional<Finding> unreached(ClusterState state, Broker broker) {
+        List<Broker> others = state.missing(broker.id());
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        Broker first = others.getFirst();
+        return Optional.of(Finding.of(
+                        Kind.BROKER_UNREACHED,
+                        Subject.ofNode(others.size() == 1 ? first.id() : broker.id()),
+                        "Broker " + broker.id() + " is out of reach of " + numbered(others))
+                .because("Broker " + first.id() + " says: "
+                        + first.signAbout(broker.id(), Sign.Type.UNREACHED)
+                                .orElseThrow()
+                                .detail() + ".")
+                .remedy("Connect to that address from the machine of broker " + first.id()
+                        + ", and remove the obstacle."));
+    }
+
+    private static String numbered(List<Broker> brokers) {
+        return Words.numbered("broker", brokers.stream().map(Broker::id).toList());
+    }
+
+    private static String at(Broker broker) {
+        return broker.silence()
+                .map(silence -> " At " + broker.address() + ", " + silence.text() + ".")
+                .orElse("");
+    }
+
+    /** Advises a start only where the process may have ended. */
+    private static String bringBack(Broker broker) {
+        if (broker.silence().isEmpty()) {
+            return broker.address().isEmpty() ? START : "It runs. Check its log, and that it reaches the controllers.";
+        }
+        return switch (broker.silence().get().type()) {
+            case NO_PROCESS -> START;
+            case TIMEOUT ->
+                "It is frozen or cut off, or still starts. Check its machine, its network and its log, and restart"
+                        + " it if it hangs.";
+            case OTHER -> START + " If it runs, read its log.";
         };
     }
 
     private static Finding down(ClusterState state, Broker broker) {
         Finding down = Finding.of(Kind.BROKER_DOWN, Subject.ofNode(broker.id()), "Broker " + broker.id() + " is down")
-                .because(
-                        broker.problem().isEmpty()
-                                ? "The controller has fenced it. It is stopped, starts, or is cut off from the controllers."
-                                : "The controller has fenced it. At " + broker.address() + ", " + broker.problem()
-                                        + ".");
-        String start = "Start it, by its service or by 'ottla start'. If it runs, read its log.";
+                .because("The controller has fenced it." + at(broker));
+        String start = bringBack(broker);
         List<Partition> own = state.partitions()
                 .filter(partition -> partition.replicas().contains(broker.id()))
                 .toList();
@@ -109,33 +148,25 @@ final class NodeRules {
     }
 
     private static Finding silent(ClusterState state, Broker broker) {
+        Finding silent =
+                Finding.of(Kind.BROKER_SILENT, Subject.ofNode(broker.id()), "No answer from broker " + broker.id());
+        List<Broker> others = state.missing(broker.id());
+        boolean hasNoProcess = broker.silence()
+                .filter(one -> one.type() == Silence.Type.NO_PROCESS)
+                .isPresent();
+        // Only an active controller fences a broker whose heartbeats have ended.
+        if (!others.isEmpty()
+                && !hasNoProcess
+                && state.quorum().map(Quorum::isActive).orElse(true)) {
+            return silent.because("Its heartbeats arrive, but its port is also out of reach of " + numbered(others)
+                            + "." + at(broker))
+                    .remedy("Open that port in the firewall, or correct its advertised.listeners.");
+        }
         long led = state.partitions().filter(one -> one.leader() == broker.id()).count();
-        return Finding.of(Kind.BROKER_SILENT, Subject.ofNode(broker.id()), "No answer from broker " + broker.id())
-                .because("It counts as active, and leads " + some(led, "partition") + ". At " + broker.address() + ", "
-                        + broker.problem() + ".")
-                .remedy("Check that it runs, its disks, the firewall, and its advertised.listeners.");
-    }
-
-    private static Optional<Finding> ofFolder(Broker broker, Folder folder) {
-        Subject subject = Subject.ofNode(broker.id());
-        String place = folder.path() + " on broker " + broker.id();
-        if (!folder.isOnline()) {
-            return Optional.of(Finding.of(Kind.FOLDER_OFFLINE, subject, "The data folder " + place + " is offline")
-                    .because("A read or write has failed there. The broker's log names the file.")
-                    .remedy("Repair or replace the disk, and restart the broker."));
-        }
-        OptionalLong fullInMs = broker.fullInMs(folder);
-        boolean isFullSoon = fullInMs.orElse(Long.MAX_VALUE) < FORECAST_NOTICE.toMillis();
-        if (!folder.hasSize() || folder.freePercent() >= (isFullSoon ? FORECAST_FREE_PERCENT : FREE_PERCENT_MIN)) {
-            return Optional.empty();
-        }
-        String sentence = "The disk of " + place + " has " + folder.freePercent() + " % left"
-                + (fullInMs.isEmpty() ? "" : ", and is full in about " + Words.span(fullInMs.getAsLong()));
-        return Optional.of(Finding.of(Kind.DISK_FILLS, subject, sentence)
-                .because("Topics or other files fill its volume."
-                        + (folder.largestTopic().isEmpty()
-                                ? ""
-                                : " The largest topic there is " + folder.largestTopic() + "."))
-                .remedy(SignRules.MAKE_ROOM));
+        return silent.because("It counts as active, and leads " + some(led, "partition") + "." + at(broker))
+                .remedy(
+                        hasNoProcess
+                                ? START + " If it runs, check the firewall and its advertised.listeners."
+                                : "Check that it runs, its disks, the firewall, and its advertised.listeners.");
     }
 }

@@ -9,11 +9,15 @@ import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.observe.status.Subject;
 import io.ottla.broker.observe.status.Words;
+import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** The rules for the leaders and replicas of partitions. A partition counts in its worst finding only. */
 final class ReplicaRules {
+    private static final int TOPICS_NAMED = 5;
+
     private ReplicaRules() {}
 
     static List<Finding> apply(ClusterState state) {
@@ -45,7 +49,7 @@ final class ReplicaRules {
         if (!moving.isEmpty()) {
             findings.add(about(Kind.MOVES, moving, "on the move")
                     .because(named(moving) + "A reassignment copies records to new replicas.")
-                    .remedy("Wait. This lists the moves:", "kafka-reassign-partitions", "--list", CONNECTION));
+                    .remedy("Wait. For a look at the moves:", "kafka-reassign-partitions", "--list", CONNECTION));
         }
         return findings;
     }
@@ -54,32 +58,51 @@ final class ReplicaRules {
     static Finding about(Kind kind, List<Partition> partitions, String rest) {
         return Finding.of(
                 kind,
-                Subject.ofTopic(partitions.getFirst().name().topic()),
+                Subject.ofTopic(ownFirst(partitions).getFirst().topic()),
                 some(partitions.size(), "partition") + " " + rest);
     }
 
     /** The first sentence of a cause. */
     static String named(List<Partition> partitions) {
-        return "This concerns " + Words.firstOf(partitions.getFirst().name(), partitions.size()) + ". ";
+        List<TopicPartition> names = ownFirst(partitions);
+        List<String> topics =
+                names.stream().map(TopicPartition::topic).distinct().toList();
+        String shown = String.join(", ", topics.subList(0, Math.min(TOPICS_NAMED, topics.size())));
+        return "This concerns " + Words.firstOf(names.getFirst(), names.size())
+                + (topics.size() == 1
+                        ? ""
+                        : ", of the topics " + Words.firstOf(shown, Math.max(1, topics.size() - TOPICS_NAMED + 1)))
+                + ". ";
+    }
+
+    /** Users know their own topics better than the internal ones, whose names sort first. */
+    private static List<TopicPartition> ownFirst(List<Partition> partitions) {
+        return partitions.stream()
+                .map(Partition::name)
+                .sorted(Comparator.comparing(name -> name.topic().startsWith("__")))
+                .toList();
     }
 
     private static Finding leaderless(ClusterState state, List<Partition> partitions) {
         Absences absences = Absences.of(state, partitions.stream().flatMap(one -> one.replicas().stream()));
-        Finding finding = about(Kind.NO_LEADER, partitions, "without a leader: neither read nor written")
-                .because(named(partitions) + absences.cause());
+        Finding finding = about(Kind.NO_LEADER, partitions, "without a leader: neither read nor written");
         // With all brokers, the election needs no help. With none, there is no replica to elect.
         if (absences.stopped().isEmpty()
                 || absences.stopped().size() == absences.brokers().size()) {
-            return finding.remedy(absences.remedy());
+            return finding.because(named(partitions) + absences.cause()).remedy(absences.remedy());
         }
-        return finding.remedy(
-                absences.remedy() + " Only if that is impossible, let a running replica lead, and lose the records"
-                        + " that it lacks:",
-                "kafka-leader-election",
-                "--election-type",
-                "unclean",
-                "--all-topic-partitions",
-                CONNECTION);
+        String cause = Absences.of(state, absences.stopped().stream()).cause()
+                + " The election waits, since the running replicas may lack records.";
+        return finding.because(named(partitions) + cause)
+                .remedy(
+                        absences.remedy()
+                                + " Only if that is impossible, let a running replica lead, and lose the records"
+                                + " that it lacks:",
+                        "kafka-leader-election",
+                        "--election-type",
+                        "unclean",
+                        "--all-topic-partitions",
+                        CONNECTION);
     }
 
     private static Finding outOfSync(ClusterState state, Kind kind, List<Partition> partitions, String rest) {

@@ -13,6 +13,7 @@ import io.ottla.broker.observe.status.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -59,15 +60,34 @@ final class SettingRules {
                 .because("This concerns " + Words.firstOf(names.getFirst(), names.size()) + ". " + cause);
     }
 
-    /** The command that gives these topics three replicas, or as many as there are brokers. */
-    static String[] addReplicas(ClusterState state, List<String> topics) {
+    /**
+     * Advises three replicas for these topics, or as many as there are brokers. New replicas count towards {@code
+     * min.insync.replicas} before they have the records, so a higher minimum has to go first.
+     *
+     * @param advice a sentence without its end
+     */
+    private static Finding addReplicas(Finding finding, ClusterState state, List<String> topics, String advice) {
+        Set<String> named = Set.copyOf(topics);
+        Optional<Partition> strict = state.partitions()
+                .filter(one -> named.contains(one.name().topic())
+                        && one.minInSync() > one.replicas().size())
+                .findFirst();
+        if (strict.isPresent()) {
+            return finding.remedy(
+                    advice + ". With this min.insync.replicas, acks=all would fail until they are copied. So first"
+                            + " lower it for each topic, and ask again:",
+                    set(
+                            strict.get().name().topic(),
+                            "min.insync.replicas=" + strict.get().replicas().size()));
+        }
         int replicas = Math.min(REPLICAS_ADVISED, state.brokers().size());
         List<String> command = new ArrayList<>(List.of("balance", "--replicas", Integer.toString(replicas), "--apply"));
         if (topics.size() <= NAMED_MAX) {
             command.add("--topic=" + String.join(",", topics));
         }
         command.add(CONNECTION);
-        return command.toArray(String[]::new);
+        boolean doAllRun = state.runningIds().size() == state.brokers().size();
+        return finding.remedy(advice + (doAllRun ? ":" : " once all brokers run:"), command.toArray(String[]::new));
     }
 
     private static String[] set(String topic, String setting) {
@@ -75,12 +95,12 @@ final class SettingRules {
     }
 
     private static Finding singleReplica(ClusterState state, List<String> names) {
-        return about(
-                        Kind.SINGLE_REPLICA,
-                        names,
-                        "with a single replica",
-                        "The loss of one disk destroys records, and each restart is an outage.")
-                .remedy("Set default.replication.factor for new topics, and add replicas:", addReplicas(state, names));
+        Finding finding = about(
+                Kind.SINGLE_REPLICA,
+                names,
+                "with a single replica",
+                "The loss of one disk destroys records, and each restart is an outage.");
+        return addReplicas(finding, state, names, "Set default.replication.factor for new topics, and add replicas");
     }
 
     private static Finding unclean(List<String> names) {
@@ -117,7 +137,7 @@ final class SettingRules {
                     "Lower it for each topic:", set(names.getFirst(), "min.insync.replicas=" + (replicas - 1)));
         }
         return state.brokers().size() > replicas
-                ? finding.remedy("Add replicas:", addReplicas(state, names))
+                ? addReplicas(finding, state, names, "Add replicas")
                 : finding.remedy("Add a broker and replicas, or lower min.insync.replicas.");
     }
 }

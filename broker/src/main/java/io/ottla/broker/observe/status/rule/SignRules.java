@@ -16,10 +16,6 @@ import java.util.stream.Stream;
 
 /** The rule for one sign of a broker. */
 record SignRules(int brokerId, Sign sign) {
-    static final String MAKE_ROOM =
-            "Enlarge the volume, delete topics, or lower their retention.ms or retention.bytes.";
-
-    private static final String CHECK_DISK = "Check the device and its load, for example with 'iostat -x 5'.";
     private static final String CHECK_STORE = "Check the store's mount, address and permissions.";
 
     static List<Finding> apply(ClusterState state) {
@@ -29,21 +25,16 @@ record SignRules(int brokerId, Sign sign) {
                 .toList();
     }
 
-    /** Returns null for a sign that another rule judges. */
+    /** Returns null for a sign that {@link NodeRules} or {@link DiskRules} judges. */
     private Finding finding() {
         return switch (sign.type()) {
-            case DISK_HANGS -> diskHangs();
-            case DISK_SLOW -> diskSlow();
-            case DISK_FILLS -> null;
+            case DISK_HANGS, UNREACHED, DISK_SLOW, DISK_FILLS, REPLICA_FULL, REPLICA_SLOW -> null;
             case REPLICA_DAMAGED -> damaged();
             case REPLICA_STALE -> stale();
             case REPLICA_REPAIRING -> repairing();
-            case REPLICA_FULL -> setAside(Kind.DISK_FULL, "full", "Only the reserve is left.", MAKE_ROOM);
-            case REPLICA_SLOW -> setAside(Kind.DISK_SLOW, "too slow", "A write takes a second or more.", CHECK_DISK);
             case RECORDS_CUT_OFF -> cutOff();
             case MEMORY -> memory();
             case CLOCK -> clock();
-            case UNREACHED -> unreached();
             case TRANSACTION_HANGS -> hangingTransaction();
             case TRANSACTION_ABORTED -> abortedTransaction();
             case TIER_GAP -> gap();
@@ -76,20 +67,8 @@ record SignRules(int brokerId, Sign sign) {
     }
 
     /** Quotes the broker's own words. */
-    private String said() {
-        return "It says: " + sign.detail() + (sign.detail().endsWith(".") ? "" : ".");
-    }
-
-    private Finding diskHangs() {
-        return of(Kind.DISK_HANGS, "A disk of " + broker() + " hangs")
-                .because(said())
-                .remedy("Check the device and the kernel's log. Replace a dead disk.");
-    }
-
-    private Finding diskSlow() {
-        return of(Kind.DISK_SLOW, "The disk of " + sign.detail() + " on " + broker() + " is slow")
-                .because("One write after the other takes 10 ms or more, and producers wait for it.")
-                .remedy(CHECK_DISK + " If it stays slow, replace it.");
+    static String said(String words) {
+        return "It says: " + words + (words.endsWith(".") ? "" : ".");
     }
 
     private Finding damaged() {
@@ -114,12 +93,6 @@ record SignRules(int brokerId, Sign sign) {
                 .remedy("Wait until the broker logs 'Repaired'.");
     }
 
-    private Finding setAside(Kind kind, String fault, String cause, String remedy) {
-        return of(kind, some(sign.amount(), "replica") + " of " + broker() + " set aside: the disk is " + fault)
-                .because(named() + cause)
-                .remedy(remedy);
-    }
-
     private Finding cutOff() {
         return of(Kind.RECORDS_CUT_OFF, some(sign.amount(), "committed record") + " cut off, and kept on " + broker())
                 .because(
@@ -138,26 +111,23 @@ record SignRules(int brokerId, Sign sign) {
 
     private Finding clock() {
         return of(Kind.CLOCK_WRONG, "The clock of " + broker() + " is in doubt")
-                .because(said())
+                .because(said(sign.detail()))
                 .remedy("Compare 'date -u' on all brokers, and correct the wrong clock. No restart is needed.");
     }
 
-    private Finding unreached() {
-        return of(Kind.BROKER_UNREACHED, "Broker " + brokerId + " cannot reach broker " + sign.amount())
-                .because(said())
-                .remedy("Connect to that address from the machine of " + broker() + ", and remove the obstacle.");
-    }
-
     private Finding hangingTransaction() {
+        TopicPartition first = sign.partition().orElseThrow();
         return of(Kind.TRANSACTION_HANGS, "A transaction hangs in " + partitions() + ": read_committed consumers wait")
                 .because("No coordinator has claimed it for transaction.max.timeout.ms.")
                 .remedy(
-                        "Start all brokers. If it stays, find it as follows, and end it by the same tool's 'abort':",
+                        "Start all brokers, and repair damaged replicas. Only if that is impossible, abort it, and lose"
+                                + " its records even if it was committed:",
                         "kafka-transactions",
                         CONNECTION,
-                        "find-hanging",
-                        "--broker-id",
-                        Integer.toString(brokerId));
+                        "abort",
+                        "--topic=" + first.topic(),
+                        "--partition=" + first.partition(),
+                        "--start-offset=" + sign.detail());
     }
 
     private Finding abortedTransaction() {
@@ -174,7 +144,7 @@ record SignRules(int brokerId, Sign sign) {
 
     private Finding storeFails() {
         return of(Kind.STORE_FAILS, "Tiered storage cannot use its store on " + broker())
-                .because(sign.detail().isEmpty() ? "The broker's log has the reason." : said())
+                .because(sign.detail().isEmpty() ? "The broker's log has the reason." : said(sign.detail()))
                 .remedy(CHECK_STORE + " No restart is needed.");
     }
 

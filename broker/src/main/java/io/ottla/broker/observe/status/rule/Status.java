@@ -20,6 +20,7 @@ public record Status(ClusterState state, List<Finding> findings) {
     public static Status of(ClusterState state) {
         List<Finding> findings = Stream.of(
                         NodeRules.apply(state),
+                        DiskRules.apply(state),
                         ReplicaRules.apply(state),
                         SignRules.apply(state),
                         ClientRules.apply(state),

@@ -121,9 +121,12 @@ public record StopCheck(int nodeId, List<Finding> obstacles, List<Gap> gaps) {
         List<Finding> findings = new ArrayList<>();
         List<Partition> always = byHasSpare.get(false);
         if (!always.isEmpty()) {
+            boolean hasRoom = always.stream()
+                    .allMatch(one -> one.replicas().size() < state.brokers().size());
             findings.add(ReplicaRules.about(Kind.NO_SPARE_REPLICA, always, "would take no writes")
                     .because(ReplicaRules.named(always) + "There is no replica beyond min.insync.replicas.")
-                    .remedy("Add replicas by 'ottla balance --replicas'" + orAccept(Kind.NO_SPARE_REPLICA)));
+                    .remedy((hasRoom ? "Add replicas by 'ottla balance --replicas'" : "Add brokers and replicas")
+                            + orAccept(Kind.NO_SPARE_REPLICA)));
         }
         List<Partition> now = byHasSpare.get(true);
         if (!now.isEmpty()) {

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 public record Sign(Type type, Optional<TopicPartition> partition, long amount, String detail) {
     /** Their names travel between releases. */
     public enum Type {
-        /** The detail describes the work that waits. */
+        /** The amount is the id of the broker, which may be another one. The detail describes the work that waits. */
         DISK_HANGS,
         /** The detail is the data folder. */
         DISK_SLOW,
@@ -38,6 +38,7 @@ public record Sign(Type type, Optional<TopicPartition> partition, long amount, S
         CLOCK,
         /** The amount is the id of the other broker. The detail has its address, and what to check. */
         UNREACHED,
+        /** The detail is its first offset. */
         TRANSACTION_HANGS,
         TRANSACTION_ABORTED,
         /** Records of the partition are in neither tier. */
@@ -87,7 +88,7 @@ public record Sign(Type type, Optional<TopicPartition> partition, long amount, S
     }
 
     private Sign plus(Sign other) {
-        boolean isFirst = partition.orElseThrow().compareTo(other.partition.orElseThrow()) <= 0;
-        return new Sign(type, isFirst ? partition : other.partition, amount + other.amount, detail);
+        Sign first = partition.orElseThrow().compareTo(other.partition.orElseThrow()) <= 0 ? this : other;
+        return new Sign(type, first.partition, amount + other.amount, first.detail);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * A tagged field of DescribeCluster, by which a client asks a broker for its signs. Kafka and earlier releases ignore
- * it. DescribeCluster waits for no disk, so a broker answers it also while one hangs. In the answer, the field holds:
+ * it. In the answer, the field holds:
  *
  * <pre>
  *   until the end:

@@ -5,6 +5,7 @@ import io.ottla.broker.observe.status.ClusterState.Folder;
 import io.ottla.broker.observe.status.ClusterState.Presence;
 import io.ottla.broker.observe.status.ClusterState.Transaction;
 import io.ottla.broker.observe.status.Gap;
+import io.ottla.broker.observe.status.Silence;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.observe.status.sign.SignsField;
@@ -24,10 +25,7 @@ import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsTopic;
 import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
 import io.ottla.wire.message.OffsetFetchResponse;
-import java.io.EOFException;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +51,7 @@ final class BrokerVisit {
     private final List<Commits> groups = new ArrayList<>();
     private List<Sign> signs = List.of();
     private boolean withholdsSigns;
-    private String problem = "";
+    private Optional<Silence> silence = Optional.empty();
 
     /** A group with its offsets. */
     record Commits(Groups.Listed group, List<GroupOffsets.Row> rows) {}
@@ -76,7 +74,7 @@ final class BrokerVisit {
                 }
             }
         } catch (IOException | MalformedMessage e) {
-            problem = describe(e);
+            silence = Optional.of(Silence.of(e));
         }
         return this;
     }
@@ -88,18 +86,6 @@ final class BrokerVisit {
                 .flatMap(shown -> Signs.ofCertificate(member.address().toString(), shown, clock.nowMs()))
                 .stream()
                 .toList();
-    }
-
-    private static String describe(Exception failure) {
-        if (failure instanceof ConnectException) {
-            return "no process accepts connections";
-        }
-        if (failure instanceof SocketTimeoutException) {
-            return "no answer comes in time: it is frozen, cut off, or still starts";
-        }
-        return failure instanceof EOFException
-                ? "it closes connections, as it does while it stops or a disk hangs"
-                : "the connection fails (" + failure.getMessage() + ")";
     }
 
     /** Returns false if the user may not describe the cluster. */
@@ -116,7 +102,10 @@ final class BrokerVisit {
                     .map(DescribeLogDirsTopic::name)
                     .orElse("");
             boolean isOnline = folder.errorCode() == ErrorCode.NONE.code();
-            folders.add(new Folder(folder.logDir(), isOnline, folder.totalBytes(), folder.usableBytes(), largest));
+            long logBytes =
+                    folder.topics().stream().mapToLong(BrokerVisit::sizeOf).sum();
+            folders.add(new Folder(
+                    folder.logDir(), isOnline, folder.totalBytes(), folder.usableBytes(), largest, logBytes));
         }
         return true;
     }
@@ -191,9 +180,9 @@ final class BrokerVisit {
     }
 
     Broker broker() {
-        Presence answering = problem.isEmpty() ? Presence.RUNNING : Presence.SILENT;
+        Presence answering = silence.isEmpty() ? Presence.RUNNING : Presence.SILENT;
         Presence presence = member.isFenced() ? Presence.DOWN : answering;
-        return new Broker(member.id(), member.address().toString(), presence, problem, List.copyOf(folders), signs);
+        return new Broker(member.id(), member.address().toString(), presence, silence, List.copyOf(folders), signs);
     }
 
     /** True if the broker tells no signs although the user has the right. It is Kafka then, or an earlier release. */

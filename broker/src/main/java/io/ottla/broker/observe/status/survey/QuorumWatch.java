@@ -18,6 +18,14 @@ public record QuorumWatch(Source source, ClientClock clock) {
         Optional<PartitionData> describe() throws IOException;
     }
 
+    /** Looks once, and watches only if a voter's fetch is overdue. A voter that has died within a second goes unnoticed. */
+    public Quorum glance(long patienceMs) throws IOException, InterruptedException {
+        Optional<PartitionData> answer = source.describe();
+        return answer.filter(Quorum::isInDoubt).isPresent()
+                ? await(patienceMs)
+                : answer.map(Quorum::of).orElse(Quorum.INACTIVE);
+    }
+
     /** Returns as soon as all voters are caught up, and otherwise the quorum at the end of the patience. */
     public Quorum await(long patienceMs) throws IOException, InterruptedException {
         long endMs = clock.steadyMs() + patienceMs;

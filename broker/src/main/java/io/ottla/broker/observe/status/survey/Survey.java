@@ -133,7 +133,7 @@ public final class Survey {
     private Optional<Quorum> quorum() throws IOException, InterruptedException {
         Quorum quorum = purpose == Purpose.STOP
                 ? new QuorumWatch(this::describeQuorum, clock).await(VOTERS_PATIENCE_MS)
-                : describeQuorum().map(Quorum::of).orElse(Quorum.INACTIVE);
+                : new QuorumWatch(this::describeQuorum, clock).glance(VOTERS_PATIENCE_MS);
         return Optional.of(quorum).filter(any -> !gaps.contains(CLUSTER_REFUSED));
     }
 
@@ -216,7 +216,8 @@ public final class Survey {
                 .flatMap(topic -> topic.partitions().stream())
                 .flatMap(partition -> partition.replicas().stream())
                 .distinct()
-                .forEach(id -> brokers.putIfAbsent(id, new Broker(id, "", Presence.DOWN, "", List.of(), List.of())));
+                .forEach(id -> brokers.putIfAbsent(
+                        id, new Broker(id, "", Presence.DOWN, Optional.empty(), List.of(), List.of())));
         return List.copyOf(brokers.values());
     }
 }

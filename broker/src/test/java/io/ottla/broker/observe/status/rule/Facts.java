@@ -12,6 +12,7 @@ import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Gap;
 import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.observe.status.Quorum;
+import io.ottla.broker.observe.status.Silence;
 import io.ottla.broker.observe.status.print.CommandLines;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.storage.TopicPartition;
@@ -45,13 +46,24 @@ final class Facts {
     }
 
     Facts broker(int id, Presence presence) {
-        brokers.put(id, new Broker(id, "host:" + id, presence, "", List.of(), List.of()));
+        brokers.put(id, new Broker(id, "host:" + id, presence, Optional.empty(), List.of(), List.of()));
+        return this;
+    }
+
+    Facts broker(int id, Presence presence, Exception failure) {
+        brokers.put(id, new Broker(id, "host:" + id, presence, Optional.of(Silence.of(failure)), List.of(), List.of()));
+        return this;
+    }
+
+    /** Gives a running broker a sign. */
+    Facts says(int id, Sign sign) {
+        brokers.put(id, new Broker(id, "host:" + id, Presence.RUNNING, Optional.empty(), List.of(), List.of(sign)));
         return this;
     }
 
     /** Gives broker 2 a folder and signs. */
     Facts second(Folder folder, Sign... signs) {
-        brokers.put(2, new Broker(2, "host:2", Presence.RUNNING, "", List.of(folder), List.of(signs)));
+        brokers.put(2, new Broker(2, "host:2", Presence.RUNNING, Optional.empty(), List.of(folder), List.of(signs)));
         return this;
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each fault of a cluster leads to its finding, with the cause and a command that fits. */
 class StatusRulesTest {
-    private static final Folder ROOMY = new Folder("/a", true, 100, 90, "");
+    private static final Folder ROOMY = new Folder("/a", true, 100, 90, "", 5);
 
     private final Facts facts = new Facts();
 
@@ -34,10 +34,11 @@ class StatusRulesTest {
     void aHealthyClusterHasNoFinding() {
         facts.topic("t", ALL, ALL, 2).second(ROOMY);
         facts.groups.add(new Group("busy", "classic", false, 900_000, false));
+        facts.groups.add(new Group("assigning", "classic", true, 900_000, false));
         facts.transactions.add(new Transaction("young", 59_000, false));
 
         assertThat(facts.findings()).isEmpty();
-        assertThat(Status.of(facts.state()).verdict()).isEqualTo("All is well: 3 brokers, 1 topic, 1 group");
+        assertThat(Status.of(facts.state()).verdict()).isEqualTo("All is well: 3 brokers, 1 topic, 2 groups");
     }
 
     @Test
@@ -107,7 +108,7 @@ class StatusRulesTest {
     })
     void aDiskCountsWhenItIsNearlyFullOrFillsFast(int freePercent, int hours, String sentence) {
         facts.second(
-                new Folder("/a", true, 100, freePercent, "big"),
+                new Folder("/a", true, 100, freePercent, "big", 60),
                 Sign.ofBroker(Sign.Type.DISK_FILLS, Duration.ofHours(hours).toMillis(), "/a"));
 
         assertThat(facts.findings())
@@ -118,7 +119,7 @@ class StatusRulesTest {
 
     @Test
     void aFailedFolderExplainsItsReplicas() {
-        facts.second(new Folder("/a", false, -1, -1, "")).topic("t", ALL, List.of(1, 3), 2);
+        facts.second(new Folder("/a", false, -1, -1, "", -1)).topic("t", ALL, List.of(1, 3), 2);
 
         assertThat(facts.kinds()).containsExactly(Kind.FOLDER_OFFLINE, Kind.UNDER_REPLICATED);
         assertThat(facts.findings().getLast().cause()).endsWith("Broker 2 has a data folder that is offline.");
@@ -127,7 +128,10 @@ class StatusRulesTest {
     @ParameterizedTest
     @EnumSource(value = Sign.Type.class, mode = EnumSource.Mode.EXCLUDE, names = "DISK_FILLS")
     void eachSignHasACauseAndARemedy(Sign.Type type) {
-        facts.second(ROOMY, new Sign(type, Optional.of(new TopicPartition("t", 0)), 1, "detail"));
+        facts.second(
+                ROOMY,
+                new Sign(
+                        type, Optional.of(new TopicPartition("t", 0)), type == Sign.Type.DISK_HANGS ? 2 : 1, "detail"));
 
         assertThat(facts.findings()).singleElement().satisfies(finding -> {
             assertThat(finding.subject().node()).isEqualTo(2);
@@ -138,7 +142,7 @@ class StatusRulesTest {
 
     @Test
     void riskySettingsAreNamedWithTheirCommands() {
-        facts.topic("alone", List.of(1), List.of(1), 2).topic("lax", ALL, ALL, 1);
+        facts.topic("alone", List.of(1), List.of(1), 1).topic("lax", ALL, ALL, 1);
         facts.topics.add(new Topic("rash", false, true, List.of()));
 
         assertThat(facts.kinds()).containsExactly(Kind.SINGLE_REPLICA, Kind.UNCLEAN_ELECTIONS, Kind.MIN_INSYNC_LOW);
@@ -146,10 +150,17 @@ class StatusRulesTest {
                 .isEqualTo("ottla balance --replicas 3 --apply --topic=alone --at");
     }
 
+    @Test
+    void aMinimumThatWouldStopWritesIsLoweredBeforeReplicasAreAdded() {
+        facts.topic("alone", List.of(1), List.of(1), 2);
+
+        assertThat(facts.command(Kind.SINGLE_REPLICA)).contains("--topic=alone --add-config min.insync.replicas=1");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "classic, false, 1, true, GROUP_BEHIND, groups --describe",
-        "Share, true, 1000, false, GROUP_BEHIND, kafka-share-groups --delete",
+        "Share, true, 1000, true, GROUP_BEHIND, kafka-share-groups --delete",
         "consumer, true, 999, true, GROUP_LEFT_OVER, groups --delete"
     })
     void aGroupGetsTheToolOfItsType(String type, boolean isEmpty, long lag, boolean isLate, Kind kind, String command) {

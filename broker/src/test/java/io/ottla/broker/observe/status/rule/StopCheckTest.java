@@ -80,6 +80,15 @@ class StopCheckTest {
     }
 
     @Test
+    void moreReplicasAreAdvisedOnlyIfBrokersAreLeftForThem() {
+        facts.topic("t", List.of(1), List.of(1), 1);
+        assertThat(check(1).obstacles().getFirst().remedy()).contains("balance --replicas");
+
+        facts.topic("everywhere", ALL, ALL, 3);
+        assertThat(check(1).obstacles().getFirst().remedy()).startsWith("Add brokers");
+    }
+
+    @Test
     void hiddenTopicsLeaveTheAnswerOpen() {
         facts.gaps.add(new Gap(Gap.Part.FAULTS, ""));
         assertThat(check(1).answer()).isEqualTo(Answer.YES);

@@ -10,6 +10,7 @@ import io.ottla.wire.io.Uuid;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,16 @@ class SignsTest {
 
         assertThat(Sign.shown(all, "t"::equals, true))
                 .containsExactly(new Sign(Sign.Type.REPLICA_DAMAGED, Optional.of(new TopicPartition("t", 2)), 2, ""));
+    }
+
+    @Test
+    void theDetailBelongsToThePartitionThatIsNamed() {
+        List<Sign> all = Stream.of(5, 2)
+                .map(index -> new Sign(
+                        Sign.Type.TRANSACTION_HANGS, Optional.of(new TopicPartition("t", index)), 1, "of " + index))
+                .toList();
+
+        assertThat(Sign.shown(all, topic -> true, true)).map(Sign::detail).containsExactly("of 2");
     }
 
     @Test
