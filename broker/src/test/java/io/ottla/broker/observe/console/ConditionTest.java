@@ -35,7 +35,7 @@ class ConditionTest {
                         "{\"level\":\"bad\",\"sentence\":\"1 partition without a leader: neither read nor written\","
                                 + "\"cause\":\"topics/t\"")
                 .contains("Broker 2 is down.", "\"remedy\":\"Bring back broker 2.")
-                .contains("--election-type unclean --all-topic-partitions --bootstrap-server one:9092\"");
+                .contains("--election-type unclean --topic=t --partition=0 --bootstrap-server one:9092\"");
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /** The rules for the leaders and replicas of partitions. A partition counts in its worst finding only. */
 final class ReplicaRules {
@@ -93,16 +94,28 @@ final class ReplicaRules {
         }
         String cause = Absences.of(state, absences.stopped().stream()).cause()
                 + " The election waits, since the running replicas may lack records.";
-        return finding.because(named(partitions) + cause)
-                .remedy(
-                        absences.remedy()
-                                + " Only if that is impossible, let a running replica lead, and lose the records"
-                                + " that it lacks:",
-                        "kafka-leader-election",
-                        "--election-type",
-                        "unclean",
-                        "--all-topic-partitions",
-                        CONNECTION);
+        return elect(finding.because(named(partitions) + cause), state, partitions, absences.remedy());
+    }
+
+    /** The election of all partitions would also give up records of topics that the user cannot see. */
+    private static Finding elect(Finding finding, ClusterState state, List<Partition> partitions, String better) {
+        Set<Integer> running = state.runningIds();
+        List<TopicPartition> electable = ownFirst(partitions.stream()
+                .filter(one -> one.replicas().stream().anyMatch(running::contains))
+                .toList());
+        TopicPartition first = electable.getFirst();
+        boolean electsAll = electable.size() > 1 && state.seesAllTopics();
+        List<String> command = new ArrayList<>(List.of("kafka-leader-election", "--election-type", "unclean"));
+        command.addAll(
+                electsAll
+                        ? List.of("--all-topic-partitions")
+                        : List.of("--topic=" + first.topic(), "--partition=" + first.partition()));
+        command.add(CONNECTION);
+        return finding.remedy(
+                better + " Only if that is impossible, let a running replica lead "
+                        + (electsAll ? "each partition that lacks a leader" : first)
+                        + ", and lose the records that it lacks:",
+                command.toArray(String[]::new));
     }
 
     private static Finding outOfSync(ClusterState state, Kind kind, List<Partition> partitions, String rest) {

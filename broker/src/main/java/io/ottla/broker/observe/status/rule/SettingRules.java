@@ -10,7 +10,6 @@ import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.observe.status.Subject;
 import io.ottla.broker.observe.status.Words;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -81,13 +80,18 @@ final class SettingRules {
                             "min.insync.replicas=" + strict.get().replicas().size()));
         }
         int replicas = Math.min(REPLICAS_ADVISED, state.brokers().size());
-        List<String> command = new ArrayList<>(List.of("balance", "--replicas", Integer.toString(replicas), "--apply"));
-        if (topics.size() <= NAMED_MAX) {
-            command.add("--topic=" + String.join(",", topics));
-        }
-        command.add(CONNECTION);
+        List<String> first = topics.subList(0, Math.min(NAMED_MAX, topics.size()));
         boolean doAllRun = state.runningIds().size() == state.brokers().size();
-        return finding.remedy(advice + (doAllRun ? ":" : " once all brokers run:"), command.toArray(String[]::new));
+        return finding.remedy(
+                advice
+                        + (doAllRun ? "" : " once all brokers run")
+                        + (first.equals(topics) ? ":" : ". Begin with these topics, and ask again:"),
+                "balance",
+                "--replicas",
+                Integer.toString(replicas),
+                "--apply",
+                "--topic=" + String.join(",", first),
+                CONNECTION);
     }
 
     private static String[] set(String topic, String setting) {

@@ -26,6 +26,7 @@ import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsTopic;
 import io.ottla.wire.message.DescribeShareGroupOffsetsResponse;
 import io.ottla.wire.message.OffsetFetchResponse;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -64,8 +65,10 @@ final class BrokerVisit {
 
     /** A fenced broker is asked too: the way in which it fails tells why it is fenced. */
     BrokerVisit run(KeptConnections.Dialer dialer, Survey.Purpose purpose) {
+        boolean hasToldSigns = false;
         try (BrokerConnection broker = dialer.connect(member.address())) {
             Optional<List<Sign>> told = SignsField.in(Nodes.ownFields(broker, SignsField.WANTED));
+            hasToldSigns = told.isPresent();
             signs = told.orElseGet(() -> signsOf(broker));
             if (!member.isFenced()) {
                 withholdsSigns = readFolders(broker) && told.isEmpty();
@@ -74,7 +77,12 @@ final class BrokerVisit {
                 }
             }
         } catch (IOException | MalformedMessage e) {
-            silence = Optional.of(Silence.of(e));
+            // A broker with signs tells of a disk that hangs. So a late answer after them shows only that it is busy.
+            if (e instanceof SocketTimeoutException && hasToldSigns && purpose == Survey.Purpose.STATUS) {
+                noteGap(Gap.Part.GROUPS, "data folders, groups and transactions", "it is busy, or a disk is slow");
+            } else {
+                silence = Optional.of(Silence.of(e));
+            }
         }
         return this;
     }

@@ -19,6 +19,7 @@ import io.ottla.storage.TopicPartition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,7 +58,7 @@ class StatusRulesTest {
                         Kind.UNDER_REPLICATED,
                         Kind.MIN_INSYNC_HIGH);
         assertThat(facts.findings().get(1).cause()).isEqualTo("This concerns refusing-0. Broker 3 is down.");
-        assertThat(facts.command(Kind.NO_LEADER)).contains("--election-type unclean");
+        assertThat(facts.command(Kind.NO_LEADER)).contains("--election-type unclean --topic=lost --partition=0");
         assertThat(facts.command(Kind.BROKER_DOWN)).isEmpty();
         assertThat(facts.command(Kind.MIN_INSYNC_HIGH)).contains("--topic=refusing --add-config min.insync.replicas=2");
     }
@@ -67,6 +68,22 @@ class StatusRulesTest {
         facts.broker(3, Presence.DOWN).topic("t", List.of(3), List.of(), 1);
 
         assertThat(facts.command(Kind.NO_LEADER)).isEmpty();
+    }
+
+    @Test
+    void allPartitionsAreElectedOnlyIfAllAreKnown() {
+        facts.broker(3, Presence.DOWN).topic("a", ALL, List.of(), 2).topic("b", ALL, List.of(), 2);
+        assertThat(facts.command(Kind.NO_LEADER)).contains("--all-topic-partitions");
+
+        facts.gaps.add(new Gap(Gap.Part.TOPICS, ""));
+        assertThat(facts.command(Kind.NO_LEADER)).contains("--topic=a --partition=0");
+    }
+
+    @Test
+    void manyTopicsGetTheirReplicasInSteps() {
+        IntStream.rangeClosed(0, 10).forEach(index -> facts.topic("t" + index, List.of(1), List.of(1), 1));
+
+        assertThat(facts.command(Kind.SINGLE_REPLICA)).contains("--topic=t0,").endsWith(",t9 --at");
     }
 
     @Test
