@@ -95,6 +95,8 @@ public enum Accident {
         }
         nodes.found();
         Optional<Duration> pause = steps.run(nodes);
-        return Optional.of(new Outcome(pause, nodes.numbers().read().missing()));
+        Outcome outcome = new Outcome(pause, nodes.numbers().read().missing());
+        nodes.operator().finishes();
+        return Optional.of(outcome);
     }
 }

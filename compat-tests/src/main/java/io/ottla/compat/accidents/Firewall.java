@@ -42,6 +42,7 @@ final class Firewall implements AutoCloseable {
     static Optional<Duration> blockedPort(ThreeNodes nodes, int id) throws InterruptedException {
         nodes.firewall(id).isDropping = true;
         Optional<Duration> pause = nodes.numbers().timeToWrite();
+        nodes.operator().finds("broker-silent", id);
         nodes.firewall(id).isDropping = false;
         return pause;
     }

@@ -69,6 +69,7 @@ final class LongAbsence {
                 return isCompacted(nodes.log(2, KEYS)) && isCompacted(nodes.log(3, KEYS));
             });
         }
+        nodes.operator().finds("broker-down", 1);
         nodes.start(1);
         return nodes.patience().time(() -> {
             nodes.letFirstLead(KEYS);

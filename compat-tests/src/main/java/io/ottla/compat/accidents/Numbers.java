@@ -76,6 +76,11 @@ final class Numbers implements AutoCloseable {
         return patience.time(() -> send(hasty, 1));
     }
 
+    /** Tries once to write to each partition. */
+    void tryToWrite() throws InterruptedException {
+        send(hasty, 1);
+    }
+
     /** The longest {@link #timeToWrite} during {@code span}, for faults that the broker notices late. */
     Optional<Duration> longestTimeToWrite(Duration span) throws InterruptedException {
         long sinceNanos = System.nanoTime();

@@ -52,7 +52,9 @@ final class Orphan {
             }
         }
         nodes.launch(1, 2, 3);
-        return nodes.patience().time(() -> stableOffset(nodes) > firstOffset);
+        Optional<Duration> pause = nodes.patience().time(() -> stableOffset(nodes) > firstOffset);
+        nodes.operator().findsNote("transaction-aborted");
+        return pause;
     }
 
     private static long stableOffset(ThreeNodes nodes) throws ExecutionException, InterruptedException {

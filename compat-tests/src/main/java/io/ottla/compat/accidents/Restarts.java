@@ -38,6 +38,11 @@ final class Restarts {
         nodes.log(1, 0).cutTo(40);
         nodes.log(2, 1).cutTo(40);
         nodes.launch(1, 2);
+        if (nodes.operator().isPresent()) {
+            nodes.operator().finds("no-leader", 3, "broker-down");
+            nodes.operator().runsCommandOf("no-leader");
+            return nodes.numbers().timeToWrite();
+        }
         Optional<Duration> elected = nodes.patience().time(() -> {
             nodes.admin()
                     .electLeaders(ElectionType.UNCLEAN, Set.copyOf(Numbers.PARTITIONS))
@@ -51,7 +56,7 @@ final class Restarts {
     static Optional<Duration> emptiedDisk(ThreeNodes nodes) throws Exception {
         nodes.kill(1, 2, 3);
         nodes.formatAgain(3);
-        return startLast(nodes, 3, 1, 2);
+        return startThirdLast(nodes);
     }
 
     static Optional<Duration> oldBackup(ThreeNodes nodes) throws Exception {
@@ -70,7 +75,7 @@ final class Restarts {
         nodes.kill(1, 2, 3);
         nodes.lose(data);
         Files.move(backup, data);
-        return startLast(nodes, 3, 1, 2);
+        return startThirdLast(nodes);
     }
 
     static Optional<Duration> lossAfterCleanStop(ThreeNodes nodes) throws Exception {
@@ -91,13 +96,18 @@ final class Restarts {
     static Optional<Duration> twoLostBeforeSurvivor(ThreeNodes nodes) throws Exception {
         nodes.kill(1, 2, 3);
         nodes.formatAgain(2, 3);
-        return startLast(nodes, 1, 2, 3);
+        nodes.launch(2, 3);
+        Thread.sleep(LATER);
+        nodes.operator().isAdvised("start all controllers");
+        nodes.launch(1);
+        return nodes.numbers().timeToWrite();
     }
 
-    private static Optional<Duration> startLast(ThreeNodes nodes, int last, int... early) throws InterruptedException {
-        nodes.launch(early);
+    private static Optional<Duration> startThirdLast(ThreeNodes nodes) throws InterruptedException {
+        nodes.launch(1, 2);
         Thread.sleep(LATER);
-        nodes.launch(last);
+        nodes.operator().finds("broker-down", 3);
+        nodes.launch(3);
         return nodes.numbers().timeToWrite();
     }
 }

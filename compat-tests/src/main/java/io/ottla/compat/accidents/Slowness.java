@@ -80,12 +80,15 @@ final class Slowness {
             // The first round warms up the JVMs.
             measure(nodes, timed, good);
             Medians usual = measure(nodes, timed, good);
+            Medians beside;
             try (SlowWrites unusedFault = SlowWrites.begin(node, secondDisk(node), Duration.ofMillis(200))) {
                 nodes.numbers().write(1);
-                Medians beside = measure(nodes, timed, good);
+                beside = measure(nodes, timed, good);
                 System.err.println("without the slow disk: " + usual + "; beside it: " + beside);
-                return Optional.of(beside.longest());
+                nodes.operator().finds("disk-slow", 1);
             }
+            nodes.operator().findsAllWell();
+            return Optional.of(beside.longest());
         }
     }
 
@@ -94,11 +97,18 @@ final class Slowness {
         TargetSettings node = nodes.node(1).settings();
         createTopic(nodes);
         List<Integer> slow = partitionsIn(secondDisk(node));
-        try (Producer<Long, byte[]> hasty = nodes.numbers().producer(HASTY)) {
+        try (Producer<Long, byte[]> hasty = nodes.numbers().producer(HASTY);
+                ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor()) {
             nodes.patience().await("the first writes", () -> areTaken(slow, hasty));
+            Optional<Duration> pause;
             try (SlowWrites unusedFault = SlowWrites.begin(node, secondDisk(node), Duration.ofSeconds(3))) {
-                return nodes.patience().time(() -> areTaken(slow, hasty));
+                pause = nodes.patience().time(() -> areTaken(slow, hasty));
+                nodes.operator().finds("disk-slow", 1);
             }
+            // Only writes show a broker that its disk is quick again.
+            var unused = load.scheduleWithFixedDelay(() -> sendTo(slow, hasty), 0, 100, TimeUnit.MILLISECONDS);
+            nodes.operator().findsAllWell();
+            return pause;
         }
     }
 

@@ -13,12 +13,17 @@ final class Stalls {
         nodes.disk(1).fillUp();
         nodes.disk(1).makeRoom(freeBytes);
         Optional<Duration> pause = nodes.numbers().longestTimeToWrite(lasts);
+        nodes.operator().finds("disk-full", 1);
         nodes.disk(1).makeRoom();
         return pause;
     }
 
     static Optional<Duration> hungDisk(ThreeNodes nodes, int id) throws Exception {
-        FutureTask<Optional<Duration>> pause = new FutureTask<>(nodes.numbers()::timeToWrite);
+        FutureTask<Optional<Duration>> pause = new FutureTask<>(() -> {
+            Optional<Duration> time = nodes.numbers().timeToWrite();
+            nodes.operator().finds("disk-hangs", id);
+            return time;
+        });
         nodes.disk(id).whileHanging(pause);
         return pause.get();
     }
@@ -26,6 +31,7 @@ final class Stalls {
     static Optional<Duration> frozen(ThreeNodes nodes, int id) throws Exception {
         nodes.node(id).signal("STOP");
         Optional<Duration> pause = nodes.numbers().timeToWrite();
+        nodes.operator().finds("broker-down", id);
         nodes.node(id).signal("CONT");
         return pause;
     }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,6 +61,8 @@ public final class ThreeNodes implements AutoCloseable {
 
     private final Admin admin;
     private final Numbers numbers;
+    private final Terminal terminal;
+    private Operator operator = Operator.ABSENT;
 
     /** Prepares the nodes. {@link Accident#happenTo} starts them. */
     public ThreeNodes(TargetKind kind, Path folder, Duration patience) {
@@ -80,6 +83,17 @@ public final class ThreeNodes implements AutoCloseable {
                 "reconnect.backoff.max.ms",
                 200));
         numbers = new Numbers(bootstrap, this.patience);
+        terminal = new Terminal(folder, bootstrap);
+    }
+
+    /**
+     * Lets an operator ask {@code ottla status} about the accident.
+     *
+     * @param transcript gets the answers and commands
+     */
+    public Operator callOperator(Consumer<String> transcript) {
+        operator = new Operator(this, terminal, transcript);
+        return operator;
     }
 
     private static TargetSettings settings(Path folder, int id) {
@@ -160,6 +174,11 @@ public final class ThreeNodes implements AutoCloseable {
             started.remove(id);
             node(id).kill();
         }
+    }
+
+    /** The nodes that were stopped or killed, and not started since. */
+    List<Integer> down() {
+        return IDS.stream().filter(id -> !started.contains(id)).toList();
     }
 
     /** Moves a folder out of every node's reach. */
@@ -269,6 +288,14 @@ public final class ThreeNodes implements AutoCloseable {
 
     Numbers numbers() {
         return numbers;
+    }
+
+    Operator operator() {
+        return operator;
+    }
+
+    Terminal terminal() {
+        return terminal;
     }
 
     Patience patience() {

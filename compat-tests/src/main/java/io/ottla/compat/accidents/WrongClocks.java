@@ -54,6 +54,7 @@ final class WrongClocks {
     private static Optional<Duration> writeAndCorrect(ThreeNodes nodes, int id) throws Exception {
         Optional<Duration> pause = nodes.numbers().longestTimeToWrite(LASTS);
         awaitLine(nodes, id, "This broker's clock is 365 days ahead");
+        nodes.operator().finds("clock-wrong", id);
         FakeClock.set(nodes.node(id).settings(), Duration.ZERO);
         awaitLine(nodes, id, "This broker trusts its clock again");
         return pause;

@@ -80,6 +80,7 @@ final class WrongMount {
         nodes.patience()
                 .await("another leader to free its disk", () -> localStart(nodes, Numbers.PARTITIONS.get(1)) > 0);
         Thread.sleep(UNNOTICED);
+        nodes.operator().finds("store-fails", 1);
 
         nodes.lose(mountPoint(nodes, 1));
         mount(nodes, 1);

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Ottla survives each {@link Accident}. The full tier tries a few, and {@code -Daccidents=OLD_BACKUP,FULL_DISK} picks others. */
+/** Ottla survives each {@link Accident}. The full tier tries a few, and {@code -Daccidents=OLD_BACKUP,FULL_DISK} picks others.
+ * In those and in the long tier, {@code ottla status} must also name the cause. */
 class AccidentsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("accidents.seconds", 150));
 
@@ -41,6 +42,9 @@ class AccidentsTest {
     void clientsGoOnAndEachReplicaHasAllRecordsAgain(Accident accident, TestReporter reporter) throws Exception {
         try (ThreeNodes nodes = new ThreeNodes(TargetKind.OTTLA, folder, PATIENCE)) {
             reporter.publishEntry("folder", folder.toString());
+            if (Tier.current() == Tier.LONG || System.getProperty("accidents") != null) {
+                nodes.callOperator(answer -> reporter.publishEntry("status", answer));
+            }
             Optional<Outcome> outcome = accident.happenTo(nodes);
             assumeTrue(outcome.isPresent(), accident + " needs the right to mount a disk, or libfaketime");
             reporter.publishEntry(accident.name(), outcome.get().toString());
