@@ -272,7 +272,8 @@
               <outputDirectory>${project.build.directory}/ottla/lib</outputDirectory>
             </configuration>
           </execution>
-          <!-- Unpacks the native code of zstd, snappy and BoringSSL to native/PLATFORM. bin/launcher/options tells why. -->
+          <!-- Unpacks the native code of zstd, snappy and BoringSSL to native/PLATFORM. bin/launcher/options tells why.
+               BoringSSL's jar is in no package, so its licenses and its notice go to native/licenses. -->
           <execution>
             <id>collect-native-code</id>
             <phase>package</phase>
@@ -281,7 +282,7 @@
             </goals>
             <configuration>
               <includeArtifactIds>zstd-jni,snappy-java,netty-tcnative-boringssl-static</includeArtifactIds>
-              <includes>linux/amd64/*.so,linux/aarch64/*.so,**/Linux/x86_64*/*.so,**/Linux/aarch64/*.so,META-INF/native/*.so</includes>
+              <includes>linux/amd64/*.so,linux/aarch64/*.so,**/Linux/x86_64*/*.so,**/Linux/aarch64/*.so,META-INF/native/*.so,META-INF/*.txt,META-INF/license/*</includes>
               <fileMappers>
                 <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
                   <pattern>.*tcnative_linux_(\w+)</pattern>
@@ -298,6 +299,10 @@
                 <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
                   <pattern>amd64</pattern>
                   <replacement>x86_64</replacement>
+                </fileMapper>
+                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
+                  <pattern>META-INF/(license/)?</pattern>
+                  <replacement>native/licenses/</replacement>
                 </fileMapper>
               </fileMappers>
               <outputDirectory>${project.build.directory}/ottla</outputDirectory>
