@@ -5,7 +5,11 @@
 #   $version  Ottla's version
 #   $java     the version of the Java runtime
 
-INDEX(.[] | .metadata.component, .components[]?; "\(.name)-\(.version).jar") as $known
+# The broker's module makes a second jar, with the class kafka.Kafka. Maven's bills know only a module's main jar.
+def service_jar: .purl |= sub("\\?"; "?classifier=service&") | ."bom-ref" = .purl;
+
+INDEX(.[] | .metadata.component, .components[]?; "\(.name)-\(.version).jar")
+| (. + {"ottla-broker-\($version)-service.jar": (.["ottla-broker-\($version).jar"] | service_jar)}) as $known
 | [
     $jars
     | scan("([0-9a-f]{64}) .*/(.*)") as [$hash, $file]
