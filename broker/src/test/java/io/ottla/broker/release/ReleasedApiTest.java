@@ -2,12 +2,16 @@ package io.ottla.broker.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.Ottla;
+import io.ottla.broker.cluster.OttlaCluster;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.config.SettingsException;
+import io.ottla.testkit.PublicApi;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -17,27 +21,28 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests that programs which were compiled against a release (commit bb1f3c956) still link and run. The files in
- * {@code resources/release} were made with that release's jars, and are never made anew: {@link PublicApi} wrote
+ * {@code resources/release} were made with that release's jars, and are never made anew: {@link #main} wrote
  * {@code api-3.txt}, and {@code javac --release 21} turned {@code ControlProgram.java} into {@code control-3.jar}.
  *
  * <p>A record that gets a new component keeps its released constructor.
  */
 class ReleasedApiTest {
+    /** Writes the list of a release to the file that the argument names. Put that release's jars first on the class path. */
+    public static void main(String[] arguments) throws IOException {
+        List<Class<?>> called = List.of(
+                Ottla.class,
+                OttlaCluster.class,
+                Settings.class,
+                Settings.Builder.class,
+                BrokerStartException.class,
+                SettingsException.class);
+        new PublicApi(called, Set.of("io.ottla.broker.testing", "io.ottla.broker.metrics"))
+                .write(Path.of(arguments[0]));
+    }
+
     @Test
     void eachReleasedSignatureStillExists() throws IOException, ClassNotFoundException {
-        List<String> missing = new ArrayList<>();
-        String type = null;
-        Set<String> members = Set.of();
-        for (String line : releasedLines()) {
-            if (!line.startsWith(PublicApi.INDENT)) {
-                type = line;
-                members = PublicApi.membersOf(
-                        Class.forName(type, false, getClass().getClassLoader()));
-            } else if (!members.contains(line.strip())) {
-                missing.add(type + ": " + line.strip());
-            }
-        }
-        assertThat(missing).isEmpty();
+        assertThat(PublicApi.missing(getClass(), "/release/api-3.txt")).isEmpty();
     }
 
     @Test
@@ -63,14 +68,6 @@ class ReleasedApiTest {
                     expired: []
                     reset: []
                     """);
-        }
-    }
-
-    private List<String> releasedLines() throws IOException {
-        try (InputStream text = getClass().getResourceAsStream("/release/api-3.txt")) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
         }
     }
 }

@@ -1,11 +1,7 @@
-package io.ottla.broker.release;
+package io.ottla.testkit;
 
-import io.ottla.broker.BrokerStartException;
-import io.ottla.broker.Ottla;
-import io.ottla.broker.cluster.OttlaCluster;
-import io.ottla.broker.config.Settings;
-import io.ottla.broker.config.SettingsException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -13,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,39 +26,52 @@ import java.util.stream.Collectors;
 /**
  * Lists the public API: each type on a line, and below it its public members, indented. The API has the classes that
  * programs call, the types in their signatures, and the components of those that are records.
- *
- * <p>To make the list of a release, run this class with that release's jars first on the class path. Its argument is
- * the file to write.
  */
-final class PublicApi {
-    static final String INDENT = "  ";
+public final class PublicApi {
+    private static final String INDENT = "  ";
 
-    private static final List<Class<?>> CALLED = List.of(
-            Ottla.class,
-            OttlaCluster.class,
-            Settings.class,
-            Settings.Builder.class,
-            BrokerStartException.class,
-            SettingsException.class);
-    private static final Set<String> CALLED_PACKAGES = Set.of("io.ottla.broker.testing", "io.ottla.broker.metrics");
-
+    private final List<Class<?>> called;
+    private final Set<String> calledPackages;
     private final Map<String, Set<String>> types = new TreeMap<>();
 
-    private PublicApi() {}
+    /** @param calledPackages programs also call each class of these packages that they can reach */
+    public PublicApi(List<Class<?>> called, Set<String> calledPackages) {
+        this.called = called;
+        this.calledPackages = calledPackages;
+    }
 
-    public static void main(String[] arguments) throws IOException {
-        PublicApi api = new PublicApi();
-        CALLED.forEach(api::reach);
+    public void write(Path file) throws IOException {
+        called.forEach(this::reach);
         List<String> lines = new ArrayList<>();
-        api.types.forEach((name, members) -> {
+        types.forEach((name, members) -> {
             lines.add(name);
             members.forEach(member -> lines.add(INDENT + member));
         });
-        Files.write(Path.of(arguments[0]), lines);
+        Files.write(file, lines);
+    }
+
+    /** Returns the members of a written list that today's classes lack. The list is a resource of {@code test}. */
+    public static List<String> missing(Class<?> test, String list) throws IOException, ClassNotFoundException {
+        List<String> missing = new ArrayList<>();
+        String type = null;
+        Set<String> members = Set.of();
+        try (InputStream text = test.getResourceAsStream(list)) {
+            for (String line : new String(text.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList()) {
+                if (!line.startsWith(INDENT)) {
+                    type = line;
+                    members = membersOf(Class.forName(type, false, test.getClassLoader()));
+                } else if (!members.contains(line.strip())) {
+                    missing.add(type + ": " + line.strip());
+                }
+            }
+        }
+        return missing;
     }
 
     /** The lines of a type. Empty unless it is public. */
-    static Set<String> membersOf(Class<?> type) {
+    private static Set<String> membersOf(Class<?> type) {
         return Modifier.isPublic(type.getModifiers()) ? describe(type, named -> {}) : Set.of();
     }
 
@@ -73,7 +83,7 @@ final class PublicApi {
                 && isOwn(plain)
                 && Modifier.isPublic(plain.getModifiers())
                 && types.putIfAbsent(plain.getName(), membersOf(plain)) == null) {
-            if (CALLED.contains(plain) || CALLED_PACKAGES.contains(plain.getPackageName())) {
+            if (called.contains(plain) || calledPackages.contains(plain.getPackageName())) {
                 describe(plain, this::reach);
             }
             if (plain.isRecord()) {
