@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Links in Markdown, and mentions of the manual in all other files, lead to pages and headings that exist. */
+/** Links in Markdown, and mentions of the manual in all other files, lead to pages, headings and tests that exist. */
 class ManualLinksTest {
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern CODE_SPAN = Pattern.compile("`[^`\n]*`");
@@ -30,6 +30,9 @@ class ManualLinksTest {
     /** A page with an optional anchor, perhaps after headings: {@code "One" and "Two" in PAGE}. */
     private static final Pattern MENTION =
             Pattern.compile("(?:((?:\"[^\"]+\"(?:,| and| or)? )+)in )?(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
+
+    /** A test class in backticks, perhaps with a method after a number sign. */
+    private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+Test)(?:#(\\w+))?`");
 
     // A sentence may go on in the next line of a Java string, a comment or YAML.
     private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+ \"");
@@ -95,6 +98,30 @@ class ManualLinksTest {
         }
         assertThat(headings).isPositive();
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void eachGuaranteeNamesTestsThatExist() throws IOException {
+        String page = prose(PROJECT.resolve("docs/guarantees.md"));
+        List<MatchResult> named = NAMED_TEST.matcher(page).results().toList();
+        List<String> missing = new ArrayList<>();
+        for (MatchResult test : named) {
+            if (!hasTest(test.group(1), test.group(2))) {
+                missing.add(test.group());
+            }
+        }
+        assertThat(named).isNotEmpty();
+        assertThat(missing).isEmpty();
+    }
+
+    private static boolean hasTest(String className, String method) throws IOException {
+        for (Path file : FILES) {
+            if (file.endsWith(className + ".java")
+                    && (method == null || Files.readString(file).contains("void " + method + "("))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Collects all files, except those in the folders that Git ignores. */
