@@ -1,17 +1,20 @@
 package io.ottla.broker.data.cleaner;
 
 import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.metrics.Counter;
 import io.ottla.storage.compaction.CompactionCount;
 import io.ottla.storage.compaction.DirtyRange;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** The figures about compaction on one shard, for the metrics. The shard writes them, and any thread may read them. */
 final class CleanerFigures {
     private static final double PERCENT = 100;
 
     private volatile LastCompaction lastCompaction = new LastCompaction(0, 0, 0, 0);
+    private volatile Optional<Counter> compactions = Optional.empty();
     private volatile LastSearch lastSearch = new LastSearch(0, 0, 0, Map.of());
 
     /**
@@ -65,7 +68,12 @@ final class CleanerFigures {
                 new LastSearch(nowMs, Math.round(found.dirty * PERCENT), found.delayMs, Map.copyOf(found.uncleanable));
     }
 
+    void countIn(Counter counter) {
+        compactions = Optional.of(counter);
+    }
+
     void compacted(CompactionCount count, long tookMs) {
+        compactions.ifPresent(Counter::increment);
         lastCompaction = new LastCompaction(
                 count.bytesRead(), count.bytesWritten(), Math.round(count.mapUtilization() * PERCENT), tookMs);
     }

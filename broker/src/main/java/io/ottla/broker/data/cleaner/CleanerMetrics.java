@@ -25,6 +25,7 @@ final class CleanerMetrics {
 
     /** @param logDirs the data folders, each of which gets gauges of its own */
     void register(Metrics metrics, List<Path> logDirs) {
+        shards.forEach(figures -> figures.countIn(metrics.counter(MetricName.of("log_cleaner_compactions_total"))));
         metrics.gauge(
                 MetricName.of("log_cleaner_max_buffer_utilization_percent"),
                 () -> highest(figures -> figures.lastCompaction().mapPercent()));

@@ -140,6 +140,7 @@ final class HelpTexts {
             entry(
                     "log_cleaner_max_buffer_utilization_percent",
                     "The fullest that the table of keys was in the latest compactions"),
+            entry("log_cleaner_compactions_total", "Compactions that have ended"),
             entry("log_cleaner_recopy_percent", "How much the latest compactions kept of the bytes that they read"),
             entry("log_cleaner_max_clean_time_ms", "The duration of the longest of the latest compactions"),
             entry(

@@ -6,6 +6,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.api.Requests;
 import io.ottla.broker.cleaner.CleanerSettings;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.metrics.MetricName;
 import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.controller.configdef.BrokerConfigs;
@@ -64,6 +65,9 @@ class CleanerConfigTest {
         assertThat(broker.partition("topic", 0).log().compactor().cleanedOffset())
                 .isPresent();
         assertThat(value("log_cleaner_max_dirty_percent")).isLessThan(100);
+        assertThat(metrics.counter(MetricName.of("log_cleaner_compactions_total"))
+                        .sum())
+                .isPositive();
         assertThat(value("log_cleaner_recopy_percent")).isBetween(1L, 70L);
         assertThat(value("log_cleaner_time_since_last_run_ms")).isBetween(0L, 16_000L);
         assertThat(uncleanable()).isZero();
