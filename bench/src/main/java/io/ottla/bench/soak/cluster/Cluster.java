@@ -1,0 +1,204 @@
+package io.ottla.bench.soak.cluster;
+
+import io.ottla.bench.soak.history.Event.Died;
+import io.ottla.bench.soak.history.Event.Remark;
+import io.ottla.bench.soak.history.Event.Sampled;
+import io.ottla.bench.soak.history.Recorder;
+import io.ottla.compat.accidents.FakeClock;
+import io.ottla.compat.accidents.SlowWrites;
+import io.ottla.compat.process.BrokerNetwork;
+import io.ottla.compat.process.Founders;
+import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.Networks;
+import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.TargetKind;
+import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.SmallDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+
+/** Three nodes with TLS, logins and ACLs. Each has all the {@link Means} that this machine offers. For use by one thread. */
+public final class Cluster implements AutoCloseable {
+    public static final List<Integer> IDS = List.of(1, 2, 3);
+
+    private static final long DISK_BYTES = 256 << 20;
+
+    private final Recorder recorder;
+    private final Set<Means> means = EnumSet.allOf(Means.class);
+    private final List<Node> nodes = new CopyOnWriteArrayList<>();
+    private final List<SmallDisk> disks = new ArrayList<>();
+    private final Thread atExit = new Thread(this::abandon, "end of the nodes");
+    private volatile Networks networks;
+    private NodeSecurity security;
+    private Founders founders;
+
+    public Cluster(Recorder recorder) {
+        this.recorder = recorder;
+        Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    /** Prepares the nodes in {@code folder}, and launches them. */
+    public void found(Path folder) throws IOException, InterruptedException {
+        if (Networks.arePermitted()) {
+            networks = Networks.of(IDS.size());
+        } else {
+            means.remove(Means.NAMESPACES);
+        }
+        List<TargetSettings> plain = IDS.stream()
+                .map(id -> NodeSettings.of(folder, id, networks == null ? BrokerNetwork.LOOPBACK : networks.ofNode(id)))
+                .toList();
+        String[] hosts = plain.stream().map(TargetSettings::host).distinct().toArray(String[]::new);
+        security = NodeSecurity.strictest(folder.resolve("certificates"), List.of(TargetKind.OTTLA), hosts)
+                .withAcls();
+        founders = new Founders(plain, Founding.BY_OTTLA, Founders.Quorum.DYNAMIC, security.formatOptions());
+        for (int id : IDS) {
+            TargetSettings settings = security.secure(founders.withAddresses(plain.get(id - 1), security.protocol()));
+            Node node = new Node(id, withLibraries(settings), mountDisk(settings));
+            node.mountStore();
+            format(node);
+            nodes.add(node);
+        }
+        nodes.forEach(Node::launch);
+        nodes.forEach(node -> node.process().awaitReady());
+    }
+
+    private TargetSettings withLibraries(TargetSettings plain) throws IOException, InterruptedException {
+        TargetSettings settings = plain;
+        if (FakeClock.isInstalled()) {
+            settings = FakeClock.prepare(settings);
+        } else {
+            means.remove(Means.FAKETIME);
+        }
+        try {
+            return SlowWrites.prepare(settings);
+        } catch (IOException noCompiler) {
+            means.remove(Means.COMPILER);
+            return settings;
+        }
+    }
+
+    private Optional<SmallDisk> mountDisk(TargetSettings node) throws IOException {
+        Path folder = Files.createDirectories(node.workFolder());
+        Optional<SmallDisk> disk;
+        try {
+            disk = SmallDisk.mount(folder, DISK_BYTES);
+        } catch (IOException missingProgram) {
+            disk = Optional.empty();
+        }
+        if (disk.isEmpty()) {
+            means.remove(Means.MOUNTS);
+        } else {
+            disks.add(disk.get());
+            Files.createSymbolicLink(
+                    node.dataFolder(), Files.createDirectory(disk.get().folder().resolve("data")));
+        }
+        return disk;
+    }
+
+    /** Formats an empty data folder with the command that founded the cluster. */
+    public void format(Node node) {
+        founders.format(node.settings());
+    }
+
+    /** Returns a reason why the cluster is not yet healthy. Notes a node that has ended by itself, and starts it. */
+    public Optional<String> trouble() {
+        for (Node node : nodes) {
+            if (!node.process().isRunning()) {
+                recorder.note(new Died(node.id()));
+                node.launch();
+            }
+        }
+        return nodes.stream()
+                .flatMap(node -> node.trouble().map(reason -> "node " + node.id() + ": " + reason).stream())
+                .findFirst();
+    }
+
+    /**
+     * Notes the gauges of each node.
+     *
+     * @param name a part of the name of the files with the details
+     * @param steady the node that has no restarts in the second half
+     */
+    public void sample(String name, Node steady) {
+        for (Node node : nodes) {
+            try {
+                Gauges.of(node.process(), node.settings().workFolder().resolve("memory-" + name + ".txt"))
+                        .forEach((gauge, value) -> recorder.note(
+                                new Sampled(node.id(), gauge, value, node == steady || !gauge.isOfProcess())));
+            } catch (IOException e) {
+                recorder.note(new Remark("no sample of node " + node.id() + ": " + e));
+            }
+        }
+    }
+
+    /** Writes the threads of the nodes that answer to files, which may show why the cluster is stuck. */
+    public void dumpThreads() {
+        for (Node node : nodes) {
+            try {
+                Files.writeString(
+                        node.settings().workFolder().resolve("threads.txt"),
+                        Gauges.ask(node.process(), "Thread.print"));
+            } catch (IOException e) {
+                recorder.note(new Remark("no threads of node " + node.id() + ": " + e));
+            }
+        }
+    }
+
+    /** The sum of a counter over all nodes and their starts; a lower bound. */
+    public long total(String counter) {
+        return nodes.stream().mapToLong(node -> node.total(counter)).sum();
+    }
+
+    public boolean has(Means needed) {
+        return means.contains(needed);
+    }
+
+    public List<Node> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    /** Needs {@link Means#NAMESPACES}. */
+    public Networks networks() {
+        return networks;
+    }
+
+    public Map<String, Object> clientSettings() {
+        return security.client(
+                nodes.stream().map(node -> node.process().bootstrap()).collect(Collectors.joining(",")));
+    }
+
+    /** Ends all that was started, when the JVM is told to end. The disks have their own hooks. */
+    private void abandon() {
+        for (ProcessHandle child : ProcessHandle.current().children().toList()) {
+            if (child.info().command().orElse("").endsWith("java")) {
+                child.destroyForcibly();
+            }
+        }
+        if (networks != null) {
+            networks.close();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Node node : nodes) {
+            if (node.process().isRunning()) {
+                node.kill();
+            }
+        }
+        Runtime.getRuntime().removeShutdownHook(atExit);
+        if (networks != null) {
+            networks.close();
+        }
+        disks.forEach(SmallDisk::close);
+    }
+}

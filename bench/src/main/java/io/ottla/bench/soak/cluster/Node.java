@@ -1,0 +1,123 @@
+package io.ottla.bench.soak.cluster;
+
+import io.ottla.broker.node.TemporaryFolders;
+import io.ottla.compat.accidents.Clones;
+import io.ottla.compat.accidents.FakeClock;
+import io.ottla.compat.process.Target;
+import io.ottla.compat.process.TargetKind;
+import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.SmallDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A broker and controller. For use by one thread. */
+public final class Node {
+    /** All of these are 0 on a node that has got over its faults. */
+    private static final List<String> TROUBLES = List.of(
+            "ottla_partitions_under_replicated",
+            "ottla_cluster_offline_partitions",
+            "ottla_cluster_fenced_brokers",
+            "ottla_cluster_catching_up_controllers",
+            "ottla_replicas_damaged",
+            "ottla_replicas_aside",
+            "ottla_logs_short",
+            "ottla_logs_unsure",
+            "ottla_unreachable_brokers",
+            "ottla_clock_doubted");
+
+    private final int id;
+    private final Target process;
+    private final Optional<SmallDisk> disk;
+
+    /** The sums of the metrics of the processes that have ended, as last seen. */
+    private final Map<String, Double> earlier = new HashMap<>();
+
+    private Metrics latest = new Metrics(Map.of());
+
+    Node(int id, TargetSettings settings, Optional<SmallDisk> disk) {
+        this.id = id;
+        this.process = TargetKind.OTTLA.create(settings);
+        this.disk = disk;
+    }
+
+    /** The place of the tiered store. A link to the common folder stands for the mount. */
+    static Path mountPoint(TargetSettings node) {
+        return node.workFolder().resolve("store");
+    }
+
+    public void mountStore() throws IOException {
+        TemporaryFolders.delete(List.of(mountPoint(settings())));
+        Files.createSymbolicLink(
+                mountPoint(settings()),
+                Files.createDirectories(settings().workFolder().resolveSibling("store")));
+    }
+
+    /** Leaves an empty folder in the store's place. */
+    public void unmountStore() throws IOException {
+        Files.delete(mountPoint(settings()));
+        Files.createDirectory(mountPoint(settings()));
+    }
+
+    /** Starts the process without waiting for it, since it may need another node that is down. */
+    public void launch() {
+        latest.values().forEach((name, value) -> earlier.merge(name, value, Double::sum));
+        latest = new Metrics(Map.of());
+        process.launch();
+    }
+
+    public void kill() throws IOException {
+        process.kill();
+        FakeClock.removeSharedMemory(process.pid());
+    }
+
+    public void stop() throws IOException {
+        process.stop();
+        FakeClock.removeSharedMemory(process.pid());
+    }
+
+    /** Copies the data folder, and returns a process for the copy that is not yet started. */
+    public Target copy(boolean advertisesOriginal) throws IOException, InterruptedException {
+        return TargetKind.OTTLA.create(Metrics.opened(Clones.copyOf(process, advertisesOriginal)));
+    }
+
+    /** Returns a reason why the node is not yet healthy. */
+    Optional<String> trouble() {
+        try {
+            String readiness = Metrics.page(settings(), "/readyz?replicas");
+            if (!readiness.equals("ready")) {
+                return Optional.of(readiness);
+            }
+            latest = Metrics.of(settings());
+            return TROUBLES.stream().filter(name -> latest.get(name) > 0).findFirst();
+        } catch (IOException silent) {
+            return Optional.of(silent.toString());
+        }
+    }
+
+    /** A counter over all starts. It lacks what a process did between the last look at its health and its end. */
+    long total(String counter) {
+        return new Metrics(earlier).get(counter) + latest.get(counter);
+    }
+
+    public int id() {
+        return id;
+    }
+
+    public Target process() {
+        return process;
+    }
+
+    public TargetSettings settings() {
+        return process.settings();
+    }
+
+    /** Needs {@link Means#MOUNTS}. */
+    public SmallDisk disk() {
+        return disk.orElseThrow();
+    }
+}

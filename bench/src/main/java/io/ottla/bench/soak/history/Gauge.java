@@ -1,0 +1,31 @@
+package io.ottla.bench.soak.history;
+
+/** The figures of a node that must not grow. */
+public enum Gauge {
+    HEAP_KIB(1024, true),
+    DIRECT_MEMORY_KIB(4096, true),
+    THREADS(4, true),
+    OPEN_FILES(24, true),
+    CONSUMER_OFFSETS_KIB(256, false),
+    TRANSACTION_STATE_KIB(256, false),
+    SHARE_GROUP_STATE_KIB(256, false),
+    METADATA_LOG_KIB(256, false);
+
+    private final long noise;
+    private final boolean isOfProcess;
+
+    Gauge(long noise, boolean isOfProcess) {
+        this.noise = noise;
+        this.isOfProcess = isOfProcess;
+    }
+
+    /** A rise up to this size is no growth. */
+    public long noise() {
+        return noise;
+    }
+
+    /** Tells if a restart resets the figure. */
+    public boolean isOfProcess() {
+        return isOfProcess;
+    }
+}

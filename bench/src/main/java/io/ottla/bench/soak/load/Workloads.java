@@ -1,0 +1,28 @@
+package io.ottla.bench.soak.load;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** All applications. Of two with one workload, the first keeps its client, and the second comes and goes. */
+final class Workloads {
+    private Workloads() {}
+
+    static List<Application> on(Stage stage) {
+        return Stream.of(
+                        Application.pair("writer", new IdempotentWriter(stage)),
+                        Application.pair("transactor", new TransactionalWriter(stage)),
+                        Application.pair("classic", new GroupReader(stage, "classic")),
+                        Application.pair("consumer", new GroupReader(stage, "consumer")),
+                        Application.pair("worker", new ShareWorker(stage)),
+                        Application.pair("copier", new Copier(stage)),
+                        Application.pair("streams", new StreamsCopier(stage)),
+                        Application.one("keys", new KeyWriter(stage, false)),
+                        Application.one("transacted-keys", new KeyWriter(stage, true)),
+                        Application.one("scanner", new KeyScanner(stage)),
+                        Application.one("auditor", new Auditor(stage)),
+                        Application.one("mover", new Mover(stage)),
+                        Application.one("passing", new PassingTopics(stage)))
+                .flatMap(List::stream)
+                .toList();
+    }
+}
