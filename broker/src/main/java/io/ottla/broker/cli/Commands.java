@@ -19,7 +19,7 @@ public final class Commands {
         System.exit(run(args, out, System.err));
     }
 
-    private static int run(String[] args, PrintStream out, PrintStream err) {
+    static int run(String[] args, PrintStream out, PrintStream err) {
         return switch (args[0]) {
             case "balance", "drain" -> new BalanceProgram(out, err).run(args);
             case "certificates" -> new CertificatesProgram(System.getProperty("ottla.machine", ""), out, err).run(args);

@@ -126,7 +126,7 @@ public final class Rehearsal {
     }
 
     /** Ends a rehearsal that hangs, since it runs unattended. */
-    private static void endAfterTimeout() {
+    static void endAfterTimeout() {
         Thread watch = new Thread(
                 () -> {
                     try {

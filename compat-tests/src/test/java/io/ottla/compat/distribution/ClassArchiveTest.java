@@ -84,6 +84,12 @@ class ClassArchiveTest {
         assertThat(launch("start", "--config", file.toString()).text()).contains("lib/start-java-99");
     }
 
+    @Test
+    void statusHasTheArchiveOfTheCommands() throws IOException {
+        assertThat(Files.readString(folder.resolve("lib/command-java-99"))).contains("CommandRehearsal");
+        assertThat(launch("status", "--bootstrap-server=a:9092").text()).contains("lib/command-java-99");
+    }
+
     /** Machine code from one processor crashes the JVM on another. The stand-in writes its options into the archive. */
     @Test
     void machineCodeIsNeitherStoredNorLoaded() throws IOException {
