@@ -122,7 +122,27 @@ public final class Connector {
                 + "; check the address, and the settings in --command-config";
     }
 
+    /** Makes connections that share one TLS context. For use by any thread. */
+    interface Route {
+        BrokerConnection connect(PeerAddress address, int answerTimeoutMs) throws IOException;
+    }
+
+    /** Reads the TLS stores as they are now. That precedes a connection, since brokers limit the time for a handshake. */
+    Route route() throws IOException {
+        if (security.tls().isEmpty()) {
+            return (address, timeoutMs) -> connect(address, socket -> socket, timeoutMs);
+        }
+        TlsSettings tls = security.tls().get();
+        HttpsSockets sockets = new HttpsSockets(tls);
+        return (address, timeoutMs) -> connect(address, socket -> encrypt(socket, address, sockets, tls), timeoutMs);
+    }
+
     BrokerConnection connect(PeerAddress address) throws IOException {
+        return route().connect(address, answerTimeoutMs);
+    }
+
+    private BrokerConnection connect(PeerAddress address, BrokerConnection.Encryption encryption, int timeoutMs)
+            throws IOException {
         Optional<ClientLogin> login = security.login().map(own -> own.at(address.host()));
         try {
             if (login.isPresent()) {
@@ -131,17 +151,12 @@ public final class Connector {
         } catch (LoginException e) {
             throw new IOException(e.getMessage(), e);
         }
-        return BrokerConnection.to(
-                new InetSocketAddress(address.host(), address.port()),
-                socket -> security.tls().isEmpty()
-                        ? socket
-                        : encrypt(socket, address, security.tls().get()),
-                login,
-                answerTimeoutMs);
+        return BrokerConnection.to(new InetSocketAddress(address.host(), address.port()), encryption, login, timeoutMs);
     }
 
-    private static Socket encrypt(Socket plain, PeerAddress address, TlsSettings tls) throws IOException {
-        SSLSocket socket = (SSLSocket) new HttpsSockets(tls).createSocket(plain, address.host(), address.port(), true);
+    private static Socket encrypt(Socket plain, PeerAddress address, HttpsSockets sockets, TlsSettings tls)
+            throws IOException {
+        SSLSocket socket = (SSLSocket) sockets.createSocket(plain, address.host(), address.port(), true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(tls.endpointIdentification());
         socket.setSSLParameters(parameters);

@@ -7,6 +7,7 @@ import io.ottla.broker.observe.status.survey.Survey;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.KeptConnections.Dialer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -17,34 +18,64 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/** Surveys a cluster, once or again and again. For use by one thread. */
+/**
+ * Surveys a cluster, once or again and again. For use by one thread.
+ *
+ * <p>The wait for an answer grows with the time that the steps before have taken. So a starved machine or a slow network
+ * delays the verdict, and does not turn into silent brokers.
+ */
 public final class Surveyor {
+    /** Without a first answer there is no verdict, so it gets the most time that a monitor's 5 s allow. */
+    private static final int FIRST_ANSWER_TIMEOUT_MS = 4_000;
+
+    private static final int STRETCH = 4;
+    private static final int STRETCHED_MAX_MS = 30_000;
+
     private final Connector connector;
     private final List<PeerAddress> bootstrapServers;
+    private final int answerTimeoutMs;
+    private final ClientClock clock;
 
     /** The brokers of the last survey. They stand in while the bootstrap servers restart. */
     private List<PeerAddress> learnt = List.of();
 
     public Surveyor(ClientSecurity security, List<PeerAddress> bootstrapServers) {
-        this.connector = new Connector(security, Survey.ANSWER_TIMEOUT_MS);
+        this(security, bootstrapServers, Survey.ANSWER_TIMEOUT_MS, ClientClock.REAL);
+    }
+
+    /** @param answerTimeoutMs the wait for an answer on a quick machine */
+    public Surveyor(
+            ClientSecurity security, List<PeerAddress> bootstrapServers, int answerTimeoutMs, ClientClock clock) {
+        this.connector = new Connector(security);
         this.bootstrapServers = bootstrapServers;
+        this.answerTimeoutMs = answerTimeoutMs;
+        this.clock = clock;
     }
 
     /** @throws IOException when no broker answers; the message is for the user */
     public ClusterState survey(Survey.Purpose purpose) throws IOException, InterruptedException {
-        Entry entry = firstToAnswer(Stream.concat(bootstrapServers.stream(), learnt.stream())
-                .distinct()
-                .toList());
+        long beganMs = clock.steadyMs();
+        Connector.Route route = connector.route();
+        Entry entry = firstToAnswer(
+                Stream.concat(bootstrapServers.stream(), learnt.stream())
+                        .distinct()
+                        .toList(),
+                dialer(route, Math.max(answerTimeoutMs, FIRST_ANSWER_TIMEOUT_MS), beganMs));
         learnt = entry.members().stream().map(Entry.Member::address).toList();
-        return new Survey(connector::connect, entry, purpose, ClientClock.REAL).take();
+        return new Survey(dialer(route, answerTimeoutMs, beganMs), entry, purpose, clock).take();
+    }
+
+    private Dialer dialer(Connector.Route route, int leastTimeoutMs, long beganMs) {
+        int stretchedMs = (int) Math.min(STRETCH * (clock.steadyMs() - beganMs), STRETCHED_MAX_MS);
+        return address -> route.connect(address, Math.max(leastTimeoutMs, stretchedMs));
     }
 
     /** Asks all at once, so that one that hangs costs no time. */
-    private Entry firstToAnswer(List<PeerAddress> addresses) throws IOException, InterruptedException {
+    private Entry firstToAnswer(List<PeerAddress> addresses, Dialer dialer) throws IOException, InterruptedException {
         Map<PeerAddress, Exception> failures = new ConcurrentHashMap<>();
         List<Callable<Entry>> attempts = addresses.stream()
                 .<Callable<Entry>>map(address -> () -> {
-                    try (BrokerConnection broker = connector.connect(address)) {
+                    try (BrokerConnection broker = dialer.connect(address)) {
                         return Entry.ask(address, broker);
                     } catch (IOException | RuntimeException e) {
                         failures.put(address, e);
