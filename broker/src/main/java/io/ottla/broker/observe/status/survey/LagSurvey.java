@@ -23,9 +23,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Finds the lag of groups. A leader tells in two requests where its partitions end, and where their young records begin.
+ * Finds the lag of groups. A leader tells in three requests where its partitions end and start, and where their young records begin.
  * That settles most groups. Only a few old offsets before a group need a closer look, since they may be the markers of
  * transactions.
  */
@@ -35,6 +36,9 @@ final class LagSurvey {
 
     /** One leader is asked for the age of at most this many batches. Each may have a megabyte. */
     private static final int AGES_MAX = 100;
+
+    /** One record from the future makes all later ones look young. So this many of the largest such lags are checked. */
+    private static final int SAMPLES_MAX = 10;
 
     private final List<BrokerVisit.Commits> groups;
     private final long nowMs;
@@ -49,6 +53,11 @@ final class LagSurvey {
 
         long lag(long endOffset) {
             return backlog >= 0 ? backlog : Math.max(0, endOffset - nextOffset);
+        }
+
+        /** Deleted records wait for nobody. */
+        Reader from(Map<TopicPartition, Long> starts) {
+            return new Reader(group, source, Math.max(nextOffset, starts.getOrDefault(partition(), 0L)), backlog);
         }
     }
 
@@ -98,13 +107,13 @@ final class LagSurvey {
     Collection<Lag> at(int leader, BrokerCalls broker) throws IOException {
         List<Reader> readers = byLeader.get(leader);
         Map<TopicPartition, Long> ends = offsets(broker, readers, PartitionReads.LATEST);
-        List<Reader> lagging = readers.stream()
-                .filter(one -> ends.containsKey(one.partition()) && one.lag(ends.get(one.partition())) > 0)
-                .sorted(Comparator.comparingLong(one -> -one.lag(ends.get(one.partition()))))
-                .toList();
+        Map<TopicPartition, Long> starts = offsets(broker, lagging(readers.stream(), ends), PartitionReads.EARLIEST);
+        List<Reader> lagging = lagging(readers.stream().map(one -> one.from(starts)), ends);
         Map<TopicPartition, Long> firstYoung = offsets(broker, lagging, nowMs - Group.LATE_MS);
         LagAges ages = new LagAges(new AskedLeaders(broker), AGES_MAX);
+        LagAges samples = new LagAges(new AskedLeaders(broker), SAMPLES_MAX);
         ages.begin(nowMs);
+        samples.begin(nowMs);
         Map<String, Lag> lags = new HashMap<>();
         for (Reader reader : lagging) {
             long end = ends.get(reader.partition());
@@ -112,10 +121,27 @@ final class LagSurvey {
             long old = Math.min(reader.lag(end), (young < 0 ? end : young) - reader.nextOffset());
             boolean isSettled =
                     lags.containsKey(reader.group()) && lags.get(reader.group()).isLate();
-            boolean isLate = isSettled || old >= SURELY_RECORDS || (old > 0 && isOld(ages, reader, end));
+            boolean isLate = isSettled
+                    || old >= SURELY_RECORDS
+                    || (old > 0 && isOld(ages, reader, end))
+                    || (old < 0
+                            && reader.lag(end) >= SURELY_RECORDS
+                            && ageMs(samples, reader, end).orElse(0) >= Group.LATE_MS);
             lags.merge(reader.group(), new Lag(reader.group(), reader.lag(end), isLate), Lag::plus);
         }
         return lags.values();
+    }
+
+    /** Returns the largest lag first. */
+    private static List<Reader> lagging(Stream<Reader> readers, Map<TopicPartition, Long> ends) {
+        return readers.filter(one -> ends.containsKey(one.partition()) && one.lag(ends.get(one.partition())) > 0)
+                .sorted(Comparator.comparingLong(one -> -one.lag(ends.get(one.partition()))))
+                .toList();
+    }
+
+    private static OptionalLong ageMs(LagAges ages, Reader reader, long endOffset) {
+        return ages.position(reader.group(), reader.source(), reader.nextOffset(), endOffset)
+                .lagMs();
     }
 
     private static Map<TopicPartition, Long> offsets(BrokerCalls broker, List<Reader> readers, long timestamp)
@@ -127,8 +153,7 @@ final class LagSurvey {
     }
 
     private boolean isOld(LagAges ages, Reader reader, long endOffset) {
-        OptionalLong ageMs = ages.position(reader.group(), reader.source(), reader.nextOffset(), endOffset)
-                .lagMs();
+        OptionalLong ageMs = ageMs(ages, reader, endOffset);
         if (ageMs.isEmpty()) {
             gaps.accept(new Gap(
                     Gap.Part.GROUPS, "the age of some small lags. They are too many, or need Read on the topic."));
