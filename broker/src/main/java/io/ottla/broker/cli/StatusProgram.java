@@ -11,6 +11,7 @@ import io.ottla.broker.observe.status.rule.Status;
 import io.ottla.broker.observe.status.rule.StopCheck;
 import io.ottla.broker.observe.status.survey.Survey;
 import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -111,8 +112,19 @@ final class StatusProgram extends ClientCommand {
             }
             return parsed.hasMatchedOption(WATCH) ? run.watch() : run.once();
         } catch (IOException e) {
+            output.json(() ->
+                    nodeId.isPresent() ? unanswered(e).put("node", nodeId.get()).put("mayStop", false) : unanswered(e));
             return fail(UNKNOWN, e.getMessage());
         }
+    }
+
+    /** Keeps a program from going on with the last level that it has read. */
+    private static JsonObject unanswered(IOException failure) {
+        return new JsonObject()
+                .put("level", "unknown")
+                .put("verdict", failure.getMessage())
+                .put("time", ClientClock.REAL.nowMs())
+                .putTexts("findings", List.of());
     }
 
     /** One run of the command. It remembers what it has last told, so that a loop prints only news. */
@@ -151,6 +163,7 @@ final class StatusProgram extends ClientCommand {
                 try {
                     follow(status());
                 } catch (IOException e) {
+                    output.json(() -> unanswered(e));
                     complainOnce(e);
                 }
                 ClientClock.REAL.sleep(WATCH_PAUSE_MS);
@@ -161,9 +174,11 @@ final class StatusProgram extends ClientCommand {
         private void follow(Status status) {
             output.json(() -> json.of(status));
             if (isNews(gist(status.findings(), status.state().gaps())) && !output.isJson()) {
-                say("--- " + Instant.ofEpochMilli(status.state().takenAtMs()).truncatedTo(ChronoUnit.SECONDS));
-                output.text(text.lines(status));
-                say("");
+                List<String> lines = text.lines(status);
+                output.text(lines);
+                // The verdict also comes last, where a small terminal still shows it.
+                Instant time = Instant.ofEpochMilli(status.state().takenAtMs()).truncatedTo(ChronoUnit.SECONDS);
+                output.text(List.of("", "--- " + time + " " + lines.getFirst(), ""));
             }
         }
 

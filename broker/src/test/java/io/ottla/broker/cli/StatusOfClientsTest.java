@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -130,6 +131,39 @@ class StatusOfClientsTest {
         }
     }
 
+    @Test
+    void deletedRecordsAreNoLagAndARecordFromTheFutureHidesNone() throws Exception {
+        List<String> names = List.of("emptied", "hidden");
+        try (Admin admin = Admin.create(login("admin"));
+                var producer = new KafkaProducer<>(login("admin"), new StringSerializer(), new StringSerializer())) {
+            admin.createTopics(List.of(new NewTopic("lags", 2, (short) 1)))
+                    .all()
+                    .get();
+            long nowMs = System.currentTimeMillis();
+            producer.send(new ProducerRecord<>("lags", 1, nowMs + 600_000, "", ""))
+                    .get();
+            for (int count = 0; count < 4_000; count++) {
+                var unused = producer.send(new ProducerRecord<>("lags", count % 2, nowMs - 600_000, "", ""));
+            }
+            producer.flush();
+            for (String name : names) {
+                var offsets = Map.of(new TopicPartition("lags", names.indexOf(name)), new OffsetAndMetadata(1));
+                admin.alterConsumerGroupOffsets(name, offsets).all().get();
+            }
+            admin.deleteRecords(Map.of(new TopicPartition("lags", 0), RecordsToDelete.beforeOffset(2_000)))
+                    .all()
+                    .get();
+
+            try {
+                assertThat(StatusRun.of(broker.bootstrapServers(), as("admin")).output())
+                        .contains("Group hidden is 2,000 records behind")
+                        .doesNotContain("emptied");
+            } finally {
+                admin.deleteConsumerGroups(names).all().get();
+            }
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"guest, They need Describe on the cluster", "monitor, Not seen: some topics"})
     void aUserWithoutARightSeesWhatWasLeftOutAndGetsNoYes(String user, String gap) throws Exception {
@@ -154,6 +188,7 @@ class StatusOfClientsTest {
     @ParameterizedTest
     @CsvSource({
         "nobody, --json, 3, refuses the login",
+        "nobody, --json, 3, \"level\":\"unknown\"",
         "admin, --may-stop=7, 2, no broker or voter with the id 7",
         "admin, --wait, 2, --wait needs --may-stop",
         "admin, --ignore=all, 2, is not the kind of a finding"
