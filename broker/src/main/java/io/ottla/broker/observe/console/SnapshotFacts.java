@@ -61,6 +61,7 @@ record SnapshotFacts(Snapshot snapshot, int brokerId, List<Sign> signs) {
                         one.replicas(),
                         one.inSync(),
                         one.adding(),
+                        List.of(),
                         ClusterState.Partition.UNKNOWN))
                 .toList();
         return new ClusterState.Topic(topic.name(), topic.isInternal(), false, partitions);

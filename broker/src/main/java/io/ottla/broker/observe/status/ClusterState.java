@@ -131,6 +131,7 @@ public record ClusterState(
     /**
      * @param leader -1 if there is none
      * @param adding the replicas that a move adds
+     * @param removing the replicas that leave at its end
      * @param minInSync the topic's {@code min.insync.replicas}; {@link #UNKNOWN} if it was not read
      */
     public record Partition(
@@ -139,11 +140,26 @@ public record ClusterState(
             List<Integer> replicas,
             List<Integer> inSync,
             List<Integer> adding,
+            List<Integer> removing,
             int minInSync) {
         public static final int UNKNOWN = -1;
 
         public boolean hasLeader() {
             return leader >= 0;
+        }
+
+        public Partition withInSync(List<Integer> ids) {
+            return new Partition(name, leader, replicas, ids, adding, removing, minInSync);
+        }
+
+        /** The replicas once a move has ended, which needs all new ones in sync. The leader stays as it is. */
+        public Partition afterMove() {
+            List<Integer> target =
+                    replicas.stream().filter(id -> !removing.contains(id)).toList();
+            List<Integer> synced = target.stream()
+                    .filter(id -> inSync.contains(id) || adding.contains(id))
+                    .toList();
+            return new Partition(name, leader, target, synced, List.of(), List.of(), minInSync);
         }
 
         /** The number of replicas, without those that a move adds. */

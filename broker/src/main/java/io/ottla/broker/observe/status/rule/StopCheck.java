@@ -13,14 +13,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Tells if a node can stop without an outage: most controllers stay, and each partition that the node keeps in sync
+ * Tells if a node can stop without an outage: most controllers stay, and each partition that the node serves
  * still takes writes with {@code acks=all}. Only the nodes that have just answered count.
  *
  * @param obstacles the reasons against the stop
@@ -112,14 +111,13 @@ public record StopCheck(int nodeId, List<Finding> obstacles, List<Gap> gaps) {
     }
 
     private static List<Finding> ofPartitions(ClusterState state, int nodeId) {
-        Set<Integer> others = state.runningIds();
-        others.remove(nodeId);
-        Map<Boolean, List<Partition>> byHasSpare = state.partitions()
-                .filter(one -> one.inSync().contains(nodeId))
-                .filter(one -> one.inSync().stream().filter(others::contains).count() < needed(one))
-                .collect(Collectors.partitioningBy(one -> one.replicas().size() > needed(one)));
+        // A running node that is out of sync may be the next to catch up, or may just have done so.
+        boolean isRunning = state.runningIds().contains(nodeId);
+        Predicate<Partition> isServed = one -> (isRunning ? one.replicas() : one.inSync()).contains(nodeId);
+        Stayers stayers = new Stayers(state, nodeId);
         List<Finding> findings = new ArrayList<>();
-        List<Partition> always = byHasSpare.get(false);
+        List<Partition> always =
+                nowOrAfterMove(state, isServed.and(one -> one.replicas().size() <= needed(one)));
         if (!always.isEmpty()) {
             boolean hasRoom = always.stream()
                     .allMatch(one -> one.replicas().size() < state.brokers().size());
@@ -128,20 +126,32 @@ public record StopCheck(int nodeId, List<Finding> obstacles, List<Gap> gaps) {
                     .remedy((hasRoom ? "Add replicas by 'ottla balance --replicas'" : "Add brokers and replicas")
                             + orAccept(Kind.NO_SPARE_REPLICA)));
         }
-        List<Partition> now = byHasSpare.get(true);
+        // A partition without a spare replica waits too. Its pause may be accepted, but it has to keep a leader.
+        List<Partition> now = nowOrAfterMove(
+                state,
+                isServed.and(one -> stayers.inSync(one).size()
+                        < Math.min(needed(one), one.replicas().size() - 1)));
         if (!now.isEmpty()) {
             Absences absences = Absences.of(
                     state,
                     now.stream()
                             .flatMap(one -> one.replicas().stream()
-                                    .filter(id -> id != nodeId
-                                            && !(others.contains(id)
-                                                    && one.inSync().contains(id)))));
+                                    .filter(id ->
+                                            id != nodeId && !stayers.inSync(one).contains(id))));
             findings.add(ReplicaRules.about(Kind.REPLICA_NEEDED, now, "would have too few replicas in sync")
                     .because(ReplicaRules.named(now) + absences.cause())
                     .remedy(absences.remedy()));
         }
         return findings;
+    }
+
+    /** A move may end at any time between the answer and the stop. */
+    private static List<Partition> nowOrAfterMove(ClusterState state, Predicate<Partition> isAtRisk) {
+        return state.partitions()
+                .flatMap(one -> (one.removing().isEmpty() ? Stream.of(one) : Stream.of(one, one.afterMove()))
+                        .filter(isAtRisk)
+                        .limit(1))
+                .toList();
     }
 
     /** A partition whose setting is unknown is taken to need all other replicas. */

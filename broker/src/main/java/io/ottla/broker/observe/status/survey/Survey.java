@@ -20,12 +20,12 @@ import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
 import io.ottla.wire.message.DescribeQuorumResponse.PartitionData;
+import io.ottla.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import io.ottla.wire.message.MetadataResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +60,10 @@ public final class Survey {
 
     public enum Purpose {
         STATUS,
-        /** Leaves out groups and transactions, and waits until each voter has proved to be alive. */
+        /**
+         * Leaves out groups and transactions. Each voter has to prove that it is alive, and all brokers have to agree
+         * that a replica is in sync.
+         */
         STOP
     }
 
@@ -78,19 +81,20 @@ public final class Survey {
             Future<TopicSurvey> described =
                     threads.submit(() -> askEntry(broker -> TopicSurvey.ask(broker, gaps::add)));
             Future<Optional<Quorum>> quorum = threads.submit(this::quorum);
-            Future<Map<TopicPartition, List<Integer>>> adding = threads.submit(this::addedReplicas);
+            Future<Map<TopicPartition, OngoingPartitionReassignment>> moves = threads.submit(this::moves);
             List<BrokerVisit> visits = all(
                     threads, entry.members(), member -> new BrokerVisit(member, clock, gaps::add).run(dialer, purpose));
             TopicSurvey listed = resultOf(described);
             List<Group> groups = groups(threads, visits, listed.metadata(), nowMs);
             noteHiddenTopics(listed.unlisted(visits.stream().flatMap(visit -> visit.storedTopics().stream())));
             noteWithheldSigns(visits);
-            List<Topic> topics = listed.topics(resultOf(adding));
+            Optional<Quorum> controllers = resultOf(quorum);
+            List<Topic> topics = confirmed(listed.topics(resultOf(moves)), visits);
             return new ClusterState(
                     nowMs,
                     listed.metadata().clusterId(),
                     brokers(visits, topics),
-                    resultOf(quorum),
+                    controllers,
                     topics,
                     groups,
                     visits.stream()
@@ -151,13 +155,10 @@ public final class Survey {
     }
 
     /** Returns none without an active controller, and without the right. Both are told by the question for the quorum. */
-    private Map<TopicPartition, List<Integer>> addedReplicas() {
-        Map<TopicPartition, List<Integer>> added = new HashMap<>();
+    private Map<TopicPartition, OngoingPartitionReassignment> moves() {
         try {
-            askEntry(broker -> Reassignments.ongoing(broker, ANSWER_TIMEOUT_MS))
-                    .value()
-                    .forEach((name, move) -> added.put(name, move.addingReplicas()));
-            return added;
+            return askEntry(broker -> Reassignments.ongoing(broker, ANSWER_TIMEOUT_MS))
+                    .value();
         } catch (IOException noController) {
             return Map.of();
         }
@@ -185,6 +186,15 @@ public final class Survey {
                     Gap.Part.GROUPS, "the lag in the partitions of broker " + leader.id() + ": " + e.getMessage()));
             return List.of();
         }
+    }
+
+    /** Comes after all waiting, so that a stop is judged by the latest facts. */
+    private List<Topic> confirmed(List<Topic> topics, List<BrokerVisit> visits) {
+        List<Entry.Member> running = visits.stream()
+                .filter(visit -> visit.broker().isRunning())
+                .map(BrokerVisit::member)
+                .toList();
+        return purpose == Purpose.STOP ? new AgreedReplicas(dialer).of(topics, running) : topics;
     }
 
     private void noteHiddenTopics(List<String> unlisted) throws IOException {

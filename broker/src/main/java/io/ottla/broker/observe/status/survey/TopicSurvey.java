@@ -10,6 +10,7 @@ import io.ottla.broker.peer.client.Topics;
 import io.ottla.controller.decide.TopicNames;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.TopicPartition;
+import io.ottla.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponsePartition;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 record TopicSurvey(MetadataResponse metadata, Map<String, Map<String, String>> settings) {
     private static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final String UNCLEAN = "unclean.leader.election.enable";
+    private static final OngoingPartitionReassignment NO_MOVE = new OngoingPartitionReassignment();
 
     /** A broker logs each refusal, so only this many topics are tried. */
     private static final int TRIED_MAX = 20;
@@ -68,15 +70,14 @@ record TopicSurvey(MetadataResponse metadata, Map<String, Map<String, String>> s
                 .toList();
     }
 
-    /** @param adding the replicas that moves add */
-    List<Topic> topics(Map<TopicPartition, List<Integer>> adding) {
+    List<Topic> topics(Map<TopicPartition, OngoingPartitionReassignment> moves) {
         return metadata.topics().stream()
                 .sorted(Comparator.comparing(MetadataResponseTopic::name))
-                .map(topic -> topic(topic, adding))
+                .map(topic -> topic(topic, moves))
                 .toList();
     }
 
-    private Topic topic(MetadataResponseTopic topic, Map<TopicPartition, List<Integer>> adding) {
+    private Topic topic(MetadataResponseTopic topic, Map<TopicPartition, OngoingPartitionReassignment> moves) {
         Map<String, String> values = settings.getOrDefault(topic.name(), Map.of());
         int minInSync = Optional.ofNullable(values.get(MIN_IN_SYNC))
                 .map(value -> Integer.valueOf(value.strip()))
@@ -85,8 +86,15 @@ record TopicSurvey(MetadataResponse metadata, Map<String, Map<String, String>> s
                 .sorted(Comparator.comparingInt(MetadataResponsePartition::partitionIndex))
                 .map(one -> {
                     var name = new TopicPartition(topic.name(), one.partitionIndex());
-                    List<Integer> added = adding.getOrDefault(name, List.of());
-                    return new Partition(name, one.leaderId(), one.replicaNodes(), one.isrNodes(), added, minInSync);
+                    var move = moves.getOrDefault(name, NO_MOVE);
+                    return new Partition(
+                            name,
+                            one.leaderId(),
+                            one.replicaNodes(),
+                            one.isrNodes(),
+                            move.addingReplicas(),
+                            move.removingReplicas(),
+                            minInSync);
                 })
                 .toList();
         boolean electsUnclean =

@@ -9,6 +9,8 @@
  *     BrokerVisit  each broker   its signs, data folders, transactions, groups and their offsets
  *   then, at once:
  *     LagSurvey    each leader   the ends of partitions, and the age of waiting records
+ *   or, for a stop:
+ *     AgreedReplicas  each broker   the replicas in sync
  * </pre>
  *
  * <p>Each task has a thread and a connection of its own, and the second round leaves out silent brokers. So any number

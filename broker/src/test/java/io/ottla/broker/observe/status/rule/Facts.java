@@ -24,33 +24,33 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** For tests: the facts about a healthy cluster of three nodes, for a test to change. */
-final class Facts {
+public final class Facts {
     static final List<Integer> ALL = List.of(1, 2, 3);
 
     final List<Topic> topics = new ArrayList<>();
     final List<Group> groups = new ArrayList<>();
     final List<Transaction> transactions = new ArrayList<>();
     final List<Gap> gaps = new ArrayList<>();
-    Optional<Quorum> quorum = voters(Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP);
+    public Optional<Quorum> quorum = voters(Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP);
 
     private final Map<Integer, Broker> brokers = new TreeMap<>();
 
-    Facts() {
+    public Facts() {
         ALL.forEach(id -> broker(id, Presence.RUNNING));
     }
 
     /** Voters with ids from 1, of which the first is active. */
-    static Optional<Quorum> voters(Quorum.State... states) {
+    public static Optional<Quorum> voters(Quorum.State... states) {
         var voters = IntStream.range(0, states.length).mapToObj(index -> new Quorum.Voter(index + 1, states[index]));
         return Optional.of(new Quorum(1, voters.toList()));
     }
 
-    Facts broker(int id, Presence presence) {
+    public Facts broker(int id, Presence presence) {
         brokers.put(id, new Broker(id, "host:" + id, presence, Optional.empty(), List.of(), List.of()));
         return this;
     }
 
-    Facts broker(int id, Presence presence, Exception failure) {
+    public Facts broker(int id, Presence presence, Exception failure) {
         brokers.put(id, new Broker(id, "host:" + id, presence, Optional.of(Silence.of(failure)), List.of(), List.of()));
         return this;
     }
@@ -62,20 +62,21 @@ final class Facts {
     }
 
     /** Gives broker 2 a folder and signs. */
-    Facts second(Folder folder, Sign... signs) {
+    public Facts second(Folder folder, Sign... signs) {
         brokers.put(2, new Broker(2, "host:2", Presence.RUNNING, Optional.empty(), List.of(folder), List.of(signs)));
         return this;
     }
 
     /** Adds a topic with one partition, which the first replica in sync leads. */
-    Facts topic(String name, List<Integer> replicas, List<Integer> inSync, int minInSync) {
+    public Facts topic(String name, List<Integer> replicas, List<Integer> inSync, int minInSync) {
         int leader = inSync.isEmpty() ? -1 : inSync.getFirst();
-        var partition = new Partition(new TopicPartition(name, 0), leader, replicas, inSync, List.of(), minInSync);
+        var partition =
+                new Partition(new TopicPartition(name, 0), leader, replicas, inSync, List.of(), List.of(), minInSync);
         topics.add(new Topic(name, false, false, List.of(partition)));
         return this;
     }
 
-    ClusterState state() {
+    public ClusterState state() {
         return new ClusterState(0, "c", List.copyOf(brokers.values()), quorum, topics, groups, transactions, gaps);
     }
 

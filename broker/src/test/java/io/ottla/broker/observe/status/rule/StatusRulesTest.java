@@ -109,7 +109,7 @@ class StatusRulesTest {
 
     @Test
     void aMoveIsOnlyANote() {
-        var moving = new Partition(new TopicPartition("t", 0), 1, ALL, List.of(1, 2), List.of(3), 1);
+        var moving = new Partition(new TopicPartition("t", 0), 1, ALL, List.of(1, 2), List.of(3), List.of(), 1);
         facts.topics.add(new Topic("t", false, false, List.of(moving)));
 
         assertThat(facts.kinds()).containsExactly(Kind.MOVES);

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.observe.status.ClusterState.Partition;
 import io.ottla.broker.observe.status.ClusterState.Presence;
+import io.ottla.broker.observe.status.ClusterState.Topic;
 import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Gap;
 import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.observe.status.Quorum;
 import io.ottla.broker.observe.status.Quorum.State;
 import io.ottla.broker.observe.status.rule.StopCheck.Answer;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.storage.TopicPartition;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +38,15 @@ class StopCheckTest {
         assertThat(check(3).answer()).isEqualTo(Answer.YES);
         assertThat(obstacles(1)).containsExactly(Kind.REPLICA_NEEDED);
         assertThat(check(1).isWorthWaiting()).isTrue();
+    }
+
+    @Test
+    void aNodeThatCatchesUpIsNeededWhileWritesAreRefused() {
+        facts.topic("t", ALL, List.of(1), 2);
+        assertThat(obstacles(3)).containsExactly(Kind.REPLICA_NEEDED);
+
+        facts.broker(3, Presence.DOWN);
+        assertThat(check(3).answer()).isEqualTo(Answer.YES);
     }
 
     @Test
@@ -86,6 +98,33 @@ class StopCheckTest {
 
         facts.topic("everywhere", ALL, ALL, 3);
         assertThat(check(1).obstacles().getFirst().remedy()).startsWith("Add brokers");
+    }
+
+    @Test
+    void anAcceptedPauseStillWaitsForTheOtherReplica() {
+        facts.topic("t", List.of(1, 2), List.of(1), 2);
+
+        assertThat(check(1, Kind.NO_SPARE_REPLICA).isWorthWaiting()).isTrue();
+    }
+
+    @Test
+    void theOnlyTargetOfAMoveIsNeeded() {
+        var moving = new Partition(new TopicPartition("t", 0), 1, List.of(2, 1), List.of(1), List.of(2), List.of(1), 1);
+        facts.topics.add(new Topic("t", false, false, List.of(moving)));
+
+        assertThat(obstacles(2)).containsExactly(Kind.NO_SPARE_REPLICA);
+        assertThat(obstacles(1)).containsExactly(Kind.REPLICA_NEEDED);
+    }
+
+    @Test
+    void theBrokersThatStayMustReachEachOtherAndTheirDisks() {
+        facts.topic("t", ALL, ALL, 2).says(2, Sign.ofBroker(Sign.Type.UNREACHED, 3, ""));
+        assertThat(obstacles(1)).containsExactly(Kind.REPLICA_NEEDED);
+        assertThat(obstacles(3)).isEmpty();
+
+        facts.says(2, Sign.ofBroker(Sign.Type.DISK_HANGS, 2, ""));
+        assertThat(obstacles(1)).containsExactly(Kind.REPLICA_NEEDED);
+        assertThat(obstacles(2)).isEmpty();
     }
 
     @Test
