@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.cli.move.ClusterHealth;
 import io.ottla.broker.cli.move.ClusterSurvey;
 import io.ottla.broker.cli.move.MoveReport;
 import io.ottla.broker.cli.move.NodeCheck;
@@ -58,17 +59,17 @@ final class MoveCheckProgram extends ClientCommand {
         ClientSecurity security = security(parsed);
         ClusterSurvey.Result cluster = new ClusterSurvey(security).of(addresses(parsed));
         MoveReport report = new MoveReport(cluster.facts());
-        report.add(cluster.health().findings());
+        report.add(new ClusterHealth(cluster.state(), StatusProgram.commandLines(parsed)).findings());
         if (keys.isPresent()) {
             TrialStart trial = TrialStart.ofFile(keys.get());
             report.addFile(trial);
             report.addFile(TrialStart.ofKafkasReading(file.orElseThrow(), keys.get()));
             if (trial.refusals().isEmpty()) {
                 Settings settings = Settings.builder(keys.get()).build();
-                report.add(new NodeCheck(keys.get(), settings, cluster.health()).findings());
+                report.add(new NodeCheck(keys.get(), settings, cluster.state()).findings());
                 var tiered = new TierSurvey(security, cluster)
                         .ofReplicasOn(settings.node().nodeId());
-                String clusterId = String.valueOf(cluster.health().metadata().clusterId());
+                String clusterId = String.valueOf(cluster.metadata().clusterId());
                 report.add(new StoreCheck(settings, clusterId, tiered).findings());
             }
         }

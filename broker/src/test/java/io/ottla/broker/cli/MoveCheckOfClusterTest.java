@@ -33,8 +33,8 @@ class MoveCheckOfClusterTest {
             }
 
             assertThat(MoveCheckRun.expecting(1, first))
-                    .contains("Obstacle for broker 3:", "Obstacle for controller 3:")
-                    .contains("Obstacle for partition alone-0:", "Obstacle for partition shared-0:");
+                    .contains("Broker 3 is down. The controller", "This concerns alone-0", "This concerns shared-0")
+                    .contains("Obstacles: 3");
         }
     }
 }

@@ -1,7 +1,11 @@
 package io.ottla.broker.cli.move;
 
 import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.cli.connect.Surveyor;
 import io.ottla.broker.config.ClientSecurity;
+import io.ottla.broker.observe.status.ClusterState;
+import io.ottla.broker.observe.status.Gap;
+import io.ottla.broker.observe.status.survey.Survey.Purpose;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.BrokerConnection;
@@ -15,8 +19,6 @@ import io.ottla.controller.image.MetadataVersion;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
-import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
-import io.ottla.wire.message.DescribeQuorumResponse;
 import io.ottla.wire.message.MetadataResponse;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.io.IOException;
@@ -24,26 +26,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Asks each broker of a running cluster. None of its requests changes anything. */
 public final class ClusterSurvey {
+    /** Nobody waits for this check, and a busy broker must not turn into an obstacle. */
+    private static final int ANSWER_TIMEOUT_MS = 15_000;
+
+    private final ClientSecurity security;
     private final Connector connector;
 
     public ClusterSurvey(ClientSecurity security) {
+        this.security = security;
         this.connector = new Connector(security);
     }
 
     private record Overview(
-            MetadataResponse metadata,
-            SortedMap<String, Short> levels,
-            List<ClusterFacts.Topic> topics,
-            List<Integer> fenced) {}
+            MetadataResponse metadata, SortedMap<String, Short> levels, List<ClusterFacts.Topic> topics) {}
 
     /** The settings of a cluster, and its present state. */
-    public record Result(ClusterFacts facts, ClusterHealth health) {}
+    public record Result(ClusterFacts facts, MetadataResponse metadata, ClusterState state) {}
 
     /** @throws IOException when a part of the facts is missing; the message is for the user */
     public Result of(List<PeerAddress> bootstrapServers) throws IOException, InterruptedException {
@@ -52,59 +57,30 @@ public final class ClusterSurvey {
                 throw new IOException("this is a controller's port, and the check needs a broker's");
             }
             MetadataResponse metadata = Topics.all(broker);
-            return new Overview(metadata, levels(broker), topics(broker, metadata.topics()), fenced(broker));
+            return new Overview(metadata, levels(broker), topics(broker, metadata.topics()));
         });
+        ClusterState state = overview.levels().containsKey(MetadataVersion.FEATURE)
+                ? new Surveyor(security, bootstrapServers, ANSWER_TIMEOUT_MS, ClientClock.REAL).survey(Purpose.STOP)
+                : withZooKeeper(overview.metadata().clusterId());
+        Set<Integer> running = state.runningIds();
         SortedMap<Integer, ClusterFacts.Broker> brokers = new TreeMap<>();
-        SortedMap<Integer, List<DescribeLogDirsResult>> folders = new TreeMap<>();
-        SortedMap<Integer, String> silent = new TreeMap<>();
-        List<PeerAddress> reached = new ArrayList<>();
         for (var node : overview.metadata().brokers()) {
-            PeerAddress address = new PeerAddress(node.host(), node.port());
-            try {
-                connector.askAny(List.of(address), broker -> {
-                    reached.add(address);
-                    brokers.put(node.nodeId(), describe(broker, node.nodeId()));
-                    return folders.put(node.nodeId(), folders(broker));
-                });
-            } catch (IOException e) {
-                if (reached.contains(address)) {
-                    throw e;
-                }
-                // A broker that has died stays in the metadata until its session ends.
-                silent.put(node.nodeId(), e.getMessage());
+            // A silent broker is an obstacle. If all are silent, the first failure ends the check.
+            if (running.isEmpty() || running.contains(node.nodeId())) {
+                List<PeerAddress> address = List.of(new PeerAddress(node.host(), node.port()));
+                brokers.put(node.nodeId(), connector.askAny(address, broker -> describe(broker, node.nodeId())));
             }
         }
-        if (reached.isEmpty() && !silent.isEmpty()) {
-            throw new IOException(silent.firstEntry().getValue());
+        if (state.gaps().stream().anyMatch(gap -> gap.part() == Gap.Part.CLUSTER)) {
+            throw new IOException("the data folders and the controllers need the right Describe for the cluster");
         }
-        List<Finding> ofQuorum = overview.levels().containsKey(MetadataVersion.FEATURE)
-                ? new QuorumCheck(() -> quorum(reached.isEmpty() ? bootstrapServers : reached), ClientClock.REAL)
-                        .findings()
-                : List.of();
-        return new Result(
-                new ClusterFacts(overview.levels(), List.copyOf(brokers.values()), overview.topics()),
-                new ClusterHealth(overview.metadata(), overview.fenced(), silent, folders, ofQuorum));
+        var facts = new ClusterFacts(overview.levels(), List.copyOf(brokers.values()), overview.topics());
+        return new Result(facts, overview.metadata(), state);
     }
 
-    private static List<Integer> fenced(BrokerConnection broker) throws IOException {
-        if (broker.offered(ApiKey.DESCRIBE_CLUSTER).isEmpty()) {
-            return List.of();
-        }
-        return Nodes.registered(broker, false).value().brokers().stream()
-                .filter(each -> each.isFenced())
-                .map(each -> each.brokerId())
-                .toList();
-    }
-
-    private static List<DescribeLogDirsResult> folders(BrokerConnection broker) throws IOException {
-        return Nodes.folders(broker, BrokerCalls.ANY, List.of())
-                .orThrow(refused -> "it answers " + refused.error()
-                        + " for its data folders, which need the right Describe for the cluster");
-    }
-
-    /** DescribeQuorum needs the same right as DescribeLogDirs, so each error here is the quorum's. */
-    private Optional<DescribeQuorumResponse.PartitionData> quorum(List<PeerAddress> brokers) throws IOException {
-        return connector.askAny(brokers, broker -> Nodes.activeQuorum(broker).value());
+    /** Such a cluster is an obstacle in any state, and has no quorum to describe. */
+    private static ClusterState withZooKeeper(String clusterId) {
+        return new ClusterState(0, clusterId, List.of(), Optional.empty(), List.of(), List.of(), List.of(), List.of());
     }
 
     private static SortedMap<String, Short> levels(BrokerConnection broker) throws IOException {

@@ -3,8 +3,8 @@ package io.ottla.broker.cli.move;
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.storage.dirs.MetaProperties;
-import io.ottla.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Tells if a file describes a node of this cluster as it runs now. */
-public record NodeCheck(GivenKeys keys, Settings settings, ClusterHealth cluster) {
+public record NodeCheck(GivenKeys keys, Settings settings, ClusterState cluster) {
 
     public List<Finding> findings() {
         List<Finding> findings = new ArrayList<>(migration(Finding.FILE, keys.values()));
@@ -46,9 +46,7 @@ public record NodeCheck(GivenKeys keys, Settings settings, ClusterHealth cluster
     private void checkOwner(Path file, List<Finding> findings) {
         Map<String, String> stored = PropertiesFile.read(file).values();
         for (var expected : List.of(
-                Map.entry(
-                        "cluster.id",
-                        String.valueOf(cluster.metadata().clusterId()).strip()),
+                Map.entry("cluster.id", String.valueOf(cluster.clusterId()).strip()),
                 Map.entry("node.id", Integer.toString(settings.node().nodeId())))) {
             String found = stored.getOrDefault(expected.getKey(), expected.getValue());
             if (!found.strip().equals(expected.getValue())) {
@@ -62,8 +60,9 @@ public record NodeCheck(GivenKeys keys, Settings settings, ClusterHealth cluster
 
     private void checkFolders(List<Finding> findings) {
         int id = settings.node().nodeId();
-        List<String> running = cluster.folders().getOrDefault(id, List.of()).stream()
-                .map(DescribeLogDirsResult::logDir)
+        List<String> running = cluster.broker(id).stream()
+                .flatMap(broker -> broker.folders().stream())
+                .map(ClusterState.Folder::path)
                 .toList();
         List<String> named =
                 settings.storage().logDirs().stream().map(Path::toString).toList();

@@ -24,7 +24,7 @@ public record TierSurvey(ClientSecurity security, ClusterSurvey.Result cluster) 
                 .filter(ClusterFacts.Topic::isTiered)
                 .map(ClusterFacts.Topic::name)
                 .collect(Collectors.toSet());
-        MetadataResponse metadata = cluster.health().metadata();
+        MetadataResponse metadata = cluster.metadata();
         List<RemotePart> parts = new ArrayList<>();
         for (var leader : metadata.brokers()) {
             List<RemotePartition> led = metadata.topics().stream()
@@ -34,7 +34,7 @@ public record TierSurvey(ClientSecurity security, ClusterSurvey.Result cluster) 
                             .filter(each -> each.replicaNodes().contains(brokerId))
                             .map(each -> new RemotePartition(topic.name(), topic.topicId(), each.partitionIndex())))
                     .toList();
-            if (!led.isEmpty() && !cluster.health().silent().containsKey(leader.nodeId())) {
+            if (!led.isEmpty() && cluster.state().runningIds().contains(leader.nodeId())) {
                 parts.addAll(new Connector(security)
                         .askAny(List.of(new PeerAddress(leader.host(), leader.port())), broker -> parts(broker, led)));
             }
