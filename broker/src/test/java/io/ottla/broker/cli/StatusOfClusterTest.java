@@ -8,23 +8,13 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@code ottla status} follows three nodes through faults and restarts. */
+/** {@code ottla status} follows three nodes through faults. */
 @Tag("full")
 @Timeout(240)
 class StatusOfClusterTest {
@@ -77,46 +67,5 @@ class StatusOfClusterTest {
                     .startsWith("{\"level\":\"bad\"")
                     .contains("\"node\":1");
         }
-    }
-
-    @Test
-    void aRollingRestartByMayStopRefusesNoWrite() throws Exception {
-        try (OttlaCluster cluster = OttlaCluster.start(3);
-                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            String servers = cluster.bootstrapServers();
-            create(cluster, new NewTopic("t", 3, (short) 3));
-            AtomicBoolean isOver = new AtomicBoolean();
-            Future<Set<String>> errors = threads.submit(() -> writeUntil(isOver, servers));
-            try {
-                for (int id = 1; id <= 3; id++) {
-                    StatusRun.until(0, "Node " + id + " may stop", servers, "--may-stop=" + id, "--wait");
-                    cluster.stop(id);
-                    StatusRun.until(1, "may not stop yet", servers, "--may-stop=" + (id % 3 + 1));
-                    cluster.restart(id);
-                }
-            } finally {
-                isOver.set(true);
-            }
-            assertThat(errors.get()).noneMatch(error -> error.startsWith("NotEnoughReplicas"));
-        }
-    }
-
-    /** Returns the kinds of errors. The producer does not retry, so it also meets each change of a leader. */
-    private static Set<String> writeUntil(AtomicBoolean isOver, String servers) throws InterruptedException {
-        Set<String> errors = new TreeSet<>();
-        int written = 0;
-        Map<String, Object> settings = Map.of("bootstrap.servers", servers, "retries", 0, "enable.idempotence", false);
-        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            for (int count = 0; !isOver.get(); count++) {
-                try {
-                    producer.send(new ProducerRecord<>("t", count % 3, "", "")).get();
-                    written++;
-                } catch (ExecutionException e) {
-                    errors.add(e.getCause().getClass().getSimpleName());
-                }
-            }
-        }
-        assertThat(written).isPositive();
-        return errors;
     }
 }

@@ -1,0 +1,73 @@
+package io.ottla.compat.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.compat.process.Founders.Quorum;
+import io.ottla.compat.process.Founding;
+import io.ottla.compat.process.NodeSecurity;
+import io.ottla.compat.process.TargetKind;
+import io.ottla.compat.tool.ToolProcess;
+import io.ottla.compat.tool.ToolResult;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A rolling restart refuses no write if {@code ottla status --may-stop --wait} alone sets its pace. */
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class RollingRestartTest {
+    private static final String TOPIC = "written";
+    private static final int PARTITIONS = 6;
+    private static final Duration YES_WITHIN = Duration.ofMinutes(4);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void ottlaRefusesNoWrite(TestReporter reporter) throws Exception {
+        restartAll(TargetKind.OTTLA, reporter);
+    }
+
+    @Test
+    @Tag("long")
+    void kafkaRefusesNoWrite(TestReporter reporter) throws Exception {
+        restartAll(TargetKind.REFERENCE, reporter);
+    }
+
+    private void restartAll(TargetKind kind, TestReporter reporter) throws Exception {
+        try (Nodes nodes = Nodes.start(
+                Nodes.replicated(folder), kind::create, Founding.BY_OTTLA, Quorum.DYNAMIC, NodeSecurity.NONE)) {
+            try (Admin admin = nodes.admin()) {
+                Nodes.create(admin, new NewTopic(TOPIC, PARTITIONS, (short) 3));
+            }
+            nodes.awaitTopics(List.of(TOPIC));
+            try (WatchedWrites writes = new WatchedWrites(nodes.connection(), TOPIC, PARTITIONS)) {
+                writes.begin();
+                for (int id = 1; id <= 3; id++) {
+                    awaitYes(nodes, id);
+                    nodes.node(id).stop();
+                    nodes.node(id).launch();
+                }
+                awaitYes(nodes, 1);
+                writes.end();
+
+                reporter.publishEntry(kind.name(), writes.toString());
+                assertThat(writes.refusals()).as(writes.toString()).isEmpty();
+            }
+        }
+    }
+
+    private static void awaitYes(Nodes nodes, int id) {
+        List<String> arguments =
+                List.of("status", "--bootstrap-server=" + nodes.bootstrap(), "--may-stop=" + id, "--wait");
+        ToolResult result = ToolProcess.run(Founding.BY_OTTLA.command(arguments), null, YES_WITHIN);
+        assertThat(result.exitCode()).as(result.toString()).isZero();
+    }
+}
