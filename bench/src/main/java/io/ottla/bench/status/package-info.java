@@ -1,0 +1,2 @@
+/** The program of {@code bench/status}. */
+package io.ottla.bench.status;
