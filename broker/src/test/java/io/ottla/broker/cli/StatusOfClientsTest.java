@@ -175,6 +175,16 @@ class StatusOfClientsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"admin, false", "monitor, true"})
+    void aUserIsToldOfTransactionsThatBrokersLeaveOut(String user, boolean isTold) throws Exception {
+        String output = StatusRun.until(0, "All is well", broker.bootstrapServers(), as(user), ANY_DISK);
+
+        assertThat(output.contains("They need Describe on the transactional id"))
+                .as(output)
+                .isEqualTo(isTold);
+    }
+
+    @ParameterizedTest
     @CsvSource({"admin, true", "guest, false"})
     void signsNeedTheRightToDescribeTheCluster(String user, boolean isTold) throws Exception {
         as(user);

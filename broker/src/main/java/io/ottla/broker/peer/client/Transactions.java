@@ -23,6 +23,13 @@ public final class Transactions {
      */
     public record Open(String id, long startMs, boolean isEnding) {}
 
+    /** Tells if the user lacks the right for some ids. A list leaves these out without a word, so this asks for any id. */
+    public static boolean areSomeHidden(BrokerCalls brokers) throws IOException {
+        var request = new DescribeTransactionsRequest().transactionalIds(List.of("ottla-status"));
+        return brokers.ask(BrokerCalls.ANY, request, DescribeTransactionsResponse.class).transactionStates().stream()
+                .anyMatch(one -> one.errorCode() == ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code());
+    }
+
     /** Returns the open transactions that the user may describe. */
     public static Reply<List<Open>> open(BrokerCalls brokers, int coordinator) throws IOException {
         var listed = brokers.ask(

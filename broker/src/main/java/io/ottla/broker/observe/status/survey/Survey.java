@@ -16,6 +16,7 @@ import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.Reassignments;
 import io.ottla.broker.peer.client.Reply;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.broker.peer.client.Transactions;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.MalformedMessage;
@@ -48,6 +49,9 @@ public final class Survey {
             Gap.Part.CLUSTER,
             "controllers, disks, moves and the brokers' own faults. They need Describe on the cluster. Topics, groups"
                     + " and transactions that you may not describe are left out too.");
+
+    private static final Gap TRANSACTIONS_HIDDEN =
+            new Gap(Gap.Part.TRANSACTIONS, "some transactions, if any. They need Describe on the transactional id.");
 
     /** A healthy voter fetches four times in this time. */
     private static final long VOTERS_PATIENCE_MS = 2_000;
@@ -82,12 +86,16 @@ public final class Survey {
                     threads.submit(() -> askEntry(broker -> TopicSurvey.ask(broker, gaps::add)));
             Future<Optional<Quorum>> quorum = threads.submit(this::quorum);
             Future<Map<TopicPartition, OngoingPartitionReassignment>> moves = threads.submit(this::moves);
+            Future<Boolean> hidesTransactions = threads.submit(() -> purpose == Purpose.STATUS && hidesTransactions());
             List<BrokerVisit> visits = all(
                     threads, entry.members(), member -> new BrokerVisit(member, clock, gaps::add).run(dialer, purpose));
             TopicSurvey listed = resultOf(described);
             List<Group> groups = groups(threads, visits, listed.metadata(), nowMs);
             noteHiddenTopics(listed.unlisted(visits.stream().flatMap(visit -> visit.storedTopics().stream())));
             noteWithheldSigns(visits);
+            if (resultOf(hidesTransactions) && !gaps.contains(CLUSTER_REFUSED)) {
+                gaps.add(TRANSACTIONS_HIDDEN);
+            }
             Optional<Quorum> controllers = resultOf(quorum);
             List<Topic> topics = confirmed(listed.topics(resultOf(moves)), visits);
             return new ClusterState(
@@ -195,6 +203,15 @@ public final class Survey {
                 .map(BrokerVisit::member)
                 .toList();
         return purpose == Purpose.STOP ? new AgreedReplicas(dialer).of(topics, running) : topics;
+    }
+
+    /** A refusal comes at once. So a coordinator that is late has let the question pass. */
+    private boolean hidesTransactions() {
+        try {
+            return askEntry(Transactions::areSomeHidden);
+        } catch (IOException | MalformedMessage late) {
+            return false;
+        }
     }
 
     private void noteHiddenTopics(List<String> unlisted) throws IOException {
