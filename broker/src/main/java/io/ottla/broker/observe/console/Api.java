@@ -16,6 +16,7 @@ import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
@@ -53,6 +54,7 @@ final class Api {
     private final OwnQueues queues;
     private final Writes writes;
     private final Watch watch;
+    private final Checkups checkups;
     private final SharedAnswers shared;
 
     /**
@@ -71,6 +73,7 @@ final class Api {
         this.writes = writes;
         this.clockMs = clockMs;
         this.watch = new Watch(home, own.metrics(), threads, clockMs);
+        this.checkups = new Checkups(known -> Checkups.survey(home, known), clockMs);
         this.shared = new SharedAnswers(clockMs, SharedAnswers.UNTIL_NEXT_REQUEST_MS);
         this.clusterPage = new SharedAnswers(clockMs, SharedAnswers.KEPT_MS_MAX);
     }
@@ -188,15 +191,26 @@ final class Api {
     private byte[] now(String address) throws Exception {
         View view = watch.viewUnless(findings.isDiskHanging());
         String key = findings.isDiskHanging().getAsBoolean() ? "hanging " + address : address;
-        return view.pages()
-                .get(
-                        key,
-                        () -> Pages.now(
-                                view,
-                                findings.in(
-                                        view.snapshot().topics().keySet(),
-                                        view.snapshot().sight().hasCluster()),
-                                home.brokerId()));
+        return view.pages().get(key, () -> {
+            Snapshot snapshot = view.snapshot();
+            Findings own =
+                    findings.in(snapshot.topics().keySet(), snapshot.sight().hasCluster());
+            return Pages.now(view, conditions(view, own), own, home.brokerId());
+        });
+    }
+
+    private List<Condition> conditions(View view, Findings own) throws InterruptedException {
+        if (own.isDiskHanging()) {
+            return Condition.blind("A disk of this broker hangs: the broker's log names it");
+        }
+        if (!view.problem().isEmpty()) {
+            return Condition.blind(view.problem());
+        }
+        try {
+            return Condition.of(checkups.state(view.snapshot()), view.snapshot(), own, home.brokerId());
+        } catch (IOException e) {
+            return Condition.blind(Watch.NO_ANSWER + e.getMessage());
+        }
     }
 
     @FunctionalInterface
@@ -262,6 +276,7 @@ final class Api {
         }
         JsonObject done = actions.apply(route, body);
         watch.hurry();
+        checkups.forget();
         return done;
     }
 

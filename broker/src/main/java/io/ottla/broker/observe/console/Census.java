@@ -1,7 +1,6 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.coordinator.group.GroupCoordinatorKind;
-import io.ottla.broker.observe.console.spread.AddedReplicas;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.Nodes;
 import io.ottla.broker.peer.client.PartitionReads;
@@ -29,7 +28,7 @@ import java.util.TreeMap;
  */
 final class Census implements AutoCloseable {
     /** The reason in {@link Snapshot#unreachable} for a broker that is fenced. */
-    static final String NOT_RUNNING = "not running";
+    private static final String NOT_RUNNING = "not running";
 
     private static final long SILENCE_MS = 10_000;
 
@@ -50,7 +49,6 @@ final class Census implements AutoCloseable {
 
     private final ClusterClient client;
     private final GroupCensus groups;
-    private final AddedReplicas added;
     private final RateWindow<TopicPartition> endOffsets = new RateWindow<>();
 
     private long sizesAtMs = -SIZES_INTERVAL_MS;
@@ -65,7 +63,6 @@ final class Census implements AutoCloseable {
 
     Census(ClusterClient.Home home) {
         this.client = new ClusterClient(home);
-        this.added = new AddedReplicas(home);
         this.sight = Snapshot.Sight.atFirst(home);
         this.groups = new GroupCensus(client, AGES_OF_ROUND);
     }
@@ -81,11 +78,9 @@ final class Census implements AutoCloseable {
             sizesAtMs = nowMs;
             readSizes(metadata, nowMs);
         }
-        Map<TopicPartition, List<Integer>> adding =
-                sight.hasCluster() && unreachable.isEmpty() ? added.in(metadata) : Map.of();
         Map<String, Snapshot.Topic> topics = new TreeMap<>();
         for (MetadataResponse.MetadataResponseTopic topic : metadata.topics()) {
-            topics.put(topic.name(), topic(topic, ends, adding));
+            topics.put(topic.name(), topic(topic, ends));
         }
         GroupCensus.Found found = groups.take(nowMs, reachable(metadata), topics);
         List<DescribeClusterResponse.DescribeClusterBroker> brokers = brokers();
@@ -241,10 +236,7 @@ final class Census implements AutoCloseable {
         return new Snapshot.Folder(broker, dir.logDir(), dir.totalBytes(), dir.usableBytes(), error, dir.isCordoned());
     }
 
-    private Snapshot.Topic topic(
-            MetadataResponse.MetadataResponseTopic topic,
-            Map<TopicPartition, Long> ends,
-            Map<TopicPartition, List<Integer>> adding) {
+    private Snapshot.Topic topic(MetadataResponse.MetadataResponseTopic topic, Map<TopicPartition, Long> ends) {
         List<Snapshot.Partition> partitions = new ArrayList<>();
         for (MetadataResponse.MetadataResponsePartition partition : topic.partitions()) {
             TopicPartition key = new TopicPartition(topic.name(), partition.partitionIndex());
@@ -253,7 +245,6 @@ final class Census implements AutoCloseable {
                     partition.leaderId(),
                     List.copyOf(partition.replicaNodes()),
                     List.copyOf(partition.isrNodes()),
-                    adding.getOrDefault(key, List.of()),
                     ends.getOrDefault(key, -1L),
                     // A topic that was created again begins at offset 0, which would give a negative rate.
                     Math.max(0, endOffsets.perSecond(key)),
@@ -266,7 +257,6 @@ final class Census implements AutoCloseable {
     @Override
     public void close() {
         groups.close();
-        added.close();
         client.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.data.repair.ReplicaStatus;
+import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.Finding;
 import io.ottla.broker.observe.status.Level;
 import io.ottla.broker.observe.status.Subject;
@@ -33,24 +34,22 @@ record Condition(Level level, String sentence, String cause, String why, String 
         return new Condition(Level.WARNING, sentence, cause, "", remedy, List.of(command));
     }
 
+    /** The only line of a page whose other facts may be outdated. */
+    static List<Condition> blind(String reason) {
+        return List.of(new Condition(Level.BAD, reason, null));
+    }
+
     /**
      * Returns all problems, the most urgent first. If there is none, the first condition is that all is well. Notes
      * come last.
      *
-     * @param problem the reason why the snapshot is outdated; empty if it is current
      * @param brokerId the console's own broker
      */
-    static List<Condition> of(Snapshot snapshot, Findings findings, String problem, int brokerId) {
-        // In these two cases, the snapshot may be outdated.
-        if (findings.isDiskHanging()) {
-            return List.of(new Condition(Level.BAD, "A disk of this broker hangs: the broker's log names it", null));
-        }
-        if (!problem.isEmpty()) {
-            return List.of(new Condition(Level.BAD, problem, null));
-        }
-        Status status = Status.of(new SnapshotFacts(snapshot, brokerId, findings.signs()).state());
+    static List<Condition> of(ClusterState surveyed, Snapshot snapshot, Findings findings, int brokerId) {
+        Status status = Status.of(surveyed.withSigns(brokerId, findings.signs()));
         List<Condition> all = new ArrayList<>();
         status.findings().forEach(finding -> all.add(of(finding)));
+        surveyed.gaps().forEach(gap -> all.add(new Condition(Level.NOTE, "Not seen: " + gap.sentence(), null)));
         all.addAll(ownWarnings(snapshot));
         all.sort(Comparator.comparing(Condition::level).reversed());
         if (all.isEmpty() || all.getFirst().level() == Level.NOTE) {

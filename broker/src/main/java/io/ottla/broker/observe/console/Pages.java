@@ -34,10 +34,11 @@ final class Pages {
     private Pages() {}
 
     /** The start page: the most urgent problem of the cluster, if any, and this broker's findings, traffic and errors. */
-    static JsonObject now(View view, Findings findings, int brokerId) {
+    static JsonObject now(View view, List<Condition> conditions, Findings findings, int brokerId) {
         Snapshot snapshot = view.snapshot();
-        List<Condition> conditions = Condition.of(snapshot, findings, view.problem(), brokerId);
-        CommandLines commands = SnapshotFacts.commandLines(snapshot, brokerId);
+        CommandLines commands = new CommandLines(snapshot.addressOf(brokerId)
+                .map(own -> List.of("--bootstrap-server", own.toString()))
+                .orElse(List.of()));
         JsonObject json = conditions
                 .getFirst()
                 .toJson(commands)

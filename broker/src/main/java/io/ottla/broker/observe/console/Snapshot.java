@@ -2,6 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.observe.console.spread.Imbalance;
 import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.GroupMembers;
 import io.ottla.broker.peer.client.Groups;
@@ -73,6 +74,14 @@ record Snapshot(
         Map<String, Topic> all = new TreeMap<>(topics);
         all.putAll(newer);
         return new Snapshot(takenAtMs, clusterId, brokers, all, groups, folders, unreachable, groupsMissing, sight);
+    }
+
+    /** The advertised address of a broker. */
+    Optional<PeerAddress> addressOf(int brokerId) {
+        return brokers.stream()
+                .filter(broker -> broker.id() == brokerId)
+                .map(broker -> new PeerAddress(broker.host(), broker.port()))
+                .findFirst();
     }
 
     /** True if the groups that read a topic are known. The viewer may lack the right to describe some groups. */
@@ -167,7 +176,6 @@ record Snapshot(
 
     /**
      * @param leader -1 if there is none
-     * @param adding the replicas that a move adds, as far as they are known
      * @param endOffset the offset after the last record that consumers may read; -1 if it is unknown
      * @param sizeBytes the size of the leader's log; -1 if the viewer may not know it
      */
@@ -176,12 +184,11 @@ record Snapshot(
             int leader,
             List<Integer> replicas,
             List<Integer> inSync,
-            List<Integer> adding,
             long endOffset,
             double recordsPerS,
             long sizeBytes) {
         Partition withEndOffset(long newEndOffset) {
-            return new Partition(index, leader, replicas, inSync, adding, newEndOffset, recordsPerS, sizeBytes);
+            return new Partition(index, leader, replicas, inSync, newEndOffset, recordsPerS, sizeBytes);
         }
     }
 

@@ -30,6 +30,8 @@ import org.slf4j.LoggerFactory;
 final class Watch {
     private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
 
+    static final String NO_ANSWER = "This broker does not answer: ";
+
     private static final long INTERVAL_MS = 1_000;
     private static final long IDLE_MS = 10_000;
     private static final long PATIENCE_MS = 20_000;
@@ -195,7 +197,7 @@ final class Watch {
                 }
             } catch (IOException e) {
                 LOG.debug("The console could not ask its broker", e);
-                problem = "This broker does not answer: " + e.getMessage();
+                problem = NO_ANSWER + e.getMessage();
             } catch (RuntimeException e) {
                 LOG.debug("The console could not read its broker's answers", e);
                 problem = "The console has failed, so its facts are outdated: " + e;

@@ -7,9 +7,10 @@
  *                    │
  *                   Api           one for each user; one for all without logins
  *                    │
+ *                    ├─ now ──► Checkups ──► the survey of ottla status
  *                    ├─ pages ──► Watch ──► Census ──┐
  *                    │              └─ Metrics       │
- *                    ├─ changes ──► Actions ───────┤
+ *                    ├─ changes ──► Actions ─────────┤
  *                    └─ messages ─► MessageReader,   ├─► ClusterClient ─► listeners of the brokers
  *                                   MessageSender ───┘
  * </pre>
@@ -30,7 +31,7 @@
  * duration of a census. For example, it is 4 s if a census takes 10 ms. Between two censuses, {@code Watch} asks each
  * second for the end offsets of topics whose pages are open. A page is rendered once for each snapshot. Viewers of the
  * same messages share one answer, too. Ten seconds after the last request, {@code Watch} ends and closes its
- * connections.
+ * connections. Only a request for the start page leads to a survey.
  *
  * <p><b>Live answers.</b> An HTTP request costs the broker more than rendering a page. So an open page does not send a
  * request each second. Under {@code /live}, {@link io.ottla.broker.observe.console.LiveAnswers} keeps an answer open for

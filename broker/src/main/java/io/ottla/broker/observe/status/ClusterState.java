@@ -36,6 +36,16 @@ public record ClusterState(
         return brokers.stream().filter(broker -> broker.id() == id).findFirst();
     }
 
+    /** Replaces the signs of one broker. Its console has newer ones, also for users who may not describe the cluster. */
+    public ClusterState withSigns(int brokerId, List<Sign> signs) {
+        List<Broker> renewed = brokers.stream()
+                .map(one -> one.id() == brokerId
+                        ? new Broker(one.id(), one.address(), one.presence(), one.silence(), one.folders(), signs)
+                        : one)
+                .toList();
+        return new ClusterState(takenAtMs, clusterId, renewed, quorum, topics, groups, transactions, gaps);
+    }
+
     /** The ids of the brokers that serve clients. */
     public Set<Integer> runningIds() {
         return brokers.stream()

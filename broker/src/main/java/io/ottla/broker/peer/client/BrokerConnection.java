@@ -93,7 +93,7 @@ public final class BrokerConnection implements BrokerCalls, AutoCloseable {
     }
 
     /** Connects to another broker. */
-    static BrokerConnection toOther(ClusterClient.Home home, InetSocketAddress address, int answerTimeoutMs)
+    public static BrokerConnection toOther(ClusterClient.Home home, InetSocketAddress address, int answerTimeoutMs)
             throws IOException {
         return open(address, encryption(home, address), home.login(), new LongAdder(), answerTimeoutMs);
     }

@@ -9,6 +9,7 @@ import io.ottla.broker.metrics.MetricsRegistry;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.observe.status.Level;
+import io.ottla.broker.observe.status.rule.Facts;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.peer.client.ClusterClient;
@@ -59,7 +60,7 @@ class FindingsTest {
             STALE     | 3 | WARNING | 1 stale replica on broker 1, not copied anew yet
             REPAIRING | 3 | WARNING | 1 replica of broker 1 under repair
             REPAIRED  | 3 | WARNING | 3 committed records cut off, and kept on broker 1
-            REPAIRED  | 0 | GOOD    | All is well: 1 broker, 0 topics, 0 groups; 1 repair on this broker
+            REPAIRED  | 0 | GOOD    | All is well: 3 brokers, 0 topics, 0 groups; 1 repair on this broker
             """)
     void theSentenceNamesTheMostUrgentFinding(State state, long committed, Level level, String sentence) {
         List<ReplicaStatus> replicas = List.of(replica("t", 0, state));
@@ -67,7 +68,7 @@ class FindingsTest {
         List<Sign> signs = Stream.concat(Signs.ofReplicas(replicas).stream(), Signs.ofKept(kept).stream())
                 .toList();
 
-        assertThat(Condition.of(HEALTHY, new Findings(false, replicas, kept, signs), "", 1)
+        assertThat(Condition.of(new Facts().state(), HEALTHY, new Findings(false, replicas, kept, signs), 1)
                         .getFirst())
                 .extracting(Condition::level, Condition::sentence)
                 .containsExactly(level, sentence);
@@ -87,8 +88,8 @@ class FindingsTest {
         var source =
                 new Findings.Source(() -> false, List::of, List::of, Optional.empty(), () -> Signs.ofBudget(budget));
 
-        Condition first =
-                Condition.of(HEALTHY, source.in(Set.of(), seesCluster), "", 1).getFirst();
+        Condition first = Condition.of(new Facts().state(), HEALTHY, source.in(Set.of(), seesCluster), 1)
+                .getFirst();
 
         assertThat(first.level()).isEqualTo(level);
         assertThat(first.sentence()).startsWith(sentence);

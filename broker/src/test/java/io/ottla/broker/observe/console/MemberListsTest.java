@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class MemberListsTest {
     @Test
     void hiddenUnknownAndRepeatedPartitionsAreLeftOut() {
-        var only = new Snapshot.Partition(0, 1, List.of(1), List.of(1), List.of(), 0, 0, 0);
+        var only = new Snapshot.Partition(0, 1, List.of(1), List.of(1), 0, 0, 0);
         var topics = Map.of("t", new Snapshot.Topic("t", Uuid.ZERO, false, List.of(only)));
         var real = new TopicPartition("t", 0);
         var assigned = List.of(

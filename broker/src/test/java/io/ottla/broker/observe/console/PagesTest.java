@@ -24,7 +24,7 @@ class PagesTest {
 
     private static Snapshot.Topic topic(String name, double recordsPerS, long sizeBytes) {
         Snapshot.Partition partition =
-                new Snapshot.Partition(0, 1, List.of(1), List.of(1), List.of(), 100, recordsPerS, sizeBytes);
+                new Snapshot.Partition(0, 1, List.of(1), List.of(1), 100, recordsPerS, sizeBytes);
         return new Snapshot.Topic(name, Uuid.ZERO, name.startsWith("__"), List.of(partition));
     }
 

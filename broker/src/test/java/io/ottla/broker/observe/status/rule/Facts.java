@@ -28,9 +28,9 @@ public final class Facts {
     static final List<Integer> ALL = List.of(1, 2, 3);
 
     final List<Topic> topics = new ArrayList<>();
-    final List<Group> groups = new ArrayList<>();
+    public final List<Group> groups = new ArrayList<>();
     final List<Transaction> transactions = new ArrayList<>();
-    final List<Gap> gaps = new ArrayList<>();
+    public final List<Gap> gaps = new ArrayList<>();
     public Optional<Quorum> quorum = voters(Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP, Quorum.State.CAUGHT_UP);
 
     private final Map<Integer, Broker> brokers = new TreeMap<>();

@@ -20,22 +20,28 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+/** Tests that the start page has the findings that only a survey of the whole cluster gives. */
 @Tag("full")
 @Timeout(120)
-class MovingReplicaTest {
+class StartPageOfClusterTest {
     @Test
-    void aReplicaThatAMoveAddsIsNotBehind() throws Exception {
-        try (OttlaCluster cluster = OttlaCluster.start(3);
-                Census census = new Census(CensusTest.home(cluster.broker(1)))) {
+    void movesSettingsAndTheQuorumAreJudged() throws Exception {
+        try (OttlaCluster cluster = OttlaCluster.start(List.of(0, 0, 0), (id, settings) -> {
+            if (id == 1) {
+                settings.set("ottla.console.listener", ":0");
+            }
+        })) {
             beginSlowMove(cluster);
+            ConsoleUser viewer = ConsoleUser.of(cluster.broker(1));
 
-            Snapshot seen;
-            do {
-                seen = census.take(1_000);
-            } while (seen.topics().get("t").partitions().getFirst().adding().isEmpty());
+            assertThat(viewer.await("/api/now", "1 partition on the move"))
+                    .contains("1 topic with unclean.leader.election.enable=true")
+                    .contains("--bootstrap-server " + cluster.broker(1).bootstrapServers())
+                    .doesNotContain("missing or behind", "Not seen");
 
-            assertThat(seen.topics().get("t").partitions().getFirst().inSync()).containsExactly(1);
-            assertThat(Condition.of(seen, Findings.NONE, "", 1).toString()).doesNotContain("behind");
+            cluster.control().broker(2).kill();
+            cluster.control().broker(3).kill();
+            viewer.await("/api/now", "No controller is active");
         }
     }
 
@@ -49,7 +55,13 @@ class MovingReplicaTest {
                     .all()
                     .get();
             var topic = new NewTopic("t", Map.of(0, List.of(1)))
-                    .configs(Map.of("follower.replication.throttled.replicas", "*"));
+                    .configs(Map.of(
+                            "follower.replication.throttled.replicas",
+                            "*",
+                            "unclean.leader.election.enable",
+                            "true",
+                            "min.insync.replicas",
+                            "1"));
             admin.createTopics(List.of(topic)).all().get();
             for (int i = 0; i < 8; i++) {
                 producer.send(new ProducerRecord<>("t", new byte[900_000])).get();
