@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.observe.hot.HotFinder;
+import io.ottla.broker.observe.hot.HotJson;
 import io.ottla.broker.observe.hot.HotReport;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.wire.api.ErrorCode;

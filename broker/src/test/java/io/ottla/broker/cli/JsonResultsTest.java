@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.cluster.OttlaCluster;
+import io.ottla.broker.observe.hot.HotJson;
 import io.ottla.broker.observe.hot.HotReport;
 import io.ottla.broker.observe.hot.Share;
 import io.ottla.storage.json.Json;
@@ -117,8 +118,8 @@ class JsonResultsTest {
         assertThat(Json.object(
                         HotJson.of(new HotReport(List.of(topic), List.of())).toString()))
                 .hasToString("{topics=[{name=orders, partitionCount=6, spanMs=5000, records=100, bytes=900, busiest=[{"
-                        + "partition=3, leader=2, hot=true, ofTopic={records=0.8, bytes=0.9}, sampledRecords=50,"
-                        + " keys=[{text=\"whale\", ofPartition={records=0.5, bytes=0.25}}], clients=[{clientId=app,"
-                        + " user=ann, ofPartition={records=1, bytes=1}}]}], advice=[Salt it.]}], notes=[]}");
+                        + "recordShare=0.8, byteShare=0.9, partition=3, leader=2, hot=true, sampledRecords=50,"
+                        + " keys=[{recordShare=0.4, byteShare=0.2, key=\"whale\"}], clients=[{recordShare=0.8,"
+                        + " sentShareOfPartition=1, client=app, user=ann}]}], advice=[Salt it.]}], notes=[]}");
     }
 }

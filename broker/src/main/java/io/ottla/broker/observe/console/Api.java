@@ -3,13 +3,13 @@ package io.ottla.broker.observe.console;
 import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.observe.console.action.Actions;
 import io.ottla.broker.observe.console.action.Writes;
-import io.ottla.broker.observe.console.heat.HotPage;
 import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Route;
 import io.ottla.broker.observe.console.setting.Configured;
 import io.ottla.broker.observe.hot.HotFinder;
+import io.ottla.broker.observe.hot.HotJson;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
@@ -127,12 +127,12 @@ final class Api {
             case "topics/NAME/hot" ->
                 asClient(
                                 HotFinder.ANSWER_TIMEOUT_MS,
-                                client -> HotPage.of(new HotFinder(client).inTopic(Fetches.topic(client, name))))
+                                client -> HotJson.of(new HotFinder(client).inTopic(Fetches.topic(client, name))))
                         .toBytes();
             case "hot" ->
                 asClient(
                                 HotFinder.ANSWER_TIMEOUT_MS,
-                                client -> HotPage.of(new HotFinder(client).inCluster(Topics.all(client))))
+                                client -> HotJson.of(new HotFinder(client).inCluster(Topics.all(client))))
                         .toBytes();
             case "groups" -> seen(watch.view(), address, view -> Pages.groups(view, query));
             case "groups/NAME" -> {

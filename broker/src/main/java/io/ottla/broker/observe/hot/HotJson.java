@@ -1,15 +1,16 @@
-package io.ottla.broker.observe.console.heat;
+package io.ottla.broker.observe.hot;
 
-import io.ottla.broker.observe.hot.HotReport;
-import io.ottla.broker.observe.hot.Share;
 import io.ottla.storage.json.JsonObject;
 
-/** Renders a report as JSON. Shares go from 0 to 1, and are of the whole topic unless their name says otherwise. */
-public final class HotPage {
-    private HotPage() {}
+/**
+ * Writes a report as JSON, for {@code ottla hot} and the console. Shares go from 0 to 1, and are of the whole topic
+ * unless their name says otherwise.
+ */
+public final class HotJson {
+    private HotJson() {}
 
     public static JsonObject of(HotReport report) {
-        return new JsonObject().put("topics", report.topics(), HotPage::topic).putTexts("notes", report.notes());
+        return new JsonObject().put("topics", report.topics(), HotJson::topic).putTexts("notes", report.notes());
     }
 
     private static JsonObject topic(HotReport.Topic topic) {
@@ -18,7 +19,8 @@ public final class HotPage {
                 .put("partitionCount", topic.partitionCount())
                 .put("spanMs", topic.spanMs())
                 .put("records", topic.records())
-                .put("busiest", topic.busiest(), HotPage::partition)
+                .put("bytes", topic.bytes())
+                .put("busiest", topic.busiest(), HotJson::partition)
                 .putTexts("advice", topic.advice());
     }
 
