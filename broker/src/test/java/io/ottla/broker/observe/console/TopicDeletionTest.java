@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests that the console deletes the very topic of its preview, unless that has got records since. */
+/** Tests that the console deletes the very topic of its preview, and no messages after a preview without any. */
 @Tag("full")
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -48,7 +48,7 @@ class TopicDeletionTest {
     }
 
     @Test
-    void thePreviewCountsTheRecordsAndTheConfirmationDeletesThem() throws Exception {
+    void thePreviewCountsTheRecordsAndTheConfirmationAlsoDeletesLaterOnes() throws Exception {
         create("old");
         send("old", 0);
         send("old", 1);
@@ -57,7 +57,8 @@ class TopicDeletionTest {
         var plan = user.preview("topics/old/deletion", "{}");
 
         assertAnswer(plan, 200, "'partitionCount':2,'recordCount':3");
-        assertAnswer(user.apply("topics/old/deletion", plan.body()), 200, "'applied':true");
+        send("old", 0);
+        assertAnswer(user.apply("topics/old/deletion", plan.body()), 200, "'recordCount':4,'applied':true");
         awaitPreview("old", "error");
         assertAnswer(user.apply("topics/old/deletion", plan.body()), 404, "topic old");
     }
@@ -75,12 +76,12 @@ class TopicDeletionTest {
     }
 
     @Test
-    void aTopicThatHasGotARecordSinceThePreviewStays() throws Exception {
+    void aTopicThatWasEmptyInThePreviewStaysWithItsFirstRecord() throws Exception {
         create("used");
         String plan = awaitPreview("used", "id");
         send("used", 0);
 
-        assertAnswer(user.apply("topics/used/deletion", plan), 409, "may have producers");
+        assertAnswer(user.apply("topics/used/deletion", plan), 409, "was empty");
         assertAnswer(user.apply("topics/used/deletion", "{}"), 400, "must be the answer to a preview");
         assertAnswer(user.preview("topics/used/deletion", "{}"), 200, "'recordCount':1");
     }

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Deletes a topic by its id, so that a later topic of the same name stays. The plan has the sum of the end offsets. A
- * record that arrives after the preview changes the sum, and shows that the topic is in use.
+ * Deletes a topic by its id, so that a later topic of the same name stays. A user who confirms the loss of messages
+ * also gives up those that arrive meanwhile, or a busy topic could never be deleted. A user who was shown none has
+ * agreed to lose none.
  */
 record TopicDeletion(ClusterClient client, String name) implements Action {
     /** The bit for Delete among a topic's authorized operations. */
@@ -41,14 +42,15 @@ record TopicDeletion(ClusterClient client, String name) implements Action {
         if (!name.equals(plan.textOrNull("topic"))) {
             throw Refusal.wrong("the body must be the answer to a preview for topic " + name);
         }
-        plan.allow("topic", "id", "partitionCount", "recordCount", "endOffsetSum", Actions.APPLIED);
+        plan.allow("topic", "id", "partitionCount", "recordCount", Actions.APPLIED);
         MetadataResponseTopic topic = deletable();
         if (!plan.text("id").equals(topic.topicId().toString())) {
             throw outdated("the topic was created again");
         }
         Loss loss = lossOf(topic);
-        if (plan.number("endOffsetSum", Long.MIN_VALUE, Long.MAX_VALUE) != loss.endOffsetSum()) {
-            throw outdated("the topic's end offsets have changed, so it may have producers");
+        boolean wasEmpty = plan.has("recordCount") && plan.number("recordCount", 0, Long.MAX_VALUE) == 0;
+        if (wasEmpty && loss.recordCount() != 0) {
+            throw outdated("the topic was empty, and may have messages now");
         }
         Refusal.check(title(), Topics.delete(client, topic.topicId(), TIMEOUT_MS));
         return loss.toJson();
@@ -72,18 +74,17 @@ record TopicDeletion(ClusterClient client, String name) implements Action {
     }
 
     /** @param recordCount by the offsets, so too high after a compaction; -1 if a partition does not tell its own */
-    private record Loss(MetadataResponseTopic topic, long recordCount, long endOffsetSum) {
+    private record Loss(MetadataResponseTopic topic, long recordCount) {
         JsonObject toJson() {
             return new JsonObject()
                     .put("topic", topic.name())
                     .put("id", topic.topicId().toString())
                     .put("partitionCount", topic.partitions().size())
-                    .putKnown("recordCount", recordCount)
-                    .put("endOffsetSum", endOffsetSum);
+                    .putKnown("recordCount", recordCount);
         }
     }
 
-    /** Leaves out partitions without a leader, since their topic must be deletable too. */
+    /** A partition without a leader makes the count unknown. Its topic must be deletable too. */
     private Loss lossOf(MetadataResponseTopic topic) throws IOException {
         Map<Integer, List<TopicPartition>> leaders = new TreeMap<>();
         for (var partition : topic.partitions()) {
@@ -96,7 +97,7 @@ record TopicDeletion(ClusterClient client, String name) implements Action {
         Map<TopicPartition, Long> ends = PartitionReads.offsets(client, leaders, PartitionReads.LATEST);
         boolean areAllKnown =
                 Math.min(starts.size(), ends.size()) == topic.partitions().size();
-        return new Loss(topic, areAllKnown ? sum(ends) - sum(starts) : -1, sum(ends));
+        return new Loss(topic, areAllKnown ? sum(ends) - sum(starts) : -1);
     }
 
     private static long sum(Map<TopicPartition, Long> offsets) {
