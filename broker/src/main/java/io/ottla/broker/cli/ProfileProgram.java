@@ -134,9 +134,22 @@ final class ProfileProgram extends Command {
     }
 
     private ProfileFile add(Profile profile) throws IOException {
-        boolean replaces = names(store.read()).contains(profile.name());
+        Optional<Profile> former = store.read().profiles().stream()
+                .filter(each -> each.name().equals(profile.name()))
+                .findFirst();
+        Optional<String> login = former.flatMap(Profile::commandConfig);
+        // Keeping the login would send it to an address for which the user has not given it.
+        if (login.isPresent() && profile.commandConfig().isEmpty()) {
+            throw new SettingsException("the profile " + profile.name() + " has the login " + login.get() + "; give "
+                    + ClientCommand.COMMAND_CONFIG + " again, or first run 'ottla profile remove " + profile.name()
+                    + "'");
+        }
         ProfileFile file = store.change(old -> old.with(profile));
-        output.say((replaces ? "Replaced" : "Added") + " the profile " + profile.name() + " in " + store.path() + ".");
+        output.say((former.isPresent() ? "Replaced" : "Added") + " the profile " + profile.name() + " in "
+                + store.path() + "."
+                + former.map(old -> " It had " + old.bootstrapServer()
+                                + login.map(" and "::concat).orElse("") + ".")
+                        .orElse(""));
         if (!inUse(file).equals(Optional.of(profile.name()))) {
             output.say("Give a command --profile " + profile.name() + ", or run 'ottla profile use " + profile.name()
                     + "'.");

@@ -71,10 +71,16 @@ class ProfileProgramTest {
     }
 
     @Test
-    void aNewAddressDoesNotInheritTheLogin() {
-        assertThat(run("add", "prod", "--bootstrap-server", "c:3").out()).startsWith("Replaced");
+    void aNewAddressNeitherInheritsNorDropsTheLogin() {
+        CommandRun refused = run("add", "prod", "--bootstrap-server", "c:3");
 
-        assertThat(file).hasContent("[prod]\nbootstrap-server = c:3\n");
+        assertThat(refused.exitCode()).isEqualTo(ExitCode.WRONG_USE);
+        assertThat(refused.err()).contains("has the login " + login, "--command-config again");
+        assertThat(run("add", "prod", "--bootstrap-server=c:3", "--command-config=" + login)
+                        .out())
+                .startsWith("Replaced")
+                .contains("It had a:1,b:2 and " + login);
+        assertThat(file).hasContent("[prod]\nbootstrap-server = c:3\ncommand-config = " + login + "\n");
     }
 
     @Test
