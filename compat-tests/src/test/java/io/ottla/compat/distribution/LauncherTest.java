@@ -25,12 +25,14 @@ class LauncherTest {
     private static final Duration AT_MOST = Duration.ofMinutes(1);
 
     private static ToolResult launch(String variable, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                "env",
-                "OTTLA_JAVA_HOME=" + System.getProperty("java.home"),
-                variable,
-                "sh",
-                Installation.ottlaHome().resolve("bin/ottla").toString()));
+        return launch(List.of(variable), arguments);
+    }
+
+    private static ToolResult launch(List<String> variables, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("env", "OTTLA_JAVA_HOME=" + System.getProperty("java.home")));
+        command.addAll(variables);
+        command.addAll(
+                List.of("sh", Installation.ottlaHome().resolve("bin/ottla").toString()));
         command.addAll(List.of(arguments));
         return ToolProcess.run(command, null, AT_MOST);
     }
@@ -81,6 +83,8 @@ class LauncherTest {
     @CsvSource({
         "lots, is not a size",
         "1g5, is not a size",
+        "MB, is not a size",
+        "47MB, is too small",
         "1m, is too small",
         "49151k, is too small",
         "40000000, is too small"
@@ -92,6 +96,14 @@ class LauncherTest {
         assertThat(start.errors())
                 .contains("OTTLA_HEAP=" + size + " " + problem)
                 .hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"256MB, 268435456", "1GiB, 1073741824"})
+    void aHeapSizeMayHaveAUnitAsOtherSizes(String size, String bytes) {
+        ToolResult version = launch(List.of("OTTLA_HEAP=" + size, "OTTLA_OPTS=-XX:+PrintFlagsFinal"), "--version");
+
+        assertThat(version.text()).containsPattern("MaxHeapSize += " + bytes + " ");
     }
 
     @Test
