@@ -2,10 +2,14 @@ package io.ottla.demo;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The options of {@code ottla demo}.
@@ -73,6 +77,8 @@ record DemoOptions(
         private static final int PACE_MAX = 100_000;
         private static final int SESSION_MAX_MS = 60_000;
 
+        private static final Pattern OPTION = Pattern.compile("--[a-z-]+");
+
         private static final Set<String> OF_QUEUE =
                 Set.of("--queue", "--bootstrap-server", "--bootstrap", "--prefix", "--keep");
 
@@ -106,13 +112,31 @@ record DemoOptions(
                     case "--session-timeout-ms" -> sessionTimeoutMs = number(option, 1_000, SESSION_MAX_MS);
                     case "--keep" -> keep = true;
                     case "--queue" -> queue = true;
-                    default -> throw new IllegalArgumentException("there is no option " + option);
+                    default -> throw new IllegalArgumentException("there is no option " + option + suggestion(option));
                 }
             }
             given.removeAll(OF_QUEUE);
             if (queue && !given.isEmpty()) {
                 throw new IllegalArgumentException(given.getFirst() + " is for the cricket, and not for --queue");
             }
+        }
+
+        /** Names the option of the help that has the most pairs of the typed letters, if it has more than half. */
+        private static String suggestion(String typed) {
+            String name = "-" + typed.replaceFirst("^-+", "");
+            return OPTION.matcher(USAGE)
+                    .results()
+                    .map(MatchResult::group)
+                    .max(Comparator.comparingLong(option -> sharedPairs(name, option)))
+                    .filter(option -> 2 * sharedPairs(name, option) > name.length() - 1)
+                    .map(option -> " (did you mean " + option + "?)")
+                    .orElse("");
+        }
+
+        private static long sharedPairs(String typed, String option) {
+            return IntStream.range(1, typed.length())
+                    .filter(end -> option.contains(typed.substring(end - 1, end + 1)))
+                    .count();
         }
 
         /** Takes {@code --option=value} as two arguments. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Options are parsed, and wrong ones are refused with a reason. */
@@ -32,6 +33,21 @@ class DemoOptionsTest {
         assertThat(DemoOptions.parse(List.of("--queue", "--bootstrap-server=a:1"))
                         .bootstrap())
                 .contains("a:1");
+    }
+
+    @Test
+    void aMisspeltOptionGetsASuggestion() {
+        Map.of(
+                        "--qeue",
+                        "--queue",
+                        "--mathces",
+                        "--matches",
+                        "keep",
+                        "--keep",
+                        "--bootstrap-servers=a:1",
+                        "--bootstrap-server")
+                .forEach((typed, meant) -> assertThatThrownBy(() -> DemoOptions.parse(List.of(typed)))
+                        .hasMessageEndingWith("(did you mean " + meant + "?)"));
     }
 
     @Test
