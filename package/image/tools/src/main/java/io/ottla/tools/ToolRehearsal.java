@@ -4,7 +4,6 @@ import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +26,7 @@ public final class ToolRehearsal {
     }
 
     /** @param args the folder with the broker's jars */
-    public static void main(String[] args) throws Exception {
+    public static void main(String[] args) throws Throwable {
         // bin/ottla starts the tools with the same option. So the archive also gets the classes that this option needs.
         System.setProperty("javax.management.builder.initial", LateBeans.class.getName());
         Process broker = startBroker(args[0]);
@@ -67,7 +66,7 @@ public final class ToolRehearsal {
         throw new IOException("the broker has ended before it was ready");
     }
 
-    private void run() throws ReflectiveOperationException {
+    private void run() throws Throwable {
         Exit.setExitProcedure((code, message) -> {
             exitCodes.add(code);
             throw new ToolEnded();
@@ -104,14 +103,13 @@ public final class ToolRehearsal {
     }
 
     /** Runs one tool as its script would, and then the tool's shutdown hooks. */
-    private void run(String tool, String... options) throws ReflectiveOperationException {
+    private void run(String tool, String... options) throws Throwable {
         List<String> arguments = new ArrayList<>(List.of("--bootstrap-server", server));
         arguments.addAll(List.of(options));
         try {
-            Class.forName("org.apache.kafka.tools." + tool)
-                    .getMethod("main", String[].class)
-                    .invoke(null, (Object) arguments.toArray(new String[0]));
-        } catch (InvocationTargetException e) {
+            System.setProperty(Tool.MAIN_CLASS, "org.apache.kafka.tools." + tool);
+            Tool.main(arguments.toArray(new String[0]));
+        } catch (ToolEnded e) {
             // The first code counts: some tools catch ToolEnded, and then exit again with another code.
             if (exitCodes.isEmpty() || exitCodes.getFirst() != 0) {
                 throw e;

@@ -1,2 +1,2 @@
-/** Makes Kafka's command line tools start faster, and collects the licenses of libraries. Used by {@code bin/ottla}. */
+/** Runs Kafka's command line tools, makes them start faster, and collects the licenses of libraries. Used by {@code bin/ottla}. */
 package io.ottla.tools;

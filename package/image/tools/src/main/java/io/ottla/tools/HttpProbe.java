@@ -1,0 +1,119 @@
+package io.ottla.tools;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.DataInputStream;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Names each bootstrap server that speaks HTTP, and ends the process if all do. Kafka's client would wait for minutes,
+ * or take "HTTP" for the size of an answer and run out of heap. The probe runs on threads of its own while the tool
+ * loads its classes, and the tool never waits for it.
+ */
+final class HttpProbe {
+    /** ApiVersions, with two line ends as its correlation id. With them, a server for HTTP answers at once. */
+    private static final String REQUEST = "\0\0\0\17" + "\0\22\0\0" + "\r\n\r\n" + "\0\5ottla";
+
+    /** The letters "HTTP", in place of an answer's size. */
+    private static final int HTTP = 0x48545450;
+
+    private static final int BYTES_MAX = 64 << 10;
+    private static final int TIMEOUT_MS = 10_000;
+    private static final int FAILED = 1;
+
+    private static final Pattern ADDRESS = Pattern.compile("(?:\\w+://)?\\[?([\\w.:%-]+)]?:(\\d{1,5})");
+    private static final Pattern MAY_BE_TLS = Pattern.compile("(?i)security\\.protocol(?![\\s=:]+(SASL_)?PLAINTEXT)");
+
+    private final List<String> arguments;
+    private final AtomicInteger unrefuted;
+
+    private HttpProbe(List<String> arguments, int servers) {
+        this.arguments = arguments;
+        this.unrefuted = new AtomicInteger(servers);
+    }
+
+    static void start(List<String> arguments) {
+        List<String> servers = serversIn(arguments);
+        HttpProbe probe = new HttpProbe(arguments, servers.size());
+        for (String server : servers) {
+            Thread.ofPlatform().daemon().name("http-probe").start(() -> probe.ask(server.strip()));
+        }
+    }
+
+    /** Kafka's tools also take the beginning of an option's name. */
+    private static List<String> serversIn(List<String> arguments) {
+        for (int index = 0; index < arguments.size(); index++) {
+            String[] parts = arguments.get(index).split("=", 2);
+            if (parts[0].startsWith("--boot") && (parts.length == 2 || index + 1 < arguments.size())) {
+                return List.of((parts.length == 2 ? parts[1] : arguments.get(index + 1)).split(","));
+            }
+        }
+        return List.of();
+    }
+
+    private void ask(String server) {
+        Matcher address = ADDRESS.matcher(server);
+        try {
+            if (!address.matches()
+                    || mayUseTls()
+                    || !speaksHttp(new InetSocketAddress(address.group(1), Integer.parseInt(address.group(2))))) {
+                return;
+            }
+        } catch (IOException | IllegalArgumentException toldByTheTool) {
+            return;
+        }
+        System.err.println("ottla: " + server + " speaks HTTP, and not Kafka's protocol; give the port of a broker");
+        if (unrefuted.decrementAndGet() == 0) {
+            // The tool's shutdown hooks would wait for its client.
+            Runtime.getRuntime().halt(FAILED);
+        }
+    }
+
+    /** A listener with TLS would log the probe as a failed handshake. A pipe can be read only once, by the tool. */
+    private boolean mayUseTls() throws IOException {
+        for (String argument : arguments) {
+            File file = new File(argument.startsWith("-") ? argument.substring(argument.indexOf('=') + 1) : argument);
+            boolean isPipe =
+                    file.getPath().startsWith("/dev/") || (file.exists() && !file.isFile() && !file.isDirectory());
+            if (isPipe
+                    || MAY_BE_TLS
+                            .matcher(file.isFile() ? beginningOf(file) : argument)
+                            .find()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String beginningOf(File file) throws IOException {
+        try (InputStream in = new FileInputStream(file)) {
+            return new String(in.readNBytes(BYTES_MAX), ISO_8859_1);
+        }
+    }
+
+    private static boolean speaksHttp(InetSocketAddress address) throws IOException {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(address, TIMEOUT_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
+            socket.getOutputStream().write(REQUEST.getBytes(ISO_8859_1));
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            int size = in.readInt();
+            if (size > 0 && size <= BYTES_MAX) {
+                // Unread bytes would reset the connection.
+                in.skipNBytes(size);
+            }
+            // Some servers answer a wrong request with a page that has no head.
+            return size == HTTP || size >> 24 == '<';
+        }
+    }
+}
