@@ -9,6 +9,8 @@ import io.ottla.broker.cli.report.ClusterParts;
 import io.ottla.broker.cli.report.LocalParts;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.GivenKeys;
+import io.ottla.broker.config.PropertiesFile;
 import io.ottla.broker.observe.status.print.CommandLines;
 import io.ottla.broker.observe.status.print.StatusJson;
 import io.ottla.broker.observe.status.print.StatusText;
@@ -81,11 +83,15 @@ final class ReportProgram extends ClientCommand {
         List<String> missing;
         try (Archive archive = Archive.create(file, censor)) {
             archive.add("versions.txt", () -> versions(now));
+            Optional<ClientSecurity> security =
+                    archive.attempt("all about the cluster", () -> security(parsed, censor));
             Map<String, String> settings =
                     local.addSettings(archive, CommandLineModel.value(parsed, CONFIG, Path.class), censor);
             local.addMetrics(archive, parsed.matchedOptionValue(METRICS, List.of()), settings);
             local.addLog(archive, CommandLineModel.value(parsed, LOG, Path.class), censor);
-            addCluster(archive, parsed);
+            if (security.isPresent()) {
+                addCluster(archive, parsed, security.get(), censor);
+            }
             missing = archive.missing();
         }
         output.text(missing.stream().map(line -> "missing " + line).toList());
@@ -94,24 +100,31 @@ final class ReportProgram extends ClientCommand {
         return ExitCode.OK;
     }
 
-    private static void addCluster(Archive archive, ParseResult parsed) throws IOException, InterruptedException {
-        Optional<ClientSecurity> security = archive.attempt("all about the cluster", () -> security(parsed));
-        if (security.isEmpty()) {
-            return;
+    /** The node's log may have the secrets of the user's login too. */
+    private static ClientSecurity security(ParseResult parsed, Censor censor) {
+        Optional<Path> file = CommandLineModel.value(parsed, COMMAND_CONFIG, Path.class);
+        if (file.isEmpty()) {
+            return ClientSecurity.NONE;
         }
-        Surveyor surveyor = new Surveyor(security.get(), addresses(parsed));
+        GivenKeys keys = PropertiesFile.read(file.get());
+        censor.learn(keys.values());
+        return ClientSecurity.of(keys, file.get());
+    }
+
+    /** The status is censored, since it quotes the brokers, and they quote their stores and plug-ins. */
+    private static void addCluster(Archive archive, ParseResult parsed, ClientSecurity security, Censor censor)
+            throws IOException, InterruptedException {
+        Surveyor surveyor = new Surveyor(security, addresses(parsed));
         Optional<Status> status = archive.attempt("status", () -> Status.of(surveyor.survey(Survey.Purpose.STATUS)));
         if (status.isPresent()) {
             CommandLines commands = StatusProgram.commandLines(parsed);
             archive.add(
                     "status.txt",
                     () -> new StatusText(commands)
-                            .lines(status.get()).stream().map(Output::printable).toList());
-            archive.add(
-                    "status.json",
-                    () -> List.of(new StatusJson(commands).of(status.get()).toString()));
+                            .lines(status.get()).stream().map(censor::apply).toList());
+            archive.add("status.json", () -> List.of(censor.apply(new StatusJson(commands).of(status.get()))));
         }
-        try (var client = new CommandClient(new Connector(security.get(), ANSWER_TIMEOUT_MS), addresses(parsed))) {
+        try (var client = new CommandClient(new Connector(security, ANSWER_TIMEOUT_MS), addresses(parsed))) {
             new ClusterParts(client, client.impatient()).addTo(archive);
         }
     }

@@ -28,7 +28,11 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> lo
 
     /** @throws SettingsException when the file cannot be read, or has a wrong value */
     public static ClientSecurity read(Path file) {
-        GivenKeys given = PropertiesFile.read(file);
+        return of(PropertiesFile.read(file), file);
+    }
+
+    /** Like {@link #read}, for the keys that the caller has read from the file. */
+    public static ClientSecurity of(GivenKeys given, Path file) {
         try {
             return SettingsReader.withoutVariables(given.values(), System.getenv(), ClientSecurity::of);
         } catch (SettingsException e) {

@@ -25,8 +25,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,7 @@ class ReportProgramTest {
     private static final String LOG = """
             2026-03-01 12:00:00.123 WARN  LogDirs - the disk is full
             2026-03-01 12:00:00.124 WARN  LogDirs - somebody wrote sesame-of-admin here
+            2026-03-01 12:00:00.124 WARN  LogDirs - and sesame-of-user there
             2026-03-01 12:00:00.125 INFO  VaultProvider - got sesame
             """;
 
@@ -81,6 +84,7 @@ class ReportProgramTest {
         return write(name, text.toString());
     }
 
+    /** Also adds a group that lags, so that the status repeats its name. */
     private static void addTopicWithRecord(Map<String, String> client) throws Exception {
         try (Admin admin = Admin.create(Map.<String, Object>copyOf(client));
                 var producer = new KafkaProducer<>(
@@ -88,26 +92,40 @@ class ReportProgramTest {
             admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1).configs(Map.of("retention.ms", "7654321"))))
                     .all()
                     .get();
-            producer.send(new ProducerRecord<>("orders", "sesame", "sesame")).get();
+            producer.send(new ProducerRecord<>("orders", 0, System.currentTimeMillis() - 600_000, "sesame", "sesame"))
+                    .get();
+            var start = Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0, "sesame"));
+            admin.alterConsumerGroupOffsets("of token=tahini", start).all().get();
         }
     }
 
     @Test
     void aReportOnANodeHasAllPartsAndNoSecret() throws Exception {
         Map<String, String> node = new TreeMap<>(Map.of(
-                "listeners", "SASL_PLAINTEXT://localhost:0",
-                "security.inter.broker.protocol", "SASL_PLAINTEXT",
-                "sasl.enabled.mechanisms", "PLAIN",
-                "listener.name.sasl_plaintext.plain.sasl.jaas.config", PLAIN + "user_admin=\"sesame-of-admin\";",
-                "sasl.oauthbearer.token.endpoint.url", "https://localhost/token?client=sesame",
-                "auto.create.topics.enable", "false",
-                "ottla.metrics.listener", "localhost:0"));
+                "listeners",
+                "SASL_PLAINTEXT://localhost:0",
+                "security.inter.broker.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.enabled.mechanisms",
+                "PLAIN",
+                "listener.name.sasl_plaintext.plain.sasl.jaas.config",
+                PLAIN + "user_admin=\"sesame-of-admin\";",
+                "sasl.oauthbearer.token.endpoint.url",
+                "https://localhost/token?client=sesame",
+                "auto.create.topics.enable",
+                "false",
+                "offsets.topic.num.partitions",
+                "1",
+                "ottla.metrics.listener",
+                "localhost:0"));
         try (Ottla broker = Ottla.start(Settings.builder(node).temporaryData().build())) {
             Map<String, String> client = Map.of(
                     "bootstrap.servers",
                     broker.bootstrapServers(),
                     "security.protocol",
                     "SASL_PLAINTEXT",
+                    "ssl.key.password",
+                    "sesame-of-user",
                     "sasl.mechanism",
                     "PLAIN",
                     "sasl.jaas.config",
@@ -128,11 +146,13 @@ class ReportProgramTest {
         }
         Map<String, String> parts = parts();
         assertThat(parts.get("contents.txt")).doesNotContain("missing");
-        assertThat(parts.get("status.txt")).isNotBlank();
-        assertThat(Json.object(parts.get("status.json"))).isNotEmpty();
+        assertThat(parts.get("status.txt")).contains("Group of token=[hidden]").doesNotContain("tahini");
+        assertThat(Json.object(parts.get("status.json")).toString())
+                .contains("group=of token=[hidden]")
+                .doesNotContain("tahini");
         assertThat(parts.get("brokers/1/settings.txt")).contains("auto.create.topics.enable=false", "url=[hidden]");
         assertThat(parts.get("brokers/1/versions.txt")).contains("feature metadata.version is at level");
-        assertThat(parts.get("topics/settings.txt")).isEqualTo("[orders]\nretention.ms=7654321\n");
+        assertThat(parts.get("topics/settings.txt")).endsWith("[orders]\nretention.ms=7654321\n");
         assertThat(parts.get("topics/partitions.txt")).contains("orders-0 leader 1");
         assertThat(parts.get("node/settings.txt")).contains("mechanisms=PLAIN", "ssl.key.password=[hidden]");
         assertThat(parts.get("node/metrics.txt")).contains("ottla_requests_total");

@@ -93,6 +93,13 @@ public final class JsonObject {
         return text.append(':');
     }
 
+    /** A text as JSON. */
+    public static String quoted(String value) {
+        StringBuilder out = new StringBuilder();
+        quote(out, value);
+        return out.toString();
+    }
+
     private static void quote(StringBuilder out, String value) {
         out.append('"');
         for (int index = 0; index < value.length(); index++) {

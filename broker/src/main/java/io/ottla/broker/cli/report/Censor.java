@@ -3,6 +3,8 @@ package io.ottla.broker.cli.report;
 import static io.ottla.broker.config.Secrets.HIDDEN;
 
 import io.ottla.broker.config.Secrets;
+import io.ottla.storage.json.Json;
+import io.ottla.storage.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,14 @@ public final class Censor {
 
     private static final Pattern JAAS_OPTION =
             Pattern.compile("([\\w.-]+)\\s*=\\s*(?:\"([^\"]*)\"|'([^']*)'|([^\\s;]+))");
+
+    static final String THROWN = "(?:[a-z]\\w*+\\.){1,12}[\\w$]+(?:Exception|Error|Throwable)";
+    private static final Pattern THROWN_WITH_MESSAGE = Pattern.compile("\\b(" + THROWN + "): ");
+    private static final Pattern TRUSTED_THROWN = Pattern.compile(
+            "(io\\.ottla\\.(broker|controller|storage|wire)|java\\.(io|nio|net)|javax\\.net\\.ssl)\\..*");
+
+    /** A text in JSON. A colon follows the name of a field. */
+    private static final Pattern JSON_TEXT = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"(?<colon>:)?");
 
     /** Each pattern's first group stays, and the rest of its match is hidden. */
     private static final List<Pattern> SUSPECTS = List.of(
@@ -60,8 +70,8 @@ public final class Censor {
     }
 
     /** Returns one line, without control characters. */
-    String apply(String text) {
-        String line = text;
+    public String apply(String text) {
+        String line = untilForeignException(text);
         for (String secret : secrets) {
             line = line.replace(secret, HIDDEN);
         }
@@ -70,5 +80,32 @@ public final class Censor {
             line = suspect.matcher(line).replaceAll("$1" + HIDDEN);
         }
         return line;
+    }
+
+    /** Returns an object as JSON, with each of its texts censored. */
+    public String apply(JsonObject json) {
+        return JSON_TEXT
+                .matcher(json.toString())
+                .replaceAll(text -> Matcher.quoteReplacement(
+                        text.group("colon") == null ? JsonObject.quoted(apply(unquoted(text.group()))) : text.group()));
+    }
+
+    private static String unquoted(String text) {
+        try {
+            return (String) Json.object("{\"text\":" + text + "}").get("text");
+        } catch (Json.InvalidJsonException e) {
+            return HIDDEN;
+        }
+    }
+
+    /** Ends a text where it begins to quote a foreign exception, which may repeat its input. */
+    private static String untilForeignException(String text) {
+        Matcher thrown = THROWN_WITH_MESSAGE.matcher(text);
+        while (thrown.find()) {
+            if (!TRUSTED_THROWN.matcher(thrown.group(1)).matches()) {
+                return text.substring(0, thrown.end()) + HIDDEN;
+            }
+        }
+        return text;
     }
 }

@@ -43,11 +43,8 @@ public final class LogFilter {
     private static final Pattern PRINTED = Pattern.compile(
             "ottla: .*|Ottla (\\S+ ready|serves|stopped)\\b.*|Terminating due to java.lang.OutOfMemoryError.*");
 
-    private static final String THROWN = "(?:[a-z]\\w*+\\.){1,12}[\\w$]+(?:Exception|Error|Throwable)";
-    private static final Pattern THROWN_WITH_MESSAGE = Pattern.compile("\\b(" + THROWN + "): ");
-    private static final Pattern TRUSTED_THROWN = Pattern.compile(
-            "(io\\.ottla\\.(broker|controller|storage|wire)|java\\.(io|nio|net)|javax\\.net\\.ssl)\\..*");
-    private static final Pattern CAUSE = Pattern.compile("\\s*(?:Caused by: |Suppressed: )?(" + THROWN + ")(: .*)?");
+    private static final Pattern CAUSE =
+            Pattern.compile("\\s*(?:Caused by: |Suppressed: )?(" + Censor.THROWN + ")(: .*)?");
     private static final Pattern FRAME =
             Pattern.compile("\\s+(at [\\w.$/<>@-]+\\([\\w.: ]*\\)|\\.\\.\\. \\d+ (more|common frames omitted))");
 
@@ -126,26 +123,15 @@ public final class LogFilter {
             isInOwnEvent = logger.equals(PRINTED_LOGGER)
                     ? PRINTED.matcher(message).matches()
                     : ownLoggers.contains(logger) && LEVELS.contains(event.group("level"));
-            return event.group("head") + (isInOwnEvent ? ownText(message) : HIDDEN);
+            return event.group("head") + (isInOwnEvent ? censor.apply(message) : HIDDEN);
         }
         Matcher cause = CAUSE.matcher(line);
         if (cause.matches()) {
-            return isInOwnEvent ? ownText(line.strip()) : cause.group(1);
+            return isInOwnEvent ? censor.apply(line.strip()) : cause.group(1);
         }
         if (FRAME.matcher(line).matches()) {
             return line;
         }
-        return PRINTED.matcher(line).matches() ? ownText(line) : null;
-    }
-
-    /** Ends a text where it begins to quote a foreign exception, which may repeat its input. */
-    private String ownText(String text) {
-        Matcher thrown = THROWN_WITH_MESSAGE.matcher(text);
-        while (thrown.find()) {
-            if (!TRUSTED_THROWN.matcher(thrown.group(1)).matches()) {
-                return censor.apply(text.substring(0, thrown.end()) + HIDDEN);
-            }
-        }
-        return censor.apply(text);
+        return PRINTED.matcher(line).matches() ? censor.apply(line) : null;
     }
 }
