@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.cli.profile.Pitfalls;
 import io.ottla.broker.cli.profile.Profile;
 import io.ottla.broker.cli.profile.ProfileFile;
 import io.ottla.broker.cli.profile.ProfileStore;
@@ -150,6 +151,11 @@ final class ProfileProgram extends Command {
                 + former.map(old -> " It had " + old.bootstrapServer()
                                 + login.map(" and "::concat).orElse("") + ".")
                         .orElse(""));
+        profile.commandConfig()
+                .map(Path::of)
+                .map(Pitfalls::in)
+                .orElse(List.of())
+                .forEach(this::complain);
         if (!inUse(file).equals(Optional.of(profile.name()))) {
             output.say("Give a command --profile " + profile.name() + ", or run 'ottla profile use " + profile.name()
                     + "'.");

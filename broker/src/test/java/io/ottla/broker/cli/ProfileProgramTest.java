@@ -84,6 +84,24 @@ class ProfileProgramTest {
     }
 
     @Test
+    void settingsThatWorkOnlyInOneFolderOrForSomeCommandsAreNamed() throws IOException {
+        Files.writeString(login, """
+                # Köln
+                ssl.truststore.location=ca.pem
+                ssl.keystore.location=/K\\u00f6ln/own.pem
+                ssl.key.password=Käse7
+                """);
+
+        CommandRun added = run("add", "qa", "--bootstrap-server=c:3", "--command-config=" + login);
+
+        assertThat(added.exitCode()).isZero();
+        assertThat(added.err())
+                .contains("ssl.truststore.location is a relative path", "beyond ASCII in ssl.key.password;")
+                .doesNotContain("se7")
+                .hasLineCount(2);
+    }
+
+    @Test
     void aRemovalEndsTheUseAndKeepsCommentsAndLinks() throws IOException {
         Path kept = Files.writeString(
                 home.resolve("kept"), "use=a\n[a]\nbootstrap-server=a:1\n# ask Ann\n[b]\nbootstrap-server=b:1\n");
