@@ -7,15 +7,18 @@ import io.ottla.broker.cli.report.Archive;
 import io.ottla.broker.cli.report.Censor;
 import io.ottla.broker.cli.report.ClusterParts;
 import io.ottla.broker.cli.report.LocalParts;
+import io.ottla.broker.cli.report.NodeAddresses;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.GivenKeys;
 import io.ottla.broker.config.PropertiesFile;
+import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.observe.status.print.CommandLines;
 import io.ottla.broker.observe.status.print.StatusJson;
 import io.ottla.broker.observe.status.print.StatusText;
 import io.ottla.broker.observe.status.rule.Status;
 import io.ottla.broker.observe.status.survey.Survey;
+import io.ottla.broker.peer.PeerAddress;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TimeZone;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -57,7 +61,7 @@ final class ReportProgram extends ClientCommand {
         addOptions(report);
         return report.addOption(file(OUTPUT, "The new zip file; by default ottla-report-TIME.zip."))
                 .addOption(file(CONFIG, "The server.properties of the node on this machine."))
-                .addOption(file(LOG, "Its log; /dev/stdin reads a pipe."))
+                .addOption(file(LOG, "Its log, or the folder with it; /dev/stdin reads a pipe."))
                 .addOption(CommandLineModel.option(
                                 METRICS, "HOST:PORT", "Metrics endpoints, separated by commas; by default this node's.")
                         .type(List.class)
@@ -79,6 +83,9 @@ final class ReportProgram extends ClientCommand {
         Instant now = Instant.now();
         String time = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").format(now.atOffset(ZoneOffset.UTC));
         Path file = CommandLineModel.value(parsed, OUTPUT, Path.class).orElse(Path.of("ottla-report-" + time + ".zip"));
+        if (file.toString().equals("-")) {
+            throw new SettingsException(OUTPUT + " needs the name of a file");
+        }
         Censor censor = new Censor();
         List<String> missing;
         try (Archive archive = Archive.create(file, censor)) {
@@ -90,7 +97,9 @@ final class ReportProgram extends ClientCommand {
             local.addMetrics(archive, parsed.matchedOptionValue(METRICS, List.of()), settings);
             local.addLog(archive, CommandLineModel.value(parsed, LOG, Path.class), censor);
             if (security.isPresent()) {
-                addCluster(archive, parsed, security.get(), censor);
+                List<PeerAddress> own = new NodeAddresses(settings).of(security.get());
+                boolean isOwn = !own.isEmpty() && !parsed.hasMatchedOption(SERVERS);
+                addCluster(archive, isOwn ? own : addresses(parsed), security.get(), censor);
             }
             missing = archive.missing();
         }
@@ -112,19 +121,21 @@ final class ReportProgram extends ClientCommand {
     }
 
     /** The status is censored, since it quotes the brokers, and they quote their stores and plug-ins. */
-    private static void addCluster(Archive archive, ParseResult parsed, ClientSecurity security, Censor censor)
+    private void addCluster(Archive archive, List<PeerAddress> addresses, ClientSecurity security, Censor censor)
             throws IOException, InterruptedException {
-        Surveyor surveyor = new Surveyor(security, addresses(parsed));
+        String servers = addresses.stream().map(PeerAddress::toString).collect(Collectors.joining(","));
+        say("Asking the cluster at " + servers + ".");
+        Surveyor surveyor = new Surveyor(security, addresses);
         Optional<Status> status = archive.attempt("status", () -> Status.of(surveyor.survey(Survey.Purpose.STATUS)));
         if (status.isPresent()) {
-            CommandLines commands = StatusProgram.commandLines(parsed);
+            CommandLines commands = new CommandLines(List.of(SERVERS, servers));
             archive.add(
                     "status.txt",
                     () -> new StatusText(commands)
                             .lines(status.get()).stream().map(censor::apply).toList());
             archive.add("status.json", () -> List.of(censor.apply(new StatusJson(commands).of(status.get()))));
         }
-        try (var client = new CommandClient(new Connector(security, ANSWER_TIMEOUT_MS), addresses(parsed))) {
+        try (var client = new CommandClient(new Connector(security, ANSWER_TIMEOUT_MS), addresses)) {
             new ClusterParts(client, client.impatient()).addTo(archive);
         }
     }

@@ -99,9 +99,8 @@ class ReportProgramTest {
         }
     }
 
-    @Test
-    void aReportOnANodeHasAllPartsAndNoSecret() throws Exception {
-        Map<String, String> node = new TreeMap<>(Map.of(
+    private static Map<String, String> nodeWithSecrets() {
+        return new TreeMap<>(Map.of(
                 "listeners",
                 "SASL_PLAINTEXT://localhost:0",
                 "security.inter.broker.protocol",
@@ -118,6 +117,11 @@ class ReportProgramTest {
                 "1",
                 "ottla.metrics.listener",
                 "localhost:0"));
+    }
+
+    @Test
+    void aReportOnANodeHasAllPartsAndNoSecret() throws Exception {
+        Map<String, String> node = nodeWithSecrets();
         try (Ottla broker = Ottla.start(Settings.builder(node).temporaryData().build())) {
             Map<String, String> client = Map.of(
                     "bootstrap.servers",
@@ -134,12 +138,13 @@ class ReportProgramTest {
             node.put(
                     "ottla.metrics.listener",
                     ":" + broker.metricsEndpoint().orElseThrow().port());
+            node.put("listeners", "SASL_PLAINTEXT://" + broker.bootstrapServers());
             write("config/server.properties", node);
             write("logs/server.log", LOG);
 
             int exitCode = report(
                     Map.of("KAFKA_SSL_KEY_PASSWORD", "sesame-of-key", "OTHER", "sesame"),
-                    "--bootstrap-server=" + broker.bootstrapServers(),
+                    "--log=" + folder.resolve("logs"),
                     "--command-config=" + write("client.properties", client));
 
             assertThat(exitCode).as(printed.toString(UTF_8)).isZero();

@@ -90,7 +90,8 @@ public record LocalParts(Path installation, Map<String, String> variables) {
         String usualFolder = isPackage ? DEBIAN_LOG_FOLDER : installation + "/logs";
         Path usual = Path.of(variables.getOrDefault("LOG_DIR", usualFolder), "server.log");
         if (given.isPresent() || Files.exists(usual)) {
-            return RecentLog.inFile(given.orElse(usual));
+            Path file = given.orElse(usual);
+            return RecentLog.inFile(Files.isDirectory(file) ? file.resolve(usual.getFileName()) : file);
         }
         if (isPackage) {
             return RecentLog.inJournal();
