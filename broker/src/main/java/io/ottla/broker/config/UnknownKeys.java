@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * gets its own line. Keys of other software, such as {@code zookeeper.connect}, share a line if they begin with the same
  * prefix. All other unknown keys share one line.
  */
-final class UnknownKeys {
+public final class UnknownKeys {
 
     /**
      * Patterns for the beginnings of keys that Ottla has no use for, each with the reason. Many configuration files and container images
@@ -104,7 +104,7 @@ final class UnknownKeys {
         return keys.size() == 1 ? "unknown key " + named + " is ignored" : "unknown keys are ignored: " + named;
     }
 
-    static boolean isKnown(String key) {
+    public static boolean isKnown(String key) {
         return isGeneral(key) || ListenerKey.parse(key).isPresent();
     }
 

@@ -3,6 +3,7 @@ package io.ottla.broker.cli.report;
 import static io.ottla.broker.config.Secrets.HIDDEN;
 
 import io.ottla.broker.config.Secrets;
+import io.ottla.broker.config.UnknownKeys;
 import io.ottla.storage.json.Json;
 import io.ottla.storage.json.JsonObject;
 import java.util.Comparator;
@@ -20,6 +21,9 @@ public final class Censor {
 
     private static final Pattern JAAS_OPTION =
             Pattern.compile("([\\w.-]+)\\s*=\\s*(?:\"([^\"]*)\"|'([^']*)'|([^\\s;]+))");
+
+    /** The user of a login module, and keys of plug-ins. */
+    private static final Pattern OTHER_SECRET = Pattern.compile("(?i)user_.*|.*(token|key|credentials?|pin)");
 
     static final String THROWN = "(?:[a-z]\\w*+\\.){1,12}[\\w$]+(?:Exception|Error|Throwable)";
     private static final Pattern THROWN_WITH_MESSAGE = Pattern.compile("\\b(" + THROWN + "): ");
@@ -49,11 +53,12 @@ public final class Censor {
     /** From now on, hides the secrets among these settings wherever they occur. */
     public void learn(Map<String, String> settings) {
         settings.forEach((key, value) -> {
-            if (Secrets.mayHave(key)) {
+            if (isSecret(key)) {
                 learn(value);
-                Matcher option = JAAS_OPTION.matcher(value);
+                // A line of a login module that has lost its backslash is a setting of its own.
+                Matcher option = JAAS_OPTION.matcher(key + "=" + (key.contains("jaas") ? "'' " : "") + value);
                 while (option.find()) {
-                    if (option.group(1).startsWith("user_") || Secrets.mayHave(option.group(1))) {
+                    if (isSecret(option.group(1))) {
                         learn(option.group(2));
                         learn(option.group(3));
                         learn(option.group(4));
@@ -61,6 +66,11 @@ public final class Censor {
                 }
             }
         });
+    }
+
+    private static boolean isSecret(String name) {
+        return Secrets.mayHave(name)
+                || (!UnknownKeys.isKnown(name) && OTHER_SECRET.matcher(name).matches());
     }
 
     private void learn(String secret) {

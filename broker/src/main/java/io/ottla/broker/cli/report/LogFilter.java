@@ -37,7 +37,13 @@ public final class LogFilter {
     /** After a colon, their messages may quote a client's login, a plug-in, or the issuer of tokens. */
     private static final Set<String> QUOTING_LOGGERS = Set.of("LoginOutcomes", "TokenSource");
 
-    /** Its events are copies of all that the process prints, plug-ins included. */
+    /** The first group stays. The reason for a wrong password is in Ottla's words. */
+    private static final Pattern QUOTE = Pattern.compile("^(?>(.*?: (?:[A-Z0-9-]+: )?))(?!the password of \").*");
+
+    /** An unknown key may be the rest of a secret. */
+    private static final Pattern UNKNOWN_KEYS = Pattern.compile("(unknown keys? ).*");
+
+    /** Its warnings are about the settings. Its other events are copies of all that the process prints, plug-ins included. */
     private static final String PRINTED_LOGGER = "Ottla";
 
     private static final Pattern PRINTED = Pattern.compile(
@@ -118,10 +124,12 @@ public final class LogFilter {
             String logger = event.group("logger");
             String message = event.group("message");
             if (QUOTING_LOGGERS.contains(logger)) {
-                message = message.replaceFirst(": .*", ": " + HIDDEN);
+                message = QUOTE.matcher(message).replaceFirst("$1" + HIDDEN);
             }
+            message = UNKNOWN_KEYS.matcher(message).replaceFirst("$1" + HIDDEN);
             isInOwnEvent = logger.equals(PRINTED_LOGGER)
-                    ? PRINTED.matcher(message).matches()
+                    ? event.group("level").equals("WARN")
+                            || PRINTED.matcher(message).matches()
                     : ownLoggers.contains(logger) && LEVELS.contains(event.group("level"));
             return event.group("head") + (isInOwnEvent ? censor.apply(message) : HIDDEN);
         }

@@ -3,6 +3,7 @@ package io.ottla.broker.cli.report;
 import static io.ottla.broker.config.Secrets.HIDDEN;
 
 import io.ottla.broker.config.Secrets;
+import io.ottla.broker.config.UnknownKeys;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.ConfigKey;
 import io.ottla.controller.configdef.ConfigType;
@@ -12,13 +13,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes settings as {@code key=value}. A value is hidden unless both its key and its form are known to be harmless.
  * The form matters too, since a lost line end or a config provider can put anything into any value.
  */
 public final class SettingLines {
-    private static final Pattern KEY = Pattern.compile("[a-z0-9_.-]{1,200}|\\[line \\d+]");
+    private static final Pattern KEY = Pattern.compile("[a-z0-9_.-]{1,200}");
+    private static final Pattern STRAY_LINE = Pattern.compile("\\[line \\d+]");
     private static final Pattern LISTENER_PREFIX = Pattern.compile("^listener\\.name\\.[^.]+\\.");
     private static final Pattern NUMBER_OR_SWITCH = Pattern.compile("(?i)-?\\d+(\\.\\d+)?(E-?\\d+)?|true|false");
 
@@ -41,8 +45,19 @@ public final class SettingLines {
             rsm.config.storage.s3.path.style.access.enabled rsm.config.storage.s3.region sasl.enabled.mechanisms
             sasl.mechanism.controller.protocol sasl.mechanism.inter.broker.protocol security.inter.broker.protocol
             ssl.cipher.suites ssl.client.auth ssl.enabled.protocols ssl.endpoint.identification.algorithm
-            ssl.keystore.type ssl.protocol ssl.truststore.type
+            ssl.keystore.location ssl.keystore.type ssl.protocol ssl.truststore.location ssl.truststore.type
             """.split("\\s+"));
+
+    /** The first words of keys. */
+    private static final Set<String> FAMILIES = Stream.concat(
+                    Stream.of(
+                                    ConfigDefinitions.broker(),
+                                    ConfigDefinitions.dynamicBrokerOnly(),
+                                    ConfigDefinitions.topic())
+                            .flatMap(definitions -> definitions.keys().stream())
+                            .map(key -> family(key.name())),
+                    Stream.of("ottla", "rsm", "rlmm", "super", "allow", "zookeeper", "confluent"))
+            .collect(Collectors.toUnmodifiableSet());
 
     private SettingLines() {}
 
@@ -55,10 +70,19 @@ public final class SettingLines {
     }
 
     private static String line(String key, String value) {
-        if (!KEY.matcher(key).matches()) {
+        if (!isName(key)) {
             return HIDDEN;
         }
         return key + "=" + (value != null && isHarmless(key, value.strip()) ? value.strip() : HIDDEN);
+    }
+
+    /** A key of an unknown family may be the rest of a secret that was wrapped to the next line. */
+    private static boolean isName(String key) {
+        return STRAY_LINE.matcher(key).matches() || (KEY.matcher(key).matches() && FAMILIES.contains(family(key)));
+    }
+
+    private static String family(String key) {
+        return key.replaceFirst("\\..*", "");
     }
 
     private static boolean isHarmless(String key, String value) {
@@ -75,7 +99,9 @@ public final class SettingLines {
         if (NUMBERS_AND_SWITCHES.contains(type)) {
             return NUMBER_OR_SWITCH.matcher(value).matches();
         }
-        boolean isListed = TEXTS.contains(general) || type == ConfigType.CLASS || key.startsWith("ottla.");
+        boolean isListed = TEXTS.contains(general)
+                || type == ConfigType.CLASS
+                || (key.startsWith("ottla.") && UnknownKeys.isKnown(key));
         return isListed && Pattern.compile("\\s*,\\s*").splitAsStream(value).allMatch(ITEM.asMatchPredicate());
     }
 }

@@ -30,6 +30,7 @@ class LogFilterTest {
             strings = {
                 OWN + "Could not open /var/lib/ottla/orders-0/00000000000000000000.log of q8WvS0b1TmKc3xJd9uYHfA",
                 OWN + "Took /data offline: java.io.IOException: No space left on device",
+                TIME + "WARN  Ottla - config.providers is ignored: no listener has TLS or logins",
                 TIME + "ERROR Ottla - ottla: cannot start: port 9092 is in use",
                 "ottla: cannot start: port 9092 is in use",
                 "Ottla 1.2.0 ready at localhost:9092, data in /data",
@@ -39,12 +40,28 @@ class LogFilterTest {
         assertThat(filtered(line)).containsExactly(line, "# Lines of an unknown form that were left out: 0");
     }
 
+    @Test
+    void aWrongPasswordIsNamedAsTheReason() {
+        String refused = TIME + "INFO  LoginOutcomes - Refused the login of 127.0.0.1:4711: PLAIN: the password of ";
+
+        assertThat(filtered(refused + "\"ann\" is wrong")).startsWith(refused + "[hidden] is wrong");
+    }
+
+    @Test
+    void theSecretsOfPluginsAndOfBrokenLinesAreLearnt() {
+        censor.learn(Map.of("my.plugin.api.token", "sesame-1", "user_alice", "\"sesame-2\";"));
+
+        assertThat(filtered(OWN + "got sesame-1 and sesame-2")).startsWith(OWN + "got [hidden] and [hidden]");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "sesame",
                 TIME + "INFO  VaultProvider - got sesame",
                 TIME + "INFO  LoginOutcomes - Refused the login of 127.0.0.1:4711: sesame has expired",
+                TIME + "INFO  LoginOutcomes - Refused the login of 127.0.0.1:4711: PLAIN: sesame: the password of \"",
+                TIME + "WARN  Ottla - unknown key open.sesame (server.properties, line 3) is ignored",
                 TIME + "DEBUG LogDirs - read sesame",
                 TIME + "INFO  Ottla - a plug-in prints sesame",
                 TIME + "ERROR VaultProvider - failed\njava.io.IOException: sesame\nsesame",

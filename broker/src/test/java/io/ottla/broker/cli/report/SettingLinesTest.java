@@ -34,7 +34,8 @@ class SettingLinesTest {
             rsm.config.storage.s3.endpoint.url       | https://store.example.org/?signed=sesame
             sasl.oauthbearer.token.endpoint.url      | https://issuer.example.org/sesame
             config.providers.vault.param.role        | sesame
-            plugin.pin                               | 123456
+            sasl.plugin.pin                          | 123456
+            ottla.console.token                      | sesame
             ottla.password                           | sesame
             log.dirs                                 | ${vault:sesame:folders}
             log.dirs                                 | /data ssl.key.password=sesame
@@ -46,6 +47,7 @@ class SettingLinesTest {
 
     @Test
     void aKeyThatMayBeASecretIsHiddenToo() {
-        assertThat(SettingLines.of(Map.of("c2VzYW1l.U2VzYW1l", "="))).containsExactly("[hidden]");
+        assertThat(SettingLines.of(Map.of("log.c2VzYW1l", "=", "open.sesame-10", "more")))
+                .containsExactly("[hidden]", "[hidden]");
     }
 }
