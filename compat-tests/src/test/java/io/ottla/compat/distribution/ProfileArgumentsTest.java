@@ -73,6 +73,9 @@ class ProfileArgumentsTest {
         "consume --consumer.config=c,            @p:1 --consumer.config=c",
         "kafka-cluster cluster-id -c c,          cluster-id @p:1 -c c",
         "topics --create --config a=1,           PROD --create --config a=1",
+        "hot --topic -books,                     hot PROD --topic -books",
+        "groups --group=bootstrap.servers=x,     PROD --group=bootstrap.servers=x",
+        "groups --group --profile --list,        PROD --group --profile --list",
         "demo --keep,                            --keep",
         "demo --profile qa,                      @q:1",
         "help remote export,                     remote export --help"
@@ -84,7 +87,7 @@ class ProfileArgumentsTest {
     @ParameterizedTest
     @CsvSource({
         "topics --bootstrap-server x:1",
-        "topics --bootstrap-server=x:1 --profile prod",
+        "topics --bootstrap-server=x:1",
         "topics --boot x:1",
         "topics -bootstrap-server x:1",
         "balance --bootstrap-server x:1",
@@ -105,6 +108,22 @@ class ProfileArgumentsTest {
 
         assertThat(arguments("kafka-producer-perf-test --command-config " + own))
                 .isEqualTo("--command-config " + own);
+    }
+
+    @Test
+    void aFileOfArgumentsGetsTheProfileOnlyIfItHasNoAddress() throws IOException {
+        Path own = Files.writeString(home.resolve("own"), "--apply\n--bootstrap-server x:1\n");
+        assertThat(arguments("balance @" + own)).isEqualTo("balance @" + own);
+
+        Files.writeString(own, "--apply\n# --bootstrap-server x:1\n");
+        assertThat(arguments("balance @" + own)).isEqualTo("balance PROD @" + own);
+    }
+
+    @Test
+    void completionSendsNoLoginToTheClusterOfTheProfileInUse() {
+        assertThat(arguments("__complete x consume --topic")).isEqualTo("__names PROD topics");
+        assertThat(arguments("__complete x consume --command-config other --topic"))
+                .isEmpty();
     }
 
     @Test
@@ -129,6 +148,7 @@ class ProfileArgumentsTest {
         "produce --topic a, true",
         "drain 4 --apply, true",
         "restore, true",
+        "kafka-transactions forceTerminateTransaction --transactionalId list, true",
         "kafka-features upgrade, true",
         "topics --list, false",
         "drain 4, false",
@@ -141,6 +161,8 @@ class ProfileArgumentsTest {
     @ParameterizedTest
     @CsvSource({
         "topics --profile prd, (did you mean prod?)",
+        "topics --profile prod --bootstrap-server x:1, does not go with an address",
+        "status @/dev/stdin, does not go with this file of arguments",
         "topics --profile=, needs a name",
         "topics --list --profile, needs a name",
         "topics --profile *, the name of a profile has letters",
