@@ -2,6 +2,7 @@ package io.ottla.broker.cli;
 
 import io.ottla.broker.cli.connect.CommandClient;
 import io.ottla.broker.cli.connect.Connector;
+import io.ottla.broker.observe.status.Kind;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.wire.message.MetadataResponse.MetadataResponseTopic;
@@ -9,18 +10,21 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/** Prints the names of a cluster's topics or groups, for the completion in shells. It is no command for users. */
+/** Prints the names of a cluster's topics, groups or brokers, or of the findings, for the completion in shells. It is no command for users. */
 final class NamesProgram extends ClientCommand {
     /** The user's shell waits meanwhile. */
     private static final int ANSWER_TIMEOUT_MS = 3_000;
 
-    private enum Kind {
+    private enum Things {
         TOPICS,
-        GROUPS
+        GROUPS,
+        BROKERS,
+        FINDINGS
     }
 
     NamesProgram(PrintStream out, PrintStream err) {
@@ -36,19 +40,24 @@ final class NamesProgram extends ClientCommand {
                 .index("0")
                 .paramLabel("KIND")
                 .required(true)
-                .type(Kind.class)
+                .type(Things.class)
                 .build());
     }
 
     @Override
     int execute(ParseResult parsed) throws IOException {
         try (var client = new CommandClient(new Connector(security(parsed), ANSWER_TIMEOUT_MS), addresses(parsed))) {
-            List<String> names = switch (parsed.matchedPositionalValue(0, Kind.TOPICS)) {
+            List<String> names = switch (parsed.matchedPositionalValue(0, Things.TOPICS)) {
                 case TOPICS ->
                     Topics.all(client).topics().stream()
                             .map(MetadataResponseTopic::name)
                             .toList();
                 case GROUPS -> groups(client);
+                case BROKERS ->
+                    Topics.none(client).brokers().stream()
+                            .map(broker -> Integer.toString(broker.nodeId()))
+                            .toList();
+                case FINDINGS -> Stream.of(Kind.values()).map(Kind::id).toList();
             };
             // A name with a control code cannot be typed, and with "?" in its place it would be another name.
             names.stream()

@@ -115,6 +115,13 @@ class ProfileInShellsTest {
                 .isEqualTo("{\"address\":\"" + address + "\",\"ready\":true,\"reason\":null}\n");
     }
 
+    @Test
+    void listsBrokersAndFindingsAreCompleted() throws IOException {
+        assertThat(shell("ottla __complete --topic=a,or balance").lines()).contains("--topic=a,orders");
+        assertThat(shell("ottla __complete moves, status --ignore").lines()).contains("moves,no-leader");
+        assertThat(shell("ottla __complete '' status --may-stop")).isEqualTo("1\n");
+    }
+
     /** Types into a terminal. After the completion, Ctrl-A puts a command before the line that prints its words. */
     @ParameterizedTest
     @CsvSource({"bash, bash --norc -i, :", "zsh, zsh -f -i, bindkey -e; autoload compinit; compinit -u -D"})
