@@ -5,9 +5,9 @@ function __ottla_complete
     set -l current (commandline -ct)
     set -l program (string replace -r '^~/' $HOME/ -- $words[1])
     set -e words[1]
-    # fish quotes the names. Without any, it offers files.
+    # fish quotes the names. Without any, it offers files, as for a command that it does not know.
     $program __complete "$current" $words 2>/dev/null | string match -rv '^$'
-    or __fish_complete_path "$current"
+    or complete -C "__ottla_no_command $current"
 end
 
 complete -c ottla -f -a '(__ottla_complete)'

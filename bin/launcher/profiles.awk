@@ -18,7 +18,7 @@ function trimmed(text) {
 
 function take_heading(text) {
   name = trimmed(substr(text, 2, length(text) - 2))
-  if (name !~ NAME) refuse(number, "a name has letters, digits, '.', '_' and '-'")
+  if (name !~ NAME) refuse(number, "a name has letters from a to z, digits, '.', '_' and '-'")
   if (name in heading) refuse(number, "the profile " name " is there twice")
   heading[name] = number
   names[++count] = name
@@ -31,7 +31,7 @@ function take_setting(key, text) {
     gsub(/[ \t]/, "", text)
     if (text !~ /^[^-].*:[0-9]+$/) refuse(number, "an address has the form HOST:PORT")
   }
-  if (key == "use" && text != "" && text !~ NAME) refuse(number, "a name has letters, digits, '.', '_' and '-'")
+  if (key == "use" && text != "" && text !~ NAME) refuse(number, "a name has letters from a to z, digits, '.', '_' and '-'")
   value[name, key] = text
 }
 

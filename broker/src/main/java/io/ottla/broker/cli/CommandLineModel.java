@@ -4,6 +4,7 @@ import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Secrets;
 import io.ottla.broker.text.Typos;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -188,7 +189,9 @@ final class CommandLineModel {
 
     /** Returns {@code " (did you mean NAME?)"} if a name is close to the typed one or begins with it; else nothing. */
     static String suggestion(String typed, Stream<String> names) {
-        List<String> all = names.toList();
+        // Among names that are equally close, one with the same first letter wins.
+        List<String> all = names.sorted(Comparator.comparing(name -> !name.regionMatches(0, typed, 0, 1)))
+                .toList();
         return Typos.closest(typed, all.stream())
                 .or(() -> all.stream()
                         .filter(name -> typed.length() >= BEGINNING_LENGTH_MIN && name.startsWith(typed))

@@ -145,6 +145,7 @@ class ProfileProgramTest {
                 "lst                                               | no step 'lst' (did you mean list?)",
                 "add a                                             | add needs --bootstrap-server",
                 "add a --bootstrap a:1                             | (did you mean --bootstrap-server?)",
+                "ls                                                | (did you mean list?)",
                 "add a]b --bootstrap-server a:1                    | a name has letters",
                 "add a --bootstrap-server $(x):1                   | is not HOST:PORT",
                 "add a --bootstrap-server a:1 --command-config /no | cannot read the file /no",

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param commandConfig the path of a client's settings for TLS and the login
  */
 public record Profile(String name, String bootstrapServer, Optional<String> commandConfig) {
-    public static final String NAME_RULE = "a name has letters, digits, '.', '_' and '-'";
+    public static final String NAME_RULE = "a name has letters from a to z, digits, '.', '_' and '-'";
 
     public static boolean isName(String text) {
         return text.matches("[A-Za-z0-9][A-Za-z0-9._-]*");
