@@ -56,7 +56,8 @@ const topicDeletion = topic => ({
     figures(['Topic', plan.topic], ['Partitions', whole.format(plan.partitionCount)],
       ['Messages', plan.recordCount === null ? 'unknown' : plan.recordCount === 0 ? 'none' : `up to ${whole.format(plan.recordCount)}`]),
     h('div', null, plan.id === topic.id && figures([topic.tiers ? 'Local size' : 'Size', known(topic.sizeBytes, bytes)], ['Read by', readers(topic, topic)])),
-    h('p', { class: 'warning' }, 'This cannot be undone.', topic.tiers && ' The messages in the bucket are deleted, too.')
+    h('p', { class: 'warning' }, 'This cannot be undone.', plan.recordCount !== 0 && ' It includes messages that arrive meanwhile.',
+      topic.tiers && ' The messages in the bucket are deleted, too.')
   ],
   outcome: done => `Deleted the topic ${done.topic}`
 })

@@ -56,7 +56,7 @@ class Dialog {
       // The plan goes back as the same text. JavaScript would round its largest numbers.
       const plan = await post(this.change.path, JSON.stringify(this.change.wish(this.form.elements)))
       // Neither the second half of a double click nor a key that is held down may confirm.
-      const confirm = h('button', { type: 'button', class: 'main', onclick: click => { click.detail < 2 && this.apply(plan) } }, this.change.verb)
+      const confirm = h('button', { type: 'button', class: this.change.next ? 'main final' : 'main', onclick: click => { click.detail < 2 && this.apply(plan) } }, this.change.verb)
       this.plan.replaceChildren(...this.change.preview(JSON.parse(plan)), h('p', { class: 'actions' }, button('Back', this.showForm), confirm))
       this.form.hidden = true
       this.plan.hidden = false
