@@ -49,6 +49,7 @@ record DemoOptions(
           --prefix TEXT                 a prefix for the names of topics and groups (none)
           --session-timeout-ms N        when a group notices a killed consumer (6000, or 3000 on the demo's own broker)
           --keep                        keep the topics and groups on a given broker
+          --json                        prints the result as a JSON object, and all else to standard error
           --help                        this
 
         Exit codes: 0 all checks hold, 1 a check or the demo failed, 2 wrong option.

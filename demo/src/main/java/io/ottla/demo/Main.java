@@ -4,6 +4,7 @@ import io.ottla.demo.client.ClientSettings;
 import io.ottla.demo.client.OwnBroker;
 import io.ottla.demo.plot.Names;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,7 @@ public final class Main {
     private static final int OK = 0;
     private static final int FAILED = 1;
     private static final int WRONG_USE = 2;
+    private static final String JSON = "--json";
 
     private Main() {}
 
@@ -30,6 +32,11 @@ public final class Main {
         if (arguments.contains("--help") || arguments.contains("-h")) {
             System.out.print(DemoOptions.USAGE);
             return OK;
+        }
+        if (arguments.contains(JSON)) {
+            return withJson(arguments.stream()
+                    .filter(argument -> !argument.equals(JSON))
+                    .toList());
         }
         DemoOptions options;
         try {
@@ -46,6 +53,16 @@ public final class Main {
         } catch (InterruptedException e) {
             return report("interrupted", FAILED);
         }
+    }
+
+    private static int withJson(List<String> arguments) {
+        PrintStream result = System.out;
+        System.setOut(System.err);
+        int exitCode = run(arguments);
+        if (exitCode != WRONG_USE) {
+            result.println("{\"passed\":" + (exitCode == OK) + "}");
+        }
+        return exitCode;
     }
 
     private static int report(String why, int exitCode) {

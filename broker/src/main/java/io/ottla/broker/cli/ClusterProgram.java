@@ -7,6 +7,7 @@ import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
 import io.ottla.broker.config.TestListener;
 import io.ottla.controller.decide.Ids;
+import io.ottla.storage.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,7 +99,7 @@ final class ClusterProgram extends Command {
                 .description("Gives a new data folder to each node that has lost its own, and fills it from the other"
                         + " nodes. One node must still have its data.")
                 .build());
-        return cluster;
+        return cluster.addOption(output.jsonOption());
     }
 
     private static OptionSpec option(String name, String label, Class<?> type, String description) {
@@ -163,11 +164,11 @@ final class ClusterProgram extends Command {
         isServing = true;
         sayReady(cluster, since);
         cluster.clientSettings()
-                .ifPresent(settings -> out.println("Clients need the settings in " + settings
+                .ifPresent(settings -> output.say("Clients need the settings in " + settings
                         + ", as in: ottla topics --bootstrap-server " + cluster.addresses() + " --command-config "
                         + settings + " --list"));
         cluster.nodes().forEach(node -> introduce(node, cluster));
-        out.println("Logs and data are in " + cluster.folder() + ". To see a node fail: kill -9 "
+        output.say("Logs and data are in " + cluster.folder() + ". To see a node fail: kill -9 "
                 + cluster.nodes().getFirst().process().pid() + ". Ctrl-C stops all.");
         try {
             restartOnEnter(cluster);
@@ -199,16 +200,32 @@ final class ClusterProgram extends Command {
         };
         Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
         sayReady(cluster, since);
-        out.println(
+        output.say(
                 "Tests control it at http://" + address + ". Data is in " + cluster.folder() + ". Ctrl-C stops all.");
         Thread.currentThread().join();
         return ExitCode.OK;
     }
 
     private void sayReady(LocalCluster cluster, Instant since) {
-        out.println("The cluster is ready after "
+        output.say("The cluster is ready after "
                 + Duration.between(since, Instant.now()).toMillis() + " ms. Clients reach it at "
                 + cluster.addresses());
+        output.json(() -> new JsonObject()
+                .put("bootstrapServer", cluster.addresses())
+                .put(
+                        "commandConfig",
+                        cluster.clientSettings().map(Object::toString).orElse(null))
+                .put(
+                        "nodes",
+                        cluster.nodes(),
+                        node -> new JsonObject()
+                                .put("id", node.id())
+                                .put("address", node.address().toString())
+                                .put(
+                                        "process",
+                                        node.process() != null
+                                                ? node.process().pid()
+                                                : ProcessHandle.current().pid())));
     }
 
     /** Starts nodes, and tells if all of them serve. */
@@ -241,12 +258,12 @@ final class ClusterProgram extends Command {
 
     /** Prints a node's address and process id. Prints another line when the node ends. */
     private void introduce(LocalNode node, LocalCluster cluster) {
-        out.println("  node " + node.id() + " at " + node.address()
+        output.say("  node " + node.id() + " at " + node.address()
                 + cluster.console(node).map(at -> ", console at " + at).orElse("") + ", process "
                 + node.process().pid());
         var unused = node.process().onExit().thenRun(() -> {
             if (!cluster.isStopping()) {
-                out.println("Node " + node.id() + " has ended. Press Enter to start it again.");
+                output.say("Node " + node.id() + " has ended. Press Enter to start it again.");
             }
         });
     }

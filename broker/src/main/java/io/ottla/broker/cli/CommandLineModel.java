@@ -88,6 +88,9 @@ final class CommandLineModel {
                 .type(List.class)
                 .auxiliaryTypes(String.class)
                 .build());
+        start.addOption(OptionSpec.builder(Output.JSON)
+                .description("Prints a JSON object once the broker is ready, and the log to standard error.")
+                .build());
         start.addOption(helpOption());
         return start;
     }
@@ -134,12 +137,14 @@ final class CommandLineModel {
         if (set.keySet().stream().anyMatch(String::isBlank)) {
             return new Request.Wrong("--set needs a key, as in --set num.partitions=3; see 'ottla start --help'");
         }
-        return new Request.Start(new StartOptions(
-                value(parsed, "--config", Path.class),
-                value(parsed, "--environment", Path.class),
-                value(parsed, "--data", Path.class),
-                value(parsed, "--listen", Endpoint.class),
-                set));
+        return new Request.Start(
+                new StartOptions(
+                        value(parsed, "--config", Path.class),
+                        value(parsed, "--environment", Path.class),
+                        value(parsed, "--data", Path.class),
+                        value(parsed, "--listen", Endpoint.class),
+                        set),
+                parsed.hasMatchedOption(Output.JSON));
     }
 
     /** Splits the values of an option that is a list of texts. Picocli's own maps print a value with a single quote. */
@@ -222,7 +227,11 @@ final class CommandLineModel {
     /** The task that the arguments give to the program. */
     sealed interface Request {
 
-        record Start(StartOptions options) implements Request {}
+        record Start(StartOptions options, boolean isJson) implements Request {
+            Start(StartOptions options) {
+                this(options, false);
+            }
+        }
 
         record Help(String text) implements Request {}
 

@@ -3,7 +3,6 @@ package io.ottla.broker.cli;
 import io.ottla.broker.cli.report.LocalParts;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.List;
 
 /** The main class of each {@link Command}. A broker starts by {@link Main}, which loads none of them. */
 public final class Commands {
@@ -11,12 +10,7 @@ public final class Commands {
 
     public static void main(String[] args) {
         StandardOutputLogging.use();
-        PrintStream out = System.out;
-        if (List.of(args).contains(Output.JSON)) {
-            // Log lines must not get between the program that reads the result and its JSON.
-            System.setOut(System.err);
-        }
-        System.exit(run(args, out, System.err));
+        System.exit(run(args, StandardOutputLogging.resultStream(args), System.err));
     }
 
     static int run(String[] args, PrintStream out, PrintStream err) {

@@ -3,6 +3,7 @@ package io.ottla.broker.cli;
 import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
+import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +26,8 @@ public final class Main {
     public static void main(String[] args) throws InterruptedException {
         Instant since = ProcessStart.ofThisOne();
         StandardOutputLogging.use();
-        Program.Outcome outcome =
-                new Program(new EmbeddedBroker(), System.getenv(), System.out, System.err).run(since, args);
+        PrintStream out = StandardOutputLogging.resultStream(args);
+        Program.Outcome outcome = new Program(new EmbeddedBroker(), System.getenv(), out, System.err).run(since, args);
         if (outcome instanceof Program.Outcome.Serving serving) {
             serveUntilSignal(serving.broker());
         } else if (outcome instanceof Program.Outcome.Done done) {

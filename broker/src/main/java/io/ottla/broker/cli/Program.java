@@ -4,6 +4,7 @@ import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.config.SettingsException;
+import io.ottla.storage.json.JsonObject;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,7 +73,7 @@ final class Program {
     Outcome run(Instant since, String... args) {
         CommandLineModel.Request request = PlainStart.parse(args).orElseGet(() -> new CommandLineModel().parse(args));
         if (request instanceof CommandLineModel.Request.Start start) {
-            return start(start.options(), since);
+            return start(start, since);
         }
         if (request instanceof CommandLineModel.Request.Wrong wrong) {
             err.println("ottla: " + wrong.why());
@@ -85,7 +86,8 @@ final class Program {
         return new Outcome.Done(ExitCode.OK);
     }
 
-    private Outcome start(StartOptions options, Instant since) {
+    private Outcome start(CommandLineModel.Request.Start request, Instant since) {
+        StartOptions options = request.options();
         Settings settings;
         try {
             settings = options.settings(environment);
@@ -96,9 +98,13 @@ final class Program {
         Logger log = LoggerFactory.getLogger(Program.class);
         try {
             Running broker = starter.start(settings);
-            out.println(readyLine(broker, settings, since));
+            PrintStream text = request.isJson() ? err : out;
+            text.println(readyLine(broker, settings, since));
             if (options.environment().isPresent()) {
-                out.println(SERVING);
+                text.println(SERVING);
+            }
+            if (request.isJson()) {
+                out.println(readyJson(broker, settings));
             }
             out.flush();
             return new Outcome.Serving(broker);
@@ -116,11 +122,23 @@ final class Program {
                 : "at " + broker.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
         String data = settings.storage().logDirs().stream().map(Path::toString).collect(Collectors.joining(", "));
         long tookMs = Duration.between(since, Instant.now()).toMillis();
-        String console = broker.console().isPresent()
-                ? ", console at " + (isConsoleEncrypted(settings) ? "https://" : "http://")
-                        + broker.console().get()
-                : "";
+        String console = broker.console().isPresent() ? ", console at " + consoleAddress(broker, settings) : "";
         return "Ottla " + Version.text() + " ready " + place + console + ", data in " + data + ", in " + tookMs + " ms";
+    }
+
+    private static JsonObject readyJson(Running broker, Settings settings) {
+        return new JsonObject()
+                .put("node", settings.node().nodeId())
+                .putTexts(
+                        "addresses",
+                        broker.endpoints().stream().map(Endpoint::toString).toList())
+                .put("console", broker.console().isPresent() ? consoleAddress(broker, settings) : null)
+                .put("process", ProcessHandle.current().pid());
+    }
+
+    private static String consoleAddress(Running broker, Settings settings) {
+        return (isConsoleEncrypted(settings) ? "https://" : "http://")
+                + broker.console().orElseThrow();
     }
 
     private static boolean isConsoleEncrypted(Settings settings) {

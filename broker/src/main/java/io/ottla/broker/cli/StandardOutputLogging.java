@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.ConsoleAppender;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.ILoggerFactory;
@@ -48,6 +49,15 @@ public final class StandardOutputLogging implements SLF4JServiceProvider {
                 LogFiles.use(Path.of(folder));
             }
         }
+    }
+
+    /** Returns standard output. With {@code --json}, all other lines go to standard error from now on. */
+    static PrintStream resultStream(String[] args) {
+        PrintStream out = System.out;
+        if (List.of(args).contains(Output.JSON)) {
+            System.setOut(System.err);
+        }
+        return out;
     }
 
     @Override

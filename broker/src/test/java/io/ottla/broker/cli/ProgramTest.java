@@ -60,6 +60,17 @@ class ProgramTest {
     }
 
     @Test
+    void withJsonStandardOutputHasOnlyTheAddresses() {
+        run(this::serve, "start", "--json");
+
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .isEqualToIgnoringNewLines(
+                        "{\"node\":1,\"addresses\":[\"localhost:19092\",\"[::1]:19092\"],\"console\":null,\"process\":"
+                                + ProcessHandle.current().pid() + "}");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains(" ready at ");
+    }
+
+    @Test
     void theReadyLineNamesTheConsoleIfThereIsOne() {
         Program.Running withConsole = new Program.Running() {
             @Override

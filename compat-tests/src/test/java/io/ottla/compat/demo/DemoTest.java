@@ -60,10 +60,11 @@ class DemoTest extends OnBothTargets {
     void allChecksHoldOnTheDemosOwnBroker() {
         Assumptions.assumeTrue(
                 target.kind() == TargetKind.OTTLA, "the demo starts Ottla as its own broker, so one run is enough");
-        ToolResult result = demo("--matches", "2", "--overs", "2", "--balls-a-second", "0", "--seed", "7");
+        ToolResult result = demo("--matches", "2", "--overs", "2", "--balls-a-second", "0", "--seed", "7", "--json");
 
         assertThat(result.exitCode()).as(result.toString()).isZero();
-        assertThat(result.text()).contains("a broker for this demo runs at").doesNotContain("BROKEN");
+        assertThat(result.errors()).contains("a broker for this demo runs at").doesNotContain("BROKEN");
+        assertThat(result.lines()).containsExactly("{\"passed\":true}");
     }
 
     @Test
