@@ -1,5 +1,6 @@
 package io.ottla.broker.cli;
 
+import io.ottla.broker.text.ShellWord;
 import io.ottla.storage.json.JsonObject;
 import java.io.PrintStream;
 import java.util.List;
@@ -53,6 +54,6 @@ final class Output {
 
     /** Keeps names from controlling the terminal. */
     static String printable(String line) {
-        return line.replaceAll("\\p{Cc}", "?");
+        return ShellWord.UNPRINTABLE.matcher(line).replaceAll("?");
     }
 }

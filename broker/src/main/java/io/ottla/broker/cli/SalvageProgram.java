@@ -108,7 +108,7 @@ final class SalvageProgram extends Command {
     private void salvage(Path given, Consumer<Path> action) {
         List<Path> files = find(given, DEPTH_MAX);
         if (files.isEmpty()) {
-            err.println("Found no records that were cut off in " + given);
+            err.println(Output.printable("Found no records that were cut off in " + given));
         }
         files.forEach(action);
     }

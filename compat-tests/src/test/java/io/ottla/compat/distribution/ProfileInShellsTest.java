@@ -69,6 +69,7 @@ class ProfileInShellsTest {
                     .get();
             var offsets = Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0));
             admin.alterConsumerGroupOffsets(GROUP, offsets).all().get();
+            admin.alterConsumerGroupOffsets("odd\u202eturned", offsets).all().get();
             admin.alterConsumerGroupOffsets("odd\nline\33[2J", offsets).all().get();
         }
         Files.write(
