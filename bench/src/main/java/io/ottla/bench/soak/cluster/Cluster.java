@@ -15,6 +15,7 @@ import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.testkit.SmallDisk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public final class Cluster implements AutoCloseable {
     private final Set<Means> means = EnumSet.allOf(Means.class);
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
     private final List<SmallDisk> disks = new ArrayList<>();
-    private final Thread atExit = new Thread(this::abandon, "end of the nodes");
+    private final Thread atExit = new Thread(this::end, "end of the nodes");
     private volatile Networks networks;
     private NodeSecurity security;
     private Founders founders;
@@ -176,29 +177,25 @@ public final class Cluster implements AutoCloseable {
                 nodes.stream().map(node -> node.process().bootstrap()).collect(Collectors.joining(",")));
     }
 
-    /** Ends all that was started, when the JVM is told to end. The disks have their own hooks. */
-    private void abandon() {
-        for (ProcessHandle child : ProcessHandle.current().children().toList()) {
-            if (child.info().command().orElse("").endsWith("java")) {
-                child.destroyForcibly();
+    /** Also runs when the JVM is told to end. The disks have their own hooks for that. */
+    private void end() {
+        try {
+            for (Node node : nodes) {
+                node.close();
             }
-        }
-        if (networks != null) {
-            networks.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            if (networks != null) {
+                networks.close();
+            }
         }
     }
 
     @Override
-    public void close() throws IOException {
-        for (Node node : nodes) {
-            if (node.process().isRunning()) {
-                node.kill();
-            }
-        }
+    public void close() {
+        end();
         Runtime.getRuntime().removeShutdownHook(atExit);
-        if (networks != null) {
-            networks.close();
-        }
         disks.forEach(SmallDisk::close);
     }
 }

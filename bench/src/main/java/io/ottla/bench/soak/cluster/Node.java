@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A broker and controller. For use by one thread. */
+/** A broker and controller. For use by one thread, but any may close it. */
 public final class Node {
     /** All of these are 0 on a node that has got over its faults. */
     private static final List<String> TROUBLES = List.of(
@@ -38,6 +38,8 @@ public final class Node {
     private final Map<String, Double> earlier = new HashMap<>();
 
     private Metrics latest = new Metrics(Map.of());
+    private Target copy;
+    private boolean isClosed;
 
     Node(int id, TargetSettings settings, Optional<SmallDisk> disk) {
         this.id = id;
@@ -64,7 +66,8 @@ public final class Node {
     }
 
     /** Starts the process without waiting for it, since it may need another node that is down. */
-    public void launch() {
+    public synchronized void launch() {
+        requireOpen();
         latest.values().forEach((name, value) -> earlier.merge(name, value, Double::sum));
         latest = new Metrics(Map.of());
         process.launch();
@@ -80,9 +83,36 @@ public final class Node {
         FakeClock.removeSharedMemory(process.pid());
     }
 
-    /** Copies the data folder, and returns a process for the copy that is not yet started. */
-    public Target copy(boolean advertisesOriginal) throws IOException, InterruptedException {
-        return TargetKind.OTTLA.create(Metrics.opened(Clones.copyOf(process, advertisesOriginal)));
+    /** Copies the data folder, and launches a second process on the copy. */
+    public synchronized void launchCopy(boolean advertisesOriginal) throws IOException, InterruptedException {
+        requireOpen();
+        copy = TargetKind.OTTLA.create(Metrics.opened(Clones.copyOf(process, advertisesOriginal)));
+        copy.launch();
+    }
+
+    /** Ends the second process, and deletes its data folder. */
+    public synchronized void removeCopy() throws IOException {
+        if (copy != null) {
+            copy.close();
+            FakeClock.removeSharedMemory(copy.pid());
+            TemporaryFolders.delete(List.of(copy.dataFolder()));
+            copy = null;
+        }
+    }
+
+    /** Ends the node's processes for good. */
+    synchronized void close() throws IOException {
+        isClosed = true;
+        removeCopy();
+        if (process.isRunning()) {
+            kill();
+        }
+    }
+
+    private void requireOpen() {
+        if (isClosed) {
+            throw new IllegalStateException("the run was told to end");
+        }
     }
 
     /** Returns a reason why the node is not yet healthy. */

@@ -10,11 +10,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Writes a history. Any thread may call it. */
 public final class Recorder implements AutoCloseable {
-    private static final long FLUSH_EVERY_MS = 1_000;
-
     private final long beganNanos = System.nanoTime();
     private final Writer file;
-    private long flushedMs;
     private boolean isClosed;
 
     public Recorder(Path file) throws IOException {
@@ -28,11 +25,8 @@ public final class Recorder implements AutoCloseable {
         }
         long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
         try {
-            file.append(Lines.format(nowMs, event)).append('\n');
-            if (nowMs - flushedMs >= FLUSH_EVERY_MS) {
-                file.flush();
-                flushedMs = nowMs;
-            }
+            // Whole lines reach the file, so a run that is ended early can be checked too.
+            file.append(Lines.format(nowMs, event)).append('\n').flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
