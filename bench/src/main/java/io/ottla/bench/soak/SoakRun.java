@@ -56,7 +56,7 @@ final class SoakRun {
     private final Cluster cluster;
     private final Stage stage;
     private final Load load;
-    private final long beganNanos = System.nanoTime();
+    private long beganNanos = System.nanoTime();
 
     private SoakRun(Plan plan, PrintStream out, Recorder recorder, Cluster cluster, Stage stage, Load load) {
         this.plan = plan;
@@ -82,12 +82,10 @@ final class SoakRun {
     }
 
     private void run() throws IOException, InterruptedException {
-        recorder.note(new Began(plan.seed(), plan.time().toMillis(), System.currentTimeMillis()));
         Rounds rounds = new Rounds(possibleFaults(), plan.seed());
         Node steady = cluster.nodes().get(rounds.steadyNode() - 1);
         try {
-            awaitHealth();
-            awaitProgress(beganNanos);
+            begin();
             while (elapsed().compareTo(plan.time()) < 0) {
                 Optional<Round> round = rounds.next(isPast(1));
                 if (round.isPresent()) {
@@ -105,6 +103,17 @@ final class SoakRun {
         }
         REQUIRED.forEach((work, counter) -> recorder.note(new Counted(work, cluster.total(counter), true)));
         OPTIONAL.forEach((work, counter) -> recorder.note(new Counted(work, cluster.total(counter), false)));
+    }
+
+    /** The planned time begins once all works, which takes long on a busy machine. */
+    private void begin() throws InterruptedException {
+        try {
+            awaitHealth();
+            awaitProgress(beganNanos);
+        } finally {
+            beganNanos = System.nanoTime();
+            recorder.note(new Began(plan.seed(), plan.time().toMillis(), System.currentTimeMillis()));
+        }
     }
 
     private List<FaultKind> possibleFaults() {

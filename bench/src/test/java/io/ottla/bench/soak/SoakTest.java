@@ -48,7 +48,8 @@ class SoakTest {
     @Test
     void withAcksFromTheLeaderAloneARealLossIsFound() throws Exception {
         assumeTrue(Networks.arePermitted(), "needs " + Means.NAMESPACES.description());
-        Judgement judgement = soak(new Plan(Duration.ofMinutes(2), 1, "1", List.of(FaultKind.CUT_OFF)));
+        // With this seed, the first cut strikes one node alone, and lasts long enough for an election.
+        Judgement judgement = soak(new Plan(Duration.ofMinutes(1), 2, "1", List.of(FaultKind.CUT_OFF)));
         assertThat(judgement.findings().counts()).containsKey(Anomaly.Kind.LOST_WRITE);
     }
 }

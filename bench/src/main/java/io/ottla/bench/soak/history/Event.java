@@ -21,7 +21,7 @@ public sealed interface Event {
         List<Long> ids();
     }
 
-    /** The load begins. {@code epochMs} is the time of day, by which events are found in the nodes' logs. */
+    /** The planned time begins. {@code epochMs} is the time of day, by which events are found in the nodes' logs. */
     record Began(long seed, long durationMs, long epochMs) implements Event {}
 
     /** A log exists. It may delete records that are older than {@code retentionMs}. */

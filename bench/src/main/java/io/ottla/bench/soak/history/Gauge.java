@@ -4,12 +4,12 @@ package io.ottla.bench.soak.history;
 public enum Gauge {
     HEAP_KIB(1024, true),
     DIRECT_MEMORY_KIB(4096, true),
-    THREADS(4, true),
-    OPEN_FILES(24, true),
-    CONSUMER_OFFSETS_KIB(256, false),
-    TRANSACTION_STATE_KIB(256, false),
-    SHARE_GROUP_STATE_KIB(256, false),
-    METADATA_LOG_KIB(256, false);
+    THREADS(8, true),
+    OPEN_FILES(48, true),
+    CONSUMER_OFFSETS_KIB(64, false),
+    TRANSACTION_STATE_KIB(64, false),
+    SHARE_GROUP_STATE_KIB(64, false),
+    METADATA_LOG_KIB(64, false);
 
     private final long noise;
     private final boolean isOfProcess;

@@ -30,7 +30,7 @@ final class Copier implements Follower {
         String protocol = life.pick(List.of("classic", "consumer"));
         try (Sender sender = Sender.transactional(stage, life);
                 Receiver member = Receiver.member(stage, life, GROUP, protocol, sources())) {
-            while (life.goesOnAfter(700)) {
+            while (life.goesOnAfter(1_500)) {
                 ConsumerRecords<Long, byte[]> records = member.poll();
                 if (!records.nextOffsets().isEmpty()) {
                     copy(records, sender, member, life);

@@ -23,7 +23,7 @@ final class GroupReader implements Follower {
     @Override
     public void live(Life life) throws InterruptedException {
         try (Receiver member = Receiver.member(stage, life, protocol, protocol, sources())) {
-            while (life.goesOnAfter(400)) {
+            while (life.goesOnAfter(1_000)) {
                 Map<TopicPartition, OffsetAndMetadata> next = member.poll().nextOffsets();
                 if (!next.isEmpty()) {
                     member.commit(next);

@@ -22,9 +22,9 @@ final class IdempotentWriter implements Workload {
                 ? Map.of("delivery.timeout.ms", life.pick(List.of(6_000, 120_000)))
                 : Map.of("acks", stage.acks(), "enable.idempotence", false, "retries", 0);
         try (Sender sender = new Sender(stage, life.client(), settings)) {
-            while (life.goesOnAfter(200)) {
+            while (life.goesOnAfter(500)) {
                 TopicPartition log = life.pick(Topic.WRITTEN);
-                for (int left = life.random().nextInt(1, 10); left > 0; left--) {
+                for (int left = life.random().nextInt(1, 20); left > 0; left--) {
                     var unused = sender.send(log).thenRun(life::progressed);
                 }
             }

@@ -41,7 +41,7 @@ final class KeyScanner implements Workload {
     @Override
     public void live(Life life) throws InterruptedException, ExecutionException {
         try (Receiver receiver = new Receiver(stage, life.client(), Map.of())) {
-            while (life.goesOnAfter(1_500)) {
+            while (life.goesOnAfter(2_000)) {
                 if (scan(receiver.consumer(), life.pick(Topic.COMPACTED.partitions()))) {
                     life.progressed();
                 }

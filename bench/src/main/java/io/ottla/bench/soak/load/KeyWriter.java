@@ -37,7 +37,7 @@ final class KeyWriter implements Workload {
     public void live(Life life) throws InterruptedException, ExecutionException {
         try (Sender sender =
                 isTransactional ? Sender.transactional(stage, life) : new Sender(stage, life.client(), Map.of())) {
-            while (life.goesOnAfter(500)) {
+            while (life.goesOnAfter(1_000)) {
                 boolean counts = !isTransactional || !life.oneIn(4);
                 if (isTransactional) {
                     sender.begin();

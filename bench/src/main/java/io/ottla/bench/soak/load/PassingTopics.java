@@ -26,7 +26,7 @@ final class PassingTopics implements Workload {
 
     @Override
     public void live(Life life) throws InterruptedException {
-        while (life.goesOnAfter(4_000)) {
+        while (life.goesOnAfter(6_000)) {
             Topic topic = new Topic("passing" + number % NAMES, life.random().nextInt(1, 4), Map.of());
             String suffix = "#" + number++;
             stage.create(topic, suffix);

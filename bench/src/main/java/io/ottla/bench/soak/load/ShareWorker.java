@@ -69,7 +69,7 @@ final class ShareWorker implements Follower {
                 new KafkaShareConsumer<>(settings, new LongDeserializer(), new ByteArrayDeserializer());
         try {
             worker.subscribe(List.of(Topic.PLAIN.name()));
-            while (life.goesOnAfter(400)) {
+            while (life.goesOnAfter(1_000)) {
                 ConsumerRecords<Long, byte[]> polled = worker.poll(Receiver.POLL);
                 Map<TopicPartition, List<Long>> accepting = new HashMap<>();
                 polled.partitions().forEach(log -> accepting.put(log, work(worker, log, polled.records(log), life)));

@@ -70,7 +70,7 @@ final class StreamsCopier implements Follower {
                 "processing.guarantee",
                 "exactly_once_v2",
                 "commit.interval.ms",
-                1_000,
+                2_000,
                 "poll.ms",
                 500,
                 "consumer.fetch.min.bytes",

@@ -13,13 +13,13 @@ final class TransactionalWriter implements Workload {
     @Override
     public void live(Life life) throws InterruptedException {
         try (Sender sender = Sender.transactional(stage, life)) {
-            while (life.goesOnAfter(300)) {
+            while (life.goesOnAfter(700)) {
                 sender.begin();
-                for (int left = life.random().nextInt(2, 10); left > 0; left--) {
+                for (int left = life.random().nextInt(2, 8); left > 0; left--) {
                     var unused = sender.send(life.pick(Topic.WRITTEN));
                 }
                 // The pause lets faults strike open transactions. The next life, or the timeout, aborts one that stays.
-                if (!life.goesOnAfter(300)) {
+                if (!life.goesOnAfter(700)) {
                     return;
                 }
                 sender.end(!life.oneIn(4));

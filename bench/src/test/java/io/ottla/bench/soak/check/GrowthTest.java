@@ -54,8 +54,8 @@ class GrowthTest {
 
     @Test
     void aRiseHasToExceedTheNoiseOfItsGauge() {
-        run(120, Gauge.THREADS, true, minute -> minute < 90 ? 30 : 34).assertClean();
-        run(120, Gauge.THREADS, true, minute -> minute < 90 ? 30 : 35).assertOnly(Kind.GROWTH);
+        run(120, Gauge.THREADS, true, minute -> minute < 90 ? 30 : 38).assertClean();
+        run(120, Gauge.THREADS, true, minute -> minute < 90 ? 30 : 39).assertOnly(Kind.GROWTH);
     }
 
     @Test
