@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import io.ottla.broker.dispatch.Calls;
 import io.ottla.broker.net.FrameClient;
 import io.ottla.broker.net.LogLines;
+import io.ottla.testkit.Await;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.CreateAclsRequest;
@@ -16,12 +17,15 @@ import io.ottla.wire.message.CreateAclsResponse;
 import io.ottla.wire.message.CreateTopicsRequest;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableTopic;
 import io.ottla.wire.message.CreateTopicsResponse;
+import io.ottla.wire.message.DescribeAclsRequest;
+import io.ottla.wire.message.DescribeAclsResponse;
 import io.ottla.wire.message.RemoveRaftVoterRequest;
 import io.ottla.wire.message.RemoveRaftVoterResponse;
 import io.ottla.wire.message.SaslAuthenticateRequest;
 import io.ottla.wire.message.SaslAuthenticateResponse;
 import io.ottla.wire.message.SaslHandshakeRequest;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -72,6 +76,9 @@ class RightsBetweenNodesTest {
             cluster.more.putAll(SETTINGS);
             cluster.start(ThreeNodes.Voters.DYNAMIC, "broker,controller", "INSIDE://127.0.0.1:0");
             allowAliceToCreateTopics(cluster.nodes.getFirst());
+            for (ClusterNode node : cluster.nodes) {
+                Await.until(() -> knowsAnAcl(node));
+            }
 
             for (ClusterNode node : cluster.nodes) {
                 assertThat(createTopic(node, "allowed-" + node.id)).isEqualTo(ErrorCode.NONE);
@@ -107,6 +114,25 @@ class RightsBetweenNodesTest {
         }
     }
 
+    /** Each node learns of a new ACL by itself, some time after the answer to its creation. */
+    private static boolean knowsAnAcl(ClusterNode node) throws IOException {
+        byte any = 1;
+        DescribeAclsRequest all = new DescribeAclsRequest()
+                .resourceTypeFilter(any)
+                .resourceNameFilter(null)
+                .patternTypeFilter(any)
+                .principalFilter(null)
+                .hostFilter(null)
+                .operation(any)
+                .permissionType(any);
+        try (FrameClient client = logIn(node, "node")) {
+            client.send(Calls.request(ApiKey.DESCRIBE_ACLS, 3, 3, all));
+            return !Calls.response(client.read(), ApiKey.DESCRIBE_ACLS, 3, 3, DescribeAclsResponse::read)
+                    .resources()
+                    .isEmpty();
+        }
+    }
+
     private static ErrorCode createTopic(ClusterNode node, String name) throws IOException {
         CreatableTopic topic = new CreatableTopic().name(name).numPartitions(1).replicationFactor((short) 1);
         try (FrameClient client = logIn(node, "alice")) {
@@ -138,7 +164,7 @@ class RightsBetweenNodesTest {
     private static FrameClient logIn(ClusterNode node, String user) throws IOException {
         String address = node.bootstrapServers();
         int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-        FrameClient client = new FrameClient(new InetSocketAddress("127.0.0.1", port));
+        FrameClient client = new FrameClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         client.send(Calls.request(ApiKey.SASL_HANDSHAKE, 1, 1, new SaslHandshakeRequest().mechanism("PLAIN")));
         client.read();
         ByteBuffer message = ByteBuffer.wrap(("\0" + user + "\0secret").getBytes(UTF_8));
