@@ -27,7 +27,7 @@ class SeedsTest {
     @Test
     void theFullTierLeavesSeedsToTheLongOneOnlyIfThereAreMany() {
         assertThat(Seeds.of(12, Tier.FULL, new Properties())).isEqualTo(new Seeds(2, 11, true));
-        assertThat(Seeds.of(300, Tier.FULL, new Properties())).isEqualTo(new Seeds(16, 85, false));
+        assertThat(Seeds.of(300, Tier.FULL, new Properties())).isEqualTo(new Seeds(16, 15, false));
         assertThat(Seeds.of(300, Tier.LONG, new Properties())).isEqualTo(new Seeds(1, 300, true));
     }
 

@@ -46,8 +46,8 @@ class EndlessStateTest {
 
     /** The heap takes the default budget. The long tier has all floods. */
     @ParameterizedTest
-    @EnumSource(names = {"LARGE_STREAMS_GROUPS", "SHARE_GROUPS", "PRODUCERS"})
-    void commonFloodsFitIntoASmallHeap(Flood flood) throws Exception {
+    @EnumSource(names = "LARGE_STREAMS_GROUPS")
+    void oneFloodFitsIntoASmallHeap(Flood flood) throws Exception {
         eachFloodFitsIntoASmallHeap(flood);
     }
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Kills the active controller of three nodes while a client creates topics. The other nodes must elect a new
  * controller, and keep all acknowledged topics. {@code -Dquorum.kills=50} sets the number of kills.
  */
+@Tag("long")
 class ActiveControllerKilledTest {
     private static final int KILLS = Integer.getInteger("quorum.kills", 1);
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.clients.Clients;
 import io.ottla.testkit.Await;
-import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,23 +13,24 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Several {@link Copier} processes copy a topic in transactions. Meanwhile, brokers, coordinators and the active
  * controller are killed or stopped. Each record arrives exactly once, and in order.
  */
+@Tag("long")
 class CopiedOnceTest {
     private static final int PARTITIONS = 3;
     /** The number of records in each partition for each outage. */
@@ -41,16 +41,12 @@ class CopiedOnceTest {
     @TempDir
     private Path folder;
 
-    static Stream<Boolean> assignments() {
-        return Tier.current() == Tier.LONG ? Stream.of(false, true) : Stream.of(true);
-    }
-
     /**
      * @param asGroup whether the consumer group assigns the partitions to the copiers. If not, each copier has a fixed
      *     partition
      */
     @ParameterizedTest
-    @MethodSource("assignments")
+    @ValueSource(booleans = {false, true})
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void eachRecordIsCopiedOnceAndInOrder(boolean asGroup, TestReporter reporter) throws Exception {
         int records = RECORDS_AN_OUTAGE * (Outages.COUNT + 1);

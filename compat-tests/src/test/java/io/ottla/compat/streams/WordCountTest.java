@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that a Kafka Streams application counts each word exactly once, although the application and the broker are
  * killed. The committed counts of each word are 1, 2, 3 and so on, without a gap or a duplicate.
  */
+@Tag("long")
 class WordCountTest {
     @TempDir
     private Path folder;
@@ -34,7 +35,6 @@ class WordCountTest {
         run(kind, 2, 300);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("io.ottla.compat.OwnTarget#kinds")
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
