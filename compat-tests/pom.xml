@@ -12,6 +12,8 @@
   <properties>
     <!-- The brokers to test: ottla, reference (Apache Kafka), or both, as in -Dcompat.targets=ottla,reference. -->
     <compat.targets>ottla</compat.targets>
+    <!-- Test JVMs at a time. These tests often wait for a timer, a tool or a broker. -->
+    <compat.forks>3</compat.forks>
     <!-- Tests read back what they send, so they need none of the futures that a producer returns. -->
     <static.analysis.exceptions>-Xep:FutureReturnValueIgnored:OFF</static.analysis.exceptions>
   </properties>
@@ -95,6 +97,9 @@
   <profiles>
     <profile>
       <id>full</id>
+      <properties>
+        <compat.forks>4</compat.forks>
+      </properties>
       <build>
         <plugins>
           <!-- Makes the class archives, as the packages have them. The tests start hundreds of brokers. -->
@@ -199,8 +204,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Three in every tier, since these tests often wait for a tool or a broker to start. -->
-          <forkCount>3</forkCount>
+          <forkCount>${compat.forks}</forkCount>
+          <!-- The slow packages "accidents" and "cluster" come early, so that no JVM ends long after the others. -->
+          <runOrder>alphabetical</runOrder>
           <groups>${tier.compat.tags}</groups>
         </configuration>
         <executions>

@@ -28,8 +28,8 @@ def await_value(what, read):
 
 
 def free_ports(count):
-    """Returns the first of this many free ports in a row. The kernel gives only higher ports to clients."""
-    for first in range(20000, 30000, count):
+    """Returns the first of this many free ports in a row. The kernel and the tests in Java take only higher ones."""
+    for first in range(7100, 9000, count):
         try:
             for port in range(first, first + count):
                 with socket.socket() as probe:
