@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Portion;
 import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,7 @@ class AccidentsTest {
             return Stream.of(named.split(",", -1)).map(Accident::valueOf);
         }
         return Tier.current() == Tier.LONG
-                ? Stream.of(Accident.values())
+                ? Portion.of(Stream.of(Accident.values()))
                 : Stream.of(Accident.POWER_FAILURE, Accident.TWO_LOST, Accident.FLIPPED_RECORD);
     }
 

@@ -15,6 +15,7 @@ import io.ottla.compat.tool.ReferenceJvm;
 import io.ottla.compat.tool.ToolProcess;
 import io.ottla.compat.tool.ToolResult;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Portion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,9 +156,8 @@ class MoveTest {
     }
 
     static Stream<ReferenceJvm> releases() {
-        return Stream.of(System.getProperty("move.from", "QUICK,KAFKA_4_1,KAFKA_3_9")
-                        .split(","))
-                .map(ReferenceJvm::valueOf);
+        String named = System.getProperty("move.from", "QUICK,KAFKA_4_1,KAFKA_3_9");
+        return Portion.of(Stream.of(named.split(",")).map(ReferenceJvm::valueOf));
     }
 
     private void found(ReferenceJvm kafka, Quorum quorum, NodeSecurity security) {

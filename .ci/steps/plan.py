@@ -1,0 +1,139 @@
+"""The steps of .ci/long. Each is planned for 15 minutes on two cores, and must stay under 30."""
+
+import os
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+from runner import main
+from step import Step
+
+CHECKOUT = Path(__file__).resolve().parents[2]
+
+FORMER_RELEASE = "bb1f3c956"
+
+# The first build has emptied the folders of libraries. Doing so again would delete the class archives.
+KEEP_BUILD = ["env", f"MAVEN_OPTS={os.environ.get('MAVEN_OPTS', '')} -Dmaven.clean.skip=true"]
+MAVEN = "mvn --batch-mode --no-transfer-progress"
+VERIFY = [*KEEP_BUILD, *MAVEN.split(), "verify", "-Plong"]
+NO_STYLE = ["-Dspotless.check.skip", "-Dcheckstyle.skip"]
+
+BUILD = f""".ci/install-all && {MAVEN} package -Plong,matrix -DskipTests \
+&& touch broker/target/ottla/built bench/target/built && bin/ottla prepare"""
+
+MANY_FAULTS = [
+    "-Dcompat.targets=ottla,reference", "-Dcluster.kills=20", "-Dcluster.cuts=10", "-Dquorum.kills=20", "-Dquorum.cuts=10",
+    "-Dmix.seconds=600", "-DargLine=-Xmx6g --enable-native-access=ALL-UNNAMED",
+]
+
+# The classes of each step, as the ends of their paths without "Test.java". A class belongs to the first step that
+# matches it, and to "others" if none does.
+CLASSES = {
+    "upgrade": "compat/cluster/RollingUpgrade",
+    "mixed-cluster-kills": "compat/cluster/MixedQuorum compat/cluster/MixedReplication",
+    "mixed-clusters": "compat/cluster/Mixed*",
+    "move": "compat/cluster/Move",
+    "cluster-kills": "compat/cluster/*Killed* compat/cluster/LeaderPause",
+    "cluster-outages": "compat/cluster/*Once",
+    "cluster-cuts": "compat/cluster/Cut*",
+    "cluster": "compat/cluster/*",
+    "accidents": "compat/accidents/Accidents",
+    "busy-machine": "compat/accidents/BusyMachine",
+    "other-accidents": "compat/accidents/*",
+    "short-soak": "bench/soak/**/*",
+    "mix": "compat/mix/Mixed",
+    "bucket": "compat/tier/*",
+    "transaction-kills": "compat/transactions/*Kill",
+    "transactions": "compat/transactions/*",
+    "streams": "compat/streams/*",
+    "groups": "compat/groups/*",
+    "share-groups": "compat/share/*",
+    "tools": "compat/tools/*",
+    "clients": "compat/clients/* compat/acl/* compat/badinput/* compat/differential/* compat/plugins/*",
+    "folders": "compat/formats/* compat/disk/* compat/crash/* compat/budget/*",
+    "distribution": "compat/distribution/* compat/demo/*",
+    "simulations": "*Simulation",
+    "simulated-nodes": "broker/node/simulation/*",
+    "broker": "ottla/broker/**/*",
+    "storage": "ottla/storage/**/* ottla/s3/*",
+}
+
+
+def portions(count: int) -> dict[str, str]:
+    return {str(number): f"-Dottla.portion={number}/{count}" for number in range(1, count + 1)}
+
+
+# These classes take too long for one step. Each option selects a part of their cases.
+PARTS = {
+    "move": portions(3),
+    "accidents": portions(4),
+    "mix": {broker: f"-Dcompat.targets={broker}" for broker in ("ottla", "reference")},
+}
+
+SEEDS = 5_000
+SEEDS_OF_CLUSTER = 10_000
+
+# The seeds in one step of a sweep, by the cost of a seed. A simulation without a line gets the smallest number.
+SEEDS_A_STEP = {
+    **dict.fromkeys(["Broker", "Cluster", "Group", "ShareGroup", "Streams", "Tiered"], 1_000),
+    "SelfBalance": 1_250,
+    **dict.fromkeys(["Controller", "Quorum", "Replication"], 2_500),
+    **dict.fromkeys(["ClassicGroup", "ConsumerGroup", "Transaction"], 5_000),
+}
+
+
+def script(name: str, *command: str) -> Step:
+    return Step(name, lambda _: [*KEEP_BUILD, *command])
+
+
+def patterns(classes: str) -> list[str]:
+    return [f"**/{path}Test.java" for path in classes.split()]
+
+
+def maven(name: str, options: list[str], seed_offset: int = 0, before: tuple[str, ...] = ()) -> Step:
+    return Step(name, lambda seed: [*before, *VERIFY, *options, f"-Dottla.seed={seed + seed_offset}"], counts_tests=True)
+
+
+def tests() -> Iterator[Step]:
+    """Divides the long tier. Each step excludes the classes of the earlier ones, and the last one only excludes."""
+    # Surefire's default, which any other value replaces.
+    taken = ["**/*$*"]
+    for name, classes in CLASSES.items():
+        options = [*NO_STYLE, *MANY_FAULTS, f"-Dsurefire.includes={','.join(patterns(classes))}"]
+        options.append(f"-Dsurefire.excludes={','.join(taken)}")
+        if name in PARTS:
+            yield from (maven(f"tests/{name}/{part}", [*options, option]) for part, option in PARTS[name].items())
+        else:
+            yield maven(f"tests/{name}", options, before=(".ci/with-release", FORMER_RELEASE) if name == "upgrade" else ())
+        taken += patterns(classes)
+    yield maven("tests/others", [*MANY_FAULTS, f"-Dsurefire.excludes={','.join(taken)}"])
+
+
+def sweeps() -> Iterator[Step]:
+    """Has steps for each simulation in the sources. With one given seed, they run a range without gaps or overlaps."""
+    for file in sorted(CHECKOUT.glob("*/src/test/java/**/*SimulationTest.java")):
+        if "@Seeded" not in file.read_text():
+            continue
+        name = file.name.removesuffix("SimulationTest.java")
+        count = SEEDS_A_STEP.get(name, min(SEEDS_A_STEP.values()))
+        options = [*NO_STYLE, f"-Dsurefire.includes=**/{file.name}", f"-Dottla.seeds={count}"]
+        options.append("-DargLine=-Xms1g -Xmx2g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED")
+        for number, offset in enumerate(range(0, SEEDS_OF_CLUSTER if name == "Cluster" else SEEDS, count), 1):
+            yield maven(f"sweeps/{name}/{number}", options, offset)
+
+
+def steps() -> list[Step]:
+    return [
+        *tests(),
+        *(script(f"matrix/{part}", "compat-tests/run", "--part", part) for part in ("clients", "tools", "applications")),
+        script("matrix/python-example", "PYTHON=/usr/bin/python3", "junit/examples/python/run"),
+        script("packages/chart", "compat-tests/chart/run"),
+        script("packages/kinds", "package/test"),
+        Step("packages/release", lambda _: ["package/test-release"]),
+        *sweeps(),
+        Step("soak", lambda seed: [*KEEP_BUILD, "bench/soak", "--time", "2h", "--seed", str(seed)], limit_s=3 * 3600),
+    ]
+
+
+if __name__ == "__main__":
+    sys.exit(main(CHECKOUT, Step("build", lambda _: ["sh", "-c", BUILD]), steps()))

@@ -1,0 +1,173 @@
+"""Runs the steps that have yet to pass on the present sources, and prints a table of all steps."""
+
+import argparse
+import contextlib
+import dataclasses
+import fcntl
+import random
+import signal
+import sys
+import time
+from collections.abc import Iterator
+from datetime import datetime, timezone
+from pathlib import Path
+
+from journal import INTERRUPTED, PASSED, Attempt, Journal, sources_of
+from step import Step
+
+SHOWN_LINES = 30
+
+
+class Run:
+    """The work of one command in one checkout."""
+
+    def __init__(self, checkout: Path, journal: Journal, build: Step, seed: int | None) -> None:
+        self.checkout = checkout
+        self.journal = journal
+        self.build = build
+        self.seed = seed
+
+    def latest(self, step: Step, sources: str) -> Attempt | None:
+        """Returns the last attempt on these sources, or else the last of all."""
+        attempts = self.journal.attempts(step.name)
+        attempts = [attempt for attempt in attempts if attempt.sources == sources] or attempts
+        return attempts[-1] if attempts else None
+
+    def has_passed(self, step: Step, sources: str) -> bool:
+        latest = self.latest(step, sources)
+        return latest is not None and latest.result == PASSED and latest.sources == sources
+
+    def run_all(self, steps: list[Step], repeated: list[str]) -> None:
+        """Begins with the steps that have no result. The failed ones follow, and then those of other sources."""
+        sources = sources_of(self.checkout)
+
+        def turn(step: Step) -> int:
+            latest = self.latest(step, sources)
+            return 0 if latest is None or latest.result == INTERRUPTED else 1 if latest.has_failed() else 2
+
+        for step in sorted(steps, key=turn):
+            with locked(self.journal.lock_of(step.name)) as is_ours:
+                if not is_ours:
+                    print(f"{step.name} runs in another checkout")
+                elif step.name in repeated or not self.has_passed(step, sources_of(self.checkout)):
+                    if not self.is_built():
+                        return
+                    self.attempt(step)
+
+    def is_built(self) -> bool:
+        """Builds the present sources, unless that is done. 'mvn clean' deletes the mark with the build."""
+        mark = self.checkout / "target" / "built-for-steps"
+        sources = sources_of(self.checkout)
+        if mark.exists() and mark.read_text() == sources:
+            return True
+        mark.unlink(missing_ok=True)
+        if self.attempt(self.build).result != PASSED:
+            return False
+        mark.parent.mkdir(exist_ok=True)
+        mark.write_text(sources)
+        return True
+
+    def seed_for(self, step: Step) -> int:
+        """A step keeps the seed of a failure until it passes, since a fresh seed would hide the defect."""
+        if self.seed is not None:
+            return self.seed
+        ended = [attempt for attempt in self.journal.attempts(step.name) if attempt.result != INTERRUPTED]
+        return ended[-1].seed if ended and ended[-1].has_failed() else random.randrange(10**6, 2 * 10**9)
+
+    def attempt(self, step: Step) -> Attempt:
+        begun = datetime.now(timezone.utc).strftime("%Y%m%dT%H%M%S.%fZ")
+        attempt = Attempt(step.name, begun, sources_of(self.checkout), self.seed_for(step))
+        log = self.journal.log_of(attempt)
+        self.journal.store(attempt)
+        print(f"{time.strftime('%H:%M')} {step.name}: {log}", flush=True)
+        begun_s = time.monotonic()
+        result, note = step.run(attempt.seed, self.checkout, log)
+        sources = attempt.sources if sources_of(self.checkout) == attempt.sources else attempt.sources + "+edited"
+        seconds = round(time.monotonic() - begun_s)
+        attempt = dataclasses.replace(attempt, sources=sources, result=result, seconds=seconds, note=note)
+        self.journal.store(attempt)
+        if result == INTERRUPTED:
+            raise KeyboardInterrupt
+        if attempt.has_failed():
+            print(*log.read_text(errors="replace").splitlines()[-SHOWN_LINES:], sep="\n")
+        print(f"{time.strftime('%H:%M')} {step.name}: {result} after {seconds} s", flush=True)
+        return attempt
+
+    def row(self, step: Step, sources: str) -> list[str]:
+        latest = self.latest(step, sources)
+        if latest is None:
+            return [step.name, "not run", "", "", "", ""]
+        with locked(self.journal.lock_of(step.name)) as is_idle:
+            result = "running" if latest.result == INTERRUPTED and not is_idle else latest.result
+        if "+" in latest.sources:
+            result += " on a changed tree" if latest.sources == sources else " on another changed tree"
+        elif latest.sources != sources:
+            result += " without the changes" if sources.startswith(latest.sources) else " on another commit"
+        earlier = [one for one in self.journal.attempts(step.name) if one.sources == latest.sources and one != latest]
+        failures = sum(one.has_failed() for one in earlier)
+        notes = [latest.note, f"earlier failures on the same sources: {failures}" if failures else ""]
+        duration = f"{latest.seconds // 60}:{latest.seconds % 60:02}"
+        return [step.name, result, latest.sources, str(latest.seed), duration, "; ".join(filter(None, notes))]
+
+    def print_table(self, steps: list[Step]) -> None:
+        sources = sources_of(self.checkout)
+        rows = [["step", "result", "commit", "seed", "time", "note"], *(self.row(step, sources) for step in steps)]
+        widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+        for row in rows:
+            print("  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip())
+        print(f"{sum(self.has_passed(step, sources) for step in steps)} of {len(steps)} steps have passed on {sources}")
+
+
+@contextlib.contextmanager
+def locked(file: Path) -> Iterator[bool]:
+    """Yields whether this process has got the lock. The kernel releases it when the process ends."""
+    file.parent.mkdir(parents=True, exist_ok=True)
+    with file.open("w") as handle:
+        try:
+            fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            is_ours = True
+        except BlockingIOError:
+            is_ours = False
+        yield is_ours
+
+
+def main(checkout: Path, build: Step, steps: list[Step]) -> int:
+    """Returns 0 if all chosen steps have passed on the present sources."""
+    own_folder = checkout / ".ci" / "results"
+    parser = argparse.ArgumentParser(prog=".ci/long", description=__doc__)
+    parser.add_argument(
+        "names", nargs="*", metavar="NAME", help="a step, which runs even if it has passed, or a group such as 'sweeps'")
+    parser.add_argument("--list", action="store_true", help="only print the table")
+    parser.add_argument("--seed", type=int, help="the seed of an earlier run, from the table")
+    parser.add_argument(
+        "--results", type=Path, default=own_folder, metavar="FOLDER",
+        help="where results and logs go, in place of .ci/results. Checkouts that share it divide the steps")
+    options = parser.parse_args()
+
+    def is_named(step: Step, name: str) -> bool:
+        return f"{step.name}/".startswith(name.rstrip("/") + "/")
+
+    for name in options.names:
+        if not any(is_named(step, name) for step in steps):
+            parser.error(f"there is no step or group '{name}'; --list shows them")
+    chosen = [step for step in steps if not options.names or any(is_named(step, name) for name in options.names)]
+    run = Run(checkout, Journal(options.results.resolve()), build, options.seed)
+    if options.list:
+        run.print_table(chosen)
+        return 0
+
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        # A signal that the caller ignores, as nohup does, stays ignored.
+        if signal.getsignal(number) != signal.SIG_IGN:
+            signal.signal(number, signal.default_int_handler)
+    with locked(own_folder / "lock") as is_alone:
+        if not is_alone:
+            sys.exit("steps are running in this checkout; use a second one, with the same --results")
+        try:
+            run.run_all(chosen, repeated=options.names)
+            sources = sources_of(checkout)
+            status = 0 if all(run.has_passed(step, sources) for step in chosen) else 1
+        except KeyboardInterrupt:
+            status = 130
+    run.print_table(steps)
+    return status

@@ -1,0 +1,175 @@
+"""Tests the runner with stand-in steps, in a repository of its own."""
+
+import os
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+# A stand-in notes its name and seed in "ran". It then runs the script of its name, if a test has written one.
+STAND_INS = """
+import sys
+from pathlib import Path
+from runner import main
+from step import Step
+
+def step(name, **more):
+    script = f"echo {name} $0 >> ../ran; [ ! -e ../{name[-1]}.sh ] || . ../{name[-1]}.sh"
+    return Step(name, lambda seed: ["sh", "-c", script, str(seed)], **more)
+
+steps = [step("one/a"), step("one/b"), step("two/c")]
+if Path("../special").exists():
+    steps = [step("counted/e", counts_tests=True), step("limited/f", limit_s=0.1)]
+sys.exit(main(Path.cwd(), step("build"), steps))
+"""
+
+HANG = "sleep 600 & echo $! > ../sleeper.draft; mv ../sleeper.draft ../sleeper; wait"
+
+
+class Runner(unittest.TestCase):
+    def setUp(self) -> None:
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.checkout = self.folder / "checkout"
+        self.checkout.mkdir()
+        self.git("init")
+        (self.checkout / ".gitignore").write_text("target/\n/.ci/results/\n")
+        self.commit("first")
+
+    def git(self, *arguments: str) -> None:
+        command = ["git", "-c", "user.name=test", "-c", "user.email=test@example.com", *arguments]
+        subprocess.run(command, cwd=self.checkout, check=True, capture_output=True)
+
+    def commit(self, text: str) -> None:
+        (self.checkout / "source").write_text(text)
+        self.git("add", ".")
+        self.git("commit", "-m", text)
+
+    def script(self, step: str, text: str) -> None:
+        (self.folder / f"{step[-1]}.sh").write_text(text)
+
+    def start(self, *arguments: str) -> subprocess.Popen[str]:
+        return subprocess.Popen(
+            [sys.executable, "-B", "-c", STAND_INS, *arguments], cwd=self.checkout, text=True,
+            env=os.environ | {"PYTHONPATH": str(Path(__file__).resolve().parent)},
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+    def long(self, *arguments: str) -> tuple[int, list[str]]:
+        """Returns the exit code and the steps that ran. Keeps the output and the seeds."""
+        ran = self.folder / "ran"
+        ran.write_text("")
+        process = self.start(*arguments)
+        self.output = process.communicate()[0]
+        self.seeds = dict(line.split() for line in ran.read_text().splitlines())
+        return process.returncode, list(self.seeds)
+
+    def start_hanging(self, step: str, *arguments: str) -> tuple[subprocess.Popen[str], int]:
+        """Returns when the step hangs, with the runner and the id of a process that the step has started."""
+        self.script(step, HANG)
+        process = self.start(*arguments)
+        self.enterContext(process)
+        self.addCleanup(process.terminate)
+        while not (self.folder / "sleeper").exists():
+            self.assertIsNone(process.poll())
+            time.sleep(0.02)
+        (self.folder / f"{step[-1]}.sh").unlink()
+        return process, int((self.folder / "sleeper").read_text())
+
+    def test_steps_run_once_after_one_build(self) -> None:
+        self.assertEqual(self.long("--list"), (0, []))
+        self.assertRegex(self.output, "one/a +not run")
+        self.assertEqual(self.long("one"), (0, ["build", "one/a", "one/b"]))
+        self.assertEqual(self.long(), (0, ["two/c"]))
+        self.assertRegex(self.output, f"two/c +passed +[0-9a-f]{{9}} +{self.seeds['two/c']} +0:\\d\\d\n3 of 3 steps")
+        self.assertEqual(self.long(), (0, []))
+
+    def test_a_named_step_runs_again_with_a_fresh_or_given_seed(self) -> None:
+        self.long()
+        first = self.seeds["one/b"]
+        self.assertEqual(self.long("one/b"), (0, ["one/b"]))
+        self.assertNotEqual(self.seeds["one/b"], first)
+        self.long("one/b", "--seed", "7")
+        self.assertEqual(self.seeds, {"one/b": "7"})
+
+    def test_an_unknown_name_is_refused(self) -> None:
+        self.assertEqual(self.long("one/a", "on"), (2, []))
+        self.assertIn("no step or group 'on'", self.output)
+
+    def test_a_failure_stops_no_other_step_and_keeps_its_seed(self) -> None:
+        self.script("one/a", "echo the cause; exit 3")
+        self.assertEqual(self.long(), (1, ["build", "one/a", "one/b", "two/c"]))
+        self.assertRegex(self.output, "(?s)\nthe cause\n.*one/a +failed")
+        failed = self.seeds["one/a"]
+        self.script("one/a", "")
+        self.assertEqual(self.long()[0], 0)
+        self.assertEqual(self.seeds, {"one/a": failed})
+        self.assertRegex(self.output, "one/a +passed .* earlier failures on the same sources: 1")
+
+    def test_no_step_runs_after_a_failed_build(self) -> None:
+        self.script("build", "exit 1")
+        self.assertEqual(self.long(), (1, ["build"]))
+        self.assertEqual(self.long(), (1, ["build"]))
+
+    def test_passes_on_another_commit_are_marked_and_repeated_last(self) -> None:
+        self.script("one/b", "exit 1")
+        self.long("one")
+        self.script("one/b", "")
+        self.commit("second")
+        self.long("--list")
+        self.assertRegex(self.output, "(?s)one/a +passed on another commit.*0 of 3")
+        self.assertEqual(self.long(), (0, ["build", "two/c", "one/b", "one/a"]))
+
+    def test_a_changed_tree_is_told_from_its_commit(self) -> None:
+        self.long("one/a")
+        for name in ("source", "untracked"):
+            (self.checkout / name).write_text("changed")
+            self.assertEqual(self.long("two"), (0, ["build", "two/c"]))
+            self.assertRegex(self.output, "(?s)one/a +passed without the changes.*two/c +passed on a changed tree")
+        self.git("stash", "--include-untracked")
+        self.long("--list")
+        self.assertRegex(self.output, "(?s)two/c +passed on another changed tree.*1 of 3")
+
+    def test_a_step_during_which_the_tree_changes_does_not_count(self) -> None:
+        self.script("two/c", "echo edited > source")
+        self.assertEqual(self.long("two")[0], 1)
+        self.git("stash")
+        self.long("--list")
+        self.assertIn("0 of 3", self.output)
+
+    def test_a_signal_ends_the_step_with_its_processes(self) -> None:
+        process, sleeper = self.start_hanging("one/b")
+        process.terminate()
+        self.assertRegex(process.communicate()[0], "(?s)one/b +interrupted.*two/c +not run")
+        self.assertEqual(process.returncode, 130)
+        state = Path(f"/proc/{sleeper}/cmdline")
+        self.assertFalse(state.exists() and state.read_bytes())
+        self.assertEqual(self.long(), (0, ["one/b", "two/c"]))
+
+    def test_a_killed_run_leaves_its_step_as_interrupted(self) -> None:
+        process, sleeper = self.start_hanging("one/b")
+        process.kill()
+        process.wait()
+        os.kill(sleeper, signal.SIGKILL)
+        self.long("--list")
+        self.assertRegex(self.output, "one/b +interrupted")
+        self.assertEqual(self.long(), (0, ["one/b", "two/c"]))
+
+    def test_a_second_run_needs_a_second_checkout_and_takes_the_other_steps(self) -> None:
+        self.start_hanging("one/b", "--results", "../results")
+        self.assertEqual(self.long("two"), (1, []))
+        self.git("clone", ".", "../second")
+        self.checkout = self.folder / "second"
+        self.assertEqual(self.long("--results", "../results"), (1, ["build", "two/c"]))
+        self.assertRegex(self.output, "one/b +running")
+
+    def test_a_step_fails_without_tests_or_past_its_limit(self) -> None:
+        (self.folder / "special").touch()
+        self.script("limited/f", HANG)
+        self.script("counted/e", "echo Tests run: 2, Failures: 0, Errors: 0, Skipped: 2")
+        self.assertEqual(self.long()[0], 1)
+        self.assertRegex(self.output, "counted/e +failed .* no test has run\nlimited/f +timed out")
+        self.script("counted/e", "echo Tests run: 3, Failures: 0, Errors: 0, Skipped: 2")
+        self.assertEqual(self.long("counted")[0], 0)
+        self.assertRegex(self.output, "counted/e +passed .* tests: 3, skipped: 2")
