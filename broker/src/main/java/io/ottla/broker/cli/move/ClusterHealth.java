@@ -20,6 +20,8 @@ public record ClusterHealth(ClusterState state, CommandLines commands) {
             Kind.CONTROLLER_AWAY,
             Kind.BROKER_DOWN,
             Kind.BROKER_SILENT,
+            Kind.BROKER_UNREACHED,
+            Kind.DISK_HANGS,
             Kind.FOLDER_OFFLINE,
             Kind.NO_LEADER,
             Kind.WRITES_REFUSED,

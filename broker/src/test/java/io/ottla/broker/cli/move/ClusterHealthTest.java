@@ -8,6 +8,7 @@ import io.ottla.broker.observe.status.Quorum;
 import io.ottla.broker.observe.status.Quorum.State;
 import io.ottla.broker.observe.status.print.CommandLines;
 import io.ottla.broker.observe.status.rule.Facts;
+import io.ottla.broker.observe.status.sign.Sign;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,22 @@ class ClusterHealthTest {
         facts.broker(4, Presence.DOWN);
 
         assertThat(obstacles()).singleElement().asString().endsWith("unregister --at --id 4");
+    }
+
+    /** Status names the disk in place of the broker's absence. */
+    @Test
+    void aBrokerWhoseDiskHangsIsOne() {
+        facts.broker(3, Presence.DOWN);
+        facts.says(1, Sign.ofBroker(Sign.Type.DISK_HANGS, 3, "/a"));
+
+        assertThat(obstacles()).singleElement().asString().startsWith("A disk of broker 3 hangs");
+    }
+
+    @Test
+    void theBrokersMustReachEachOther() {
+        facts.says(1, Sign.ofBroker(Sign.Type.UNREACHED, 3, "host:3"));
+
+        assertThat(obstacles()).singleElement().asString().startsWith("Broker 3 is out of reach");
     }
 
     @Test

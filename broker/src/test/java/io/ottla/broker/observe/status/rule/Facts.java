@@ -56,7 +56,7 @@ public final class Facts {
     }
 
     /** Gives a running broker a sign. */
-    Facts says(int id, Sign sign) {
+    public Facts says(int id, Sign sign) {
         brokers.put(id, new Broker(id, "host:" + id, Presence.RUNNING, Optional.empty(), List.of(), List.of(sign)));
         return this;
     }
