@@ -85,7 +85,7 @@ public final class Survey {
             Future<TopicSurvey> described =
                     threads.submit(() -> askEntry(broker -> TopicSurvey.ask(broker, gaps::add)));
             Future<Optional<Quorum>> quorum = threads.submit(this::quorum);
-            Future<Map<TopicPartition, OngoingPartitionReassignment>> moves = threads.submit(this::moves);
+            Future<Map<TopicPartition, OngoingPartitionReassignment>> moves = threads.submit(() -> moves(quorum));
             Future<Boolean> hidesTransactions = threads.submit(() -> purpose == Purpose.STATUS && hidesTransactions());
             List<BrokerVisit> visits = all(
                     threads, entry.members(), member -> new BrokerVisit(member, clock, gaps::add).run(dialer, purpose));
@@ -163,13 +163,22 @@ public final class Survey {
     }
 
     /** Returns none without an active controller, and without the right. Both are told by the question for the quorum. */
-    private Map<TopicPartition, OngoingPartitionReassignment> moves() {
+    private Map<TopicPartition, OngoingPartitionReassignment> moves(Future<Optional<Quorum>> quorum)
+            throws IOException, InterruptedException {
         try {
-            return askEntry(broker -> Reassignments.ongoing(broker, ANSWER_TIMEOUT_MS))
-                    .value();
+            return askForMoves();
         } catch (IOException noController) {
-            return Map.of();
+            // The quorum is awaited for longer, and may have elected a leader since. An unseen move makes a stop look
+            // safe.
+            boolean isNeeded = purpose == Purpose.STOP
+                    && resultOf(quorum).filter(Quorum::isActive).isPresent();
+            return isNeeded ? askForMoves() : Map.of();
         }
+    }
+
+    private Map<TopicPartition, OngoingPartitionReassignment> askForMoves() throws IOException {
+        return askEntry(broker -> Reassignments.ongoing(broker, ANSWER_TIMEOUT_MS))
+                .orThrow(Reply::reason);
     }
 
     private List<Group> groups(ExecutorService threads, List<BrokerVisit> visits, MetadataResponse metadata, long nowMs)
