@@ -73,7 +73,7 @@ final class Api {
         this.writes = writes;
         this.clockMs = clockMs;
         this.watch = new Watch(home, own.metrics(), threads, clockMs);
-        this.checkups = new Checkups(known -> Checkups.survey(home, known), clockMs);
+        this.checkups = new Checkups(known -> Checkups.survey(home, known), threads, clockMs);
         this.shared = new SharedAnswers(clockMs, SharedAnswers.UNTIL_NEXT_REQUEST_MS);
         this.clusterPage = new SharedAnswers(clockMs, SharedAnswers.KEPT_MS_MAX);
     }

@@ -11,6 +11,9 @@ import io.ottla.broker.peer.client.KeptConnections;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -19,6 +22,9 @@ import java.util.function.LongSupplier;
  * Takes the survey of {@code ottla status} for the start page, and keeps the last one. A survey costs more than a
  * {@link Census}, and logs in anew. So the next one waits until it is due, or until a census has seen a change. Any
  * thread may call this class, and viewers who ask at the same time wait for one survey.
+ *
+ * <p>A slow survey, such as one with a frozen broker, is renewed in the background before it is due. So an open page
+ * goes on meanwhile.
  */
 final class Checkups {
     private static final long KEPT_MS_MIN = 10_000;
@@ -27,31 +33,41 @@ final class Checkups {
     /** A survey is kept for this many times as long as it took. */
     private static final long REST_FACTOR = 5;
 
+    /** An open page is renewed each second, so it shows no shorter wait. */
+    private static final long NOTICED_MS = 1_000;
+
     /** Longer than that of the command, since a busy broker also delays its own console. */
     private static final int ANSWER_TIMEOUT_MS = 2 * Survey.ANSWER_TIMEOUT_MS;
 
     private final Source source;
+    private final Executor threads;
     private final LongSupplier clockMs;
 
     /** A monitor would pin a virtual thread on Java 21, while the survey needs others. */
     private final Lock surveying = new ReentrantLock();
 
-    private volatile Kept kept;
+    private final AtomicReference<Kept> kept = new AtomicReference<>();
 
     @FunctionalInterface
     interface Source {
         ClusterState survey(Snapshot known) throws IOException, InterruptedException;
     }
 
-    private record Kept(ClusterState state, List<Object> outline, long fromMs, long untilMs) {
+    private record Kept(ClusterState state, List<Object> outline, long fromMs, long untilMs, AtomicLong renewalMs) {
         /** The time is before {@code fromMs} if the clock was set back. */
         boolean holds(List<Object> present, long nowMs) {
             return nowMs >= fromMs && nowMs < untilMs && outline.equals(present);
         }
+
+        /** True for one caller at most. */
+        boolean beginsRenewal(long nowMs) {
+            return nowMs >= renewalMs.get() && renewalMs.getAndSet(Long.MAX_VALUE) <= nowMs;
+        }
     }
 
-    Checkups(Source source, LongSupplier clockMs) {
+    Checkups(Source source, Executor threads, LongSupplier clockMs) {
         this.source = source;
+        this.threads = threads;
         this.clockMs = clockMs;
     }
 
@@ -73,34 +89,57 @@ final class Checkups {
 
     /** @throws IOException when the console's own broker does not answer */
     ClusterState state(Snapshot known) throws IOException, InterruptedException {
+        long nowMs = clockMs.getAsLong();
+        Kept last = kept.get();
+        if (last == null || !last.holds(outlineOf(known), nowMs)) {
+            return awaited(known);
+        }
+        if (last.beginsRenewal(nowMs)) {
+            threads.execute(() -> renew(last, known));
+        }
+        return last.state();
+    }
+
+    private ClusterState awaited(Snapshot known) throws IOException, InterruptedException {
         surveying.lockInterruptibly();
         try {
-            return keptOrNew(known);
+            Kept last = kept.get();
+            if (last == null || !last.holds(outlineOf(known), clockMs.getAsLong())) {
+                last = take(known);
+                kept.set(last);
+            }
+            return last.state();
         } finally {
             surveying.unlock();
         }
     }
 
-    private ClusterState keptOrNew(Snapshot known) throws IOException, InterruptedException {
-        List<Object> outline = outlineOf(known);
-        long startMs = clockMs.getAsLong();
-        Kept last = kept;
-        if (last != null && last.holds(outline, startMs)) {
-            return last.state();
+    /** Its result is dropped if a change has outdated {@code last} meanwhile. */
+    private void renew(Kept last, Snapshot known) {
+        try {
+            kept.compareAndSet(last, take(known));
+        } catch (IOException | RuntimeException toldWhenTheLastOneEnds) {
+            // A viewer then waits for another survey, and gets its failure.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
+    }
+
+    private Kept take(Snapshot known) throws IOException, InterruptedException {
+        long startMs = clockMs.getAsLong();
         ClusterState state = source.survey(known);
         long endMs = clockMs.getAsLong();
+        long tookMs = endMs - startMs;
         // The brokers log each refusal.
         boolean mayBeRefused = !known.sight().isWhole() && !state.gaps().isEmpty();
-        long keptMs =
-                mayBeRefused ? KEPT_MS_MAX : Math.clamp((endMs - startMs) * REST_FACTOR, KEPT_MS_MIN, KEPT_MS_MAX);
-        kept = new Kept(state, outline, endMs, endMs + keptMs);
-        return state;
+        long keptMs = mayBeRefused ? KEPT_MS_MAX : Math.clamp(tookMs * REST_FACTOR, KEPT_MS_MIN, KEPT_MS_MAX);
+        long leadMs = tookMs < NOTICED_MS ? 0 : Math.min(tookMs + 2 * NOTICED_MS, keptMs / 2);
+        return new Kept(state, outlineOf(known), endMs, endMs + keptMs, new AtomicLong(endMs + keptMs - leadMs));
     }
 
     /** Called after a change, which the user wants to see at once. */
     void forget() {
-        kept = null;
+        kept.set(null);
     }
 
     /** The facts of a census that stay the same under any load, until something happens. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.observe.status.Gap;
 import io.ottla.broker.observe.status.rule.Facts;
 import io.ottla.wire.io.Uuid;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests when the start page takes a new survey. */
 class CheckupsTest {
     private final Facts facts = new Facts();
+    private final List<Runnable> background = new ArrayList<>();
     private long nowMs = 1_000_000;
     private long surveyMs;
     private int surveys;
@@ -24,6 +26,7 @@ class CheckupsTest {
                 nowMs += surveyMs;
                 return facts.state();
             },
+            background::add,
             () -> nowMs);
 
     private static Snapshot withPartition(List<Integer> inSync, long endOffset) {
@@ -46,6 +49,37 @@ class CheckupsTest {
         nowMs++;
         checkups.state(known);
         assertThat(surveys).isEqualTo(2);
+    }
+
+    @Test
+    void anOpenPageWaitsOnlyForTheFirstSlowSurvey() throws Exception {
+        surveyMs = 5_000;
+        checkups.state(Snapshot.NONE);
+
+        for (int second = 0; second < 50; second++) {
+            nowMs += 1_000;
+            long askedMs = nowMs;
+            checkups.state(Snapshot.NONE);
+            checkups.state(Snapshot.NONE);
+            assertThat(nowMs).isEqualTo(askedMs);
+            background.forEach(Runnable::run);
+            background.clear();
+        }
+        assertThat(surveys).isEqualTo(3);
+    }
+
+    @Test
+    void aChangeInTheConsoleOutdatesARenewal() throws Exception {
+        surveyMs = 5_000;
+        checkups.state(Snapshot.NONE);
+        nowMs += 20_000;
+        checkups.state(Snapshot.NONE);
+
+        checkups.forget();
+        background.getFirst().run();
+        checkups.state(Snapshot.NONE);
+
+        assertThat(surveys).isEqualTo(3);
     }
 
     @Test
