@@ -61,8 +61,9 @@ final class QuorumAdvice {
                     + " start them now, or stop this node";
         }
         return "This controller's folder was empty or damaged, so it votes only when it has heard the voters "
-                + why.absent() + ". Start them, on newly formatted folders if theirs are lost. To give up the metadata"
-                + " that only they have, " + accept;
+                + why.absent() + ". Start them, on newly formatted folders if theirs are lost. With a dynamic quorum,"
+                + " their --initial-controllers must name all present voters. To give up the metadata that only they"
+                + " have, " + accept;
     }
 
     static String forSurvivor(QuorumHistory.State quorum) {

@@ -130,6 +130,26 @@ final class EmptiedVotersTest {
         assertThat(topicsOf(2)).contains("late");
     }
 
+    /** The founders' format gives node 4 no vote. So it never tells its log, and node 2 waits for that. */
+    @Test
+    void anAddedVoterNeedsAFormatThatNamesIt() throws IOException {
+        found(3, 1, 1);
+        cluster.changeVoter(4);
+        cluster.heal();
+        cluster.node(1).kill(false);
+        cluster.node(3).kill(false);
+        cluster.formatAgain(List.of(2, 4));
+
+        start(1, 0);
+        start(2, 0);
+        start(3, 0);
+        start(4, 20_000);
+        assertThat(List.of(1, 2, 3, 4)).noneMatch(id -> cluster.node(id).isActive());
+
+        cluster.node(4).formatWith(SimulatedController.voters(List.of(1, 2, 3, 4)));
+        assertHealsWithAllTopics();
+    }
+
     @Test
     void theOperatorCanGiveUpAnAbsentVoterWhichThenKeepsItsLog() throws IOException {
         leaveLateTopicOnNode2();

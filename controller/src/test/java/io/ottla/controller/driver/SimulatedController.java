@@ -300,8 +300,12 @@ final class SimulatedController implements QuorumNetwork {
 
     /** Repeats the founding format on an empty disk. Only dynamic voters get their old directory id by it. */
     void formatAgain() throws IOException {
+        formatWith(founders);
+    }
+
+    void formatWith(VoterSet voters) throws IOException {
         loop = Optional.empty();
-        disk = SimulatedFolders.formatted(random.nextLong(), founders);
+        disk = SimulatedFolders.formatted(random.nextLong(), voters);
         directory = staticVoters.isEmpty() ? directory(id) : new Uuid(id, random.nextLong());
         published.forget(id);
     }
