@@ -126,12 +126,11 @@ public final class LogFilter {
             if (QUOTING_LOGGERS.contains(logger)) {
                 message = QUOTE.matcher(message).replaceFirst("$1" + HIDDEN);
             }
-            message = UNKNOWN_KEYS.matcher(message).replaceFirst("$1" + HIDDEN);
             isInOwnEvent = logger.equals(PRINTED_LOGGER)
                     ? event.group("level").equals("WARN")
                             || PRINTED.matcher(message).matches()
                     : ownLoggers.contains(logger) && LEVELS.contains(event.group("level"));
-            return event.group("head") + (isInOwnEvent ? censor.apply(message) : HIDDEN);
+            return event.group("head") + (isInOwnEvent ? censored(message) : HIDDEN);
         }
         Matcher cause = CAUSE.matcher(line);
         if (cause.matches()) {
@@ -140,6 +139,10 @@ public final class LogFilter {
         if (FRAME.matcher(line).matches()) {
             return line;
         }
-        return PRINTED.matcher(line).matches() ? censor.apply(line) : null;
+        return PRINTED.matcher(line).matches() ? censored(line) : null;
+    }
+
+    private String censored(String words) {
+        return censor.apply(UNKNOWN_KEYS.matcher(words).replaceFirst("$1" + HIDDEN));
     }
 }

@@ -62,6 +62,7 @@ class LogFilterTest {
                 TIME + "INFO  LoginOutcomes - Refused the login of 127.0.0.1:4711: sesame has expired",
                 TIME + "INFO  LoginOutcomes - Refused the login of 127.0.0.1:4711: PLAIN: sesame: the password of \"",
                 TIME + "WARN  Ottla - unknown key open.sesame (server.properties, line 3) is ignored",
+                "ottla: unknown key open.sesame (server.properties, line 3) is ignored",
                 TIME + "DEBUG LogDirs - read sesame",
                 TIME + "INFO  Ottla - a plug-in prints sesame",
                 TIME + "ERROR VaultProvider - failed\njava.io.IOException: sesame\nsesame",
