@@ -60,14 +60,18 @@ final class Summary {
         } else if (event instanceof LeftOut fault) {
             leftOut.put(fault.fault(), fault.reason());
         } else if (event instanceof Failed failed) {
-            errors.merge("a record's outcome is unknown: " + failed.error(), 1L, Long::sum);
+            errors.merge("a record's outcome is unknown: " + type(failed.error()), 1L, Long::sum);
         } else if (event instanceof Crashed crash) {
-            String type = crash.error().split(":", 2)[0];
-            errors.merge("a client was replaced: " + type.substring(type.lastIndexOf('.') + 1), 1L, Long::sum);
+            errors.merge("a client was replaced: " + type(crash.error()), 1L, Long::sum);
         }
     }
 
-    void print(PrintStream out) {
+    private static String type(String error) {
+String name = error.split(":", 2)[0];
+return name.substring(name.lastIndexOf('.') + 1);
+}
+
+void print(PrintStream out) {
         out.printf("%nWork%n");
         work.forEach((name, count) -> printCount(out, count, name));
         out.printf("%nFaults%n");

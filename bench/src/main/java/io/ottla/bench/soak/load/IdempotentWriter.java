@@ -16,12 +16,7 @@ final class IdempotentWriter implements Workload {
 
     @Override
     public void live(Life life) throws InterruptedException {
-        // A short delivery timeout gives unknown outcomes. Without idempotence, a retry would double or reorder
-        // records.
-        Map<String, Object> settings = stage.acks().equals("all")
-                ? Map.of("delivery.timeout.ms", life.pick(List.of(6_000, 120_000)))
-                : Map.of("acks", stage.acks(), "enable.idempotence", false, "retries", 0);
-        try (Sender sender = new Sender(stage, life.client(), settings)) {
+        try (Sender sender = new Sender(stage, life.client(), settings(life))) {
             while (life.goesOnAfter(500)) {
                 TopicPartition log = life.pick(Topic.WRITTEN);
                 for (int left = life.random().nextInt(1, 20); left > 0; left--) {
@@ -30,4 +25,14 @@ final class IdempotentWriter implements Workload {
             }
         }
     }
+
+private Map<String, Object> settings(Life life) {
+if (!stage.acks().equals("all")) {
+// Without idempotence, a retry would double or reorder records.
+return Map.of("acks", stage.acks(), "enable.idempotence", false, "retries", 0);
+}
+// A short delivery timeout gives unknown outcomes. It needs a single request under way: if a batch gets an error
+// just after its deadline, the Java producer sends the later ones again with a new epoch, and so doubles them.
+return life.oneIn(2) ? Map.of("delivery.timeout.ms", 6_000, "max.in.flight.requests.per.connection", 1) : Map.of();
+}
 }

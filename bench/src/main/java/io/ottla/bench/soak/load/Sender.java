@@ -22,7 +22,9 @@ import org.apache.kafka.common.serialization.LongSerializer;
 final class Sender implements AutoCloseable {
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
 
-    private final Stage stage;
+    private static final int LONGER_THAN_ANY_OUTAGE_MS = 300_000;
+
+private final Stage stage;
     private final String client;
     private final Producer<Long, byte[]> producer;
     private final LongAdder acknowledged;
@@ -37,8 +39,8 @@ final class Sender implements AutoCloseable {
         Map<String, Object> settings = stage.settings(Map.of(
                 "client.id",
                 client,
-                "linger.ms",
-                20,
+                "linger.ms", 20,
+"delivery.timeout.ms", LONGER_THAN_ANY_OUTAGE_MS,
                 "max.block.ms",
                 20_000,
                 "compression.type",
@@ -89,7 +91,7 @@ final class Sender implements AutoCloseable {
                 acknowledged.increment();
                 offset.complete(place.offset());
             } else {
-                stage.note(new Failed(id, failure.getClass().getSimpleName()));
+                stage.note(new Failed(id, failure.toString()));
                 offset.completeExceptionally(failure);
             }
         });
