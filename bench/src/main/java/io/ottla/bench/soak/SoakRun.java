@@ -72,7 +72,7 @@ final class SoakRun {
         Path file = folder.resolve("history.tsv");
         try (Recorder recorder = new Recorder(file);
                 Cluster cluster = new Cluster(recorder)) {
-            cluster.found(folder);
+            cluster.found(folder, Rounds.steadyNode(plan.seed()));
             try (Stage stage = new Stage(recorder, cluster.clientSettings(), folder, plan.acks());
                     Load load = new Load(stage, plan.seed())) {
                 new SoakRun(plan, out, recorder, cluster, stage, load).run();
@@ -83,7 +83,7 @@ final class SoakRun {
 
     private void run() throws IOException, InterruptedException {
         Rounds rounds = new Rounds(possibleFaults(), plan.seed());
-        Node steady = cluster.nodes().get(rounds.steadyNode() - 1);
+        Node steady = cluster.nodes().get(Rounds.steadyNode(plan.seed()) - 1);
         try {
             begin();
             while (elapsed().compareTo(plan.time()) < 0) {

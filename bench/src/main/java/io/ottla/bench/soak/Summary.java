@@ -67,11 +67,11 @@ final class Summary {
     }
 
     private static String type(String error) {
-String name = error.split(":", 2)[0];
-return name.substring(name.lastIndexOf('.') + 1);
-}
+        String name = error.split(":", 2)[0];
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
 
-void print(PrintStream out) {
+    void print(PrintStream out) {
         out.printf("%nWork%n");
         work.forEach((name, count) -> printCount(out, count, name));
         out.printf("%nFaults%n");

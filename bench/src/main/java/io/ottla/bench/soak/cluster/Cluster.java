@@ -48,14 +48,15 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Prepares the nodes in {@code folder}, and launches them. */
-    public void found(Path folder) throws IOException, InterruptedException {
+    public void found(Path folder, int steadyNode) throws IOException, InterruptedException {
         if (Networks.arePermitted()) {
             networks = Networks.of(IDS.size());
         } else {
             means.remove(Means.NAMESPACES);
         }
         List<TargetSettings> plain = IDS.stream()
-                .map(id -> NodeSettings.of(folder, id, networks == null ? BrokerNetwork.LOOPBACK : networks.ofNode(id)))
+                .map(id -> NodeSettings.of(
+                        folder, id, networks == null ? BrokerNetwork.LOOPBACK : networks.ofNode(id), id == steadyNode))
                 .toList();
         String[] hosts = plain.stream().map(TargetSettings::host).distinct().toArray(String[]::new);
         security = NodeSecurity.strictest(folder.resolve("certificates"), List.of(TargetKind.OTTLA), hosts)

@@ -58,10 +58,15 @@ final class NodeSettings {
 
     private NodeSettings() {}
 
-    static TargetSettings of(Path folder, int id, BrokerNetwork network) {
+    static TargetSettings of(Path folder, int id, BrokerNetwork network, boolean isSteady) {
         // The JVM counts direct memory only with this option, since Netty allocates past Java's buffer pools.
+        String options = "JDK_JAVA_OPTIONS=-XX:NativeMemoryTracking=summary";
+        if (!isSteady) {
+            // A process that lives for a minute would spend a third of its CPU time in the second compiler.
+            options += " -XX:TieredStopAtLevel=1";
+        }
         TargetSettings settings = TargetSettings.in(folder.resolve("node-" + id))
-                .at(network.withVariables("JDK_JAVA_OPTIONS=-XX:NativeMemoryTracking=summary"))
+                .at(network.withVariables(options))
                 .with("node.id", Integer.toString(id));
         for (String line : ALL.lines().filter(line -> !line.isEmpty()).toList()) {
             String[] keyAndValue = line.split("=", 2);

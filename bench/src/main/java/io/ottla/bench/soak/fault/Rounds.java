@@ -25,7 +25,11 @@ public final class Rounds {
     }
 
     /** The node that can be spared from restarts, since they would hide its leaks. */
-    public int steadyNode() {
+    public static int steadyNode(long seed) {
+        return new Rounds(List.of(), seed).steadyNode;
+    }
+
+    int steadyNode() {
         return steadyNode;
     }
 

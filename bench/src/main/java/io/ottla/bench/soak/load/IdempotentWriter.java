@@ -1,6 +1,5 @@
 package io.ottla.bench.soak.load;
 
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
@@ -26,13 +25,16 @@ final class IdempotentWriter implements Workload {
         }
     }
 
-private Map<String, Object> settings(Life life) {
-if (!stage.acks().equals("all")) {
-// Without idempotence, a retry would double or reorder records.
-return Map.of("acks", stage.acks(), "enable.idempotence", false, "retries", 0);
-}
-// A short delivery timeout gives unknown outcomes. It needs a single request under way: if a batch gets an error
-// just after its deadline, the Java producer sends the later ones again with a new epoch, and so doubles them.
-return life.oneIn(2) ? Map.of("delivery.timeout.ms", 6_000, "max.in.flight.requests.per.connection", 1) : Map.of();
-}
+    private Map<String, Object> settings(Life life) {
+        if (!stage.acks().equals("all")) {
+            // Without idempotence, a retry would double or reorder records.
+            return Map.of("acks", stage.acks(), "enable.idempotence", false, "retries", 0);
+        }
+        // A short delivery timeout gives unknown outcomes. It needs a single request under way: if a batch gets an
+        // error
+        // just after its deadline, the Java producer sends the later ones again with a new epoch, and so doubles them.
+        return life.oneIn(2)
+                ? Map.of("delivery.timeout.ms", 6_000, "max.in.flight.requests.per.connection", 1)
+                : Map.of();
+    }
 }

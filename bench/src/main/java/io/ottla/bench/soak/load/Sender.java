@@ -24,7 +24,7 @@ final class Sender implements AutoCloseable {
 
     private static final int LONGER_THAN_ANY_OUTAGE_MS = 300_000;
 
-private final Stage stage;
+    private final Stage stage;
     private final String client;
     private final Producer<Long, byte[]> producer;
     private final LongAdder acknowledged;
@@ -39,8 +39,10 @@ private final Stage stage;
         Map<String, Object> settings = stage.settings(Map.of(
                 "client.id",
                 client,
-                "linger.ms", 20,
-"delivery.timeout.ms", LONGER_THAN_ANY_OUTAGE_MS,
+                "linger.ms",
+                20,
+                "delivery.timeout.ms",
+                LONGER_THAN_ANY_OUTAGE_MS,
                 "max.block.ms",
                 20_000,
                 "compression.type",
