@@ -11,11 +11,11 @@ import io.ottla.broker.peer.client.KeptConnections;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
@@ -43,9 +43,7 @@ final class Checkups {
     private final Executor threads;
     private final LongSupplier clockMs;
 
-    /** A monitor would pin a virtual thread on Java 21, while the survey needs others. */
-    private final Lock surveying = new ReentrantLock();
-
+    private final AtomicReference<FutureTask<Kept>> underWay = new AtomicReference<>();
     private final AtomicReference<Kept> kept = new AtomicReference<>();
 
     @FunctionalInterface
@@ -100,18 +98,31 @@ final class Checkups {
         return last.state();
     }
 
+    /** Waits for the survey that is under way, or takes one. */
     private ClusterState awaited(Snapshot known) throws IOException, InterruptedException {
-        surveying.lockInterruptibly();
-        try {
-            Kept last = kept.get();
-            if (last == null || !last.holds(outlineOf(known), clockMs.getAsLong())) {
-                last = take(known);
-                kept.set(last);
-            }
-            return last.state();
-        } finally {
-            surveying.unlock();
+        FutureTask<Kept> own = new FutureTask<>(() -> current(known));
+        FutureTask<Kept> shared = underWay.updateAndGet(other -> other == null ? own : other);
+        if (shared == own) {
+            own.run();
+            underWay.set(null);
         }
+        try {
+            return shared.get().state();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException noAnswer) {
+                throw noAnswer;
+            }
+            throw new IllegalStateException("the survey of the cluster has failed", e.getCause());
+        }
+    }
+
+    private Kept current(Snapshot known) throws IOException, InterruptedException {
+        Kept last = kept.get();
+        if (last == null || !last.holds(outlineOf(known), clockMs.getAsLong())) {
+            last = take(known);
+            kept.set(last);
+        }
+        return last;
     }
 
     /** Its result is dropped if a change has outdated {@code last} meanwhile. */
