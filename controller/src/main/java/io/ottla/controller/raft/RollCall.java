@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * log. A voter asks for votes whenever it has no leader, and only then is this member's vote needed.
  *
  * <p>An empty log has only the voters of its format, which may be out of date. So the member also waits for the voters
- * that the candidate with the best log names. Kafka's candidates name none.
+ * that the candidate with the best log names. Kafka's candidates name none. A voter that lacks the record of its own
+ * addition asks for no votes, so its search for the leader tells its log.
  *
  * <p>A new cluster begins in the same way, since its founders cannot tell that they are new.
  */
@@ -49,6 +50,9 @@ final class RollCall {
 
     /** The latest request of each node that has asked for a vote, and so told its log. */
     private final Map<Integer, RaftMessage.Vote> candidates = new TreeMap<>();
+
+    /** The latest fetch of each node that has looked for the leader here. */
+    private final Map<Integer, RaftMessage.Fetch> fetches = new TreeMap<>();
 
     /** The latest news of each log. Older news would block all votes if that node loses its disk, too. */
     private final Map<Integer, OffsetAndEpoch> logEnds = new TreeMap<>();
@@ -99,6 +103,7 @@ final class RollCall {
             logEnds.put(vote.candidate().id(), vote.logEnd());
         } else if (request instanceof RaftMessage.Fetch fetch) {
             hasSeenRecords |= fetch.logEnd().offset() > 0;
+            fetches.put(fetch.replica().id(), fetch);
         }
     }
 
@@ -185,16 +190,30 @@ final class RollCall {
     /** The voters that have not told their logs. */
     private List<Integer> absent() {
         return possibleVoters()
-                .filter(id -> id != member.self.id() && !candidates.containsKey(id))
+                .filter(id -> id != member.self.id() && toldLogEnd(id).isEmpty())
                 .toList();
+    }
+
+    private Optional<OffsetAndEpoch> toldLogEnd(int id) {
+        if (candidates.containsKey(id)) {
+            return Optional.of(logEnds.get(id));
+        }
+        // A fetch neither raises this member's epoch nor names voters. So it counts only if it has no news of either.
+        return Optional.ofNullable(fetches.get(id))
+                .filter(fetch -> fetch.epoch() <= member.role.epoch())
+                .map(RaftMessage.Fetch::logEnd)
+                .filter(end -> bestCandidate()
+                        .filter(best -> best.voterIds().contains(id) && end.compareTo(best.logEnd()) < 0)
+                        .isPresent());
+    }
+
+    private Optional<RaftMessage.Vote> bestCandidate() {
+        return candidates.values().stream().max(Comparator.comparing(RaftMessage.Vote::logEnd));
     }
 
     /** The voters of this member's log, and those of the best candidate if its log is better. */
     private Stream<Integer> possibleVoters() {
-        Stream<Integer> named = candidates.values().stream()
-                .max(Comparator.comparing(RaftMessage.Vote::logEnd))
-                .filter(best -> best.logEnd().compareTo(member.log.end()) > 0)
-                .stream()
+        Stream<Integer> named = bestCandidate().filter(best -> best.logEnd().compareTo(member.log.end()) > 0).stream()
                 .flatMap(best -> best.voterIds().stream());
         return Stream.concat(member.voters().ids().stream(), named).distinct().sorted();
     }
@@ -230,7 +249,7 @@ final class RollCall {
             return !absent().isEmpty();
         }
         long withoutRecords = possibleVoters()
-                .filter(id -> !candidates.containsKey(id) || logEnds.get(id).offset() == 0)
+                .filter(id -> toldLogEnd(id).filter(end -> end.offset() > 0).isEmpty())
                 .count();
         return withoutRecords >= member.voters().majority() || bestLogEnd().offset() < forgotten.reachedOffset();
     }

@@ -131,6 +131,26 @@ final class RollCallTest {
         assertThat(votesFor(2, 7, LONGER, 1, 2, 4)).isTrue();
     }
 
+    @Test
+    void aVoterThatLacksItsOwnAdditionTellsItsLogByAFetch() {
+        start(Forgotten.MAYBE_NEW);
+        votesFor(3, 5, SHORTER, 1, 2, 3);
+        votesFor(2, 5, LONGER, 1, 2, 3, 4);
+
+        looksForLeader(4, 6, SHORTER);
+        assertThat(core.abstention()).as("after a fetch in a later epoch").isPresent();
+        looksForLeader(4, 5, new OffsetAndEpoch(10, 4));
+        assertThat(core.abstention()).as("after a fetch with a better log").isPresent();
+
+        looksForLeader(4, 5, SHORTER);
+        assertThat(votesFor(2, 6, LONGER, 1, 2, 3, 4)).isTrue();
+    }
+
+    private void looksForLeader(int id, int epoch, OffsetAndEpoch logEnd) {
+        RaftMessage.Fetch fetch = new RaftMessage.Fetch(epoch, key(id), logEnd, 0, FetchLimits.NO_WAIT);
+        step(new RaftInput.Received(new Envelope(id, 1, fetch)));
+    }
+
     /** Voter 3 and an emptied one may have gone on without the removal. */
     @Test
     void aCandidateNamesARemovedVoterUntilTheRemovalIsCommitted() {
