@@ -165,7 +165,8 @@ class MembershipTest extends OnBothTargets {
                     Group.SOON,
                     () -> "the spare to be a member",
                     () -> spare.metadata() != null && spare.metadata().generationId() > 0);
-            assertThat(owner.assignment()).hasSize(1);
+            // With eager rebalancing, the owner may get its partition back after the spare has joined.
+            pair.awaitShared(one, owner);
             owner.close();
             pair.awaitShared(one, spare);
             pair.finish(records);
