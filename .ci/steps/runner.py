@@ -153,6 +153,8 @@ def main(checkout: Path, build: Step, steps: list[Step]) -> int:
     chosen = [step for step in steps if not options.names or any(is_named(step, name) for name in options.names)]
     run = Run(checkout, Journal(options.results.resolve()), build, options.seed)
     if options.list:
+        # A reader such as head may leave early.
+        signal.signal(signal.SIGPIPE, signal.SIG_DFL)
         run.print_table(chosen)
         return 0
 
