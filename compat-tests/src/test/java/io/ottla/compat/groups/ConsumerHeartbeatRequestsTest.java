@@ -1,8 +1,10 @@
 package io.ottla.compat.groups;
 
 import static org.apache.kafka.common.protocol.ApiKeys.CONSUMER_GROUP_HEARTBEAT;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.compat.groups.RawGroups.RawMember;
+import io.ottla.testkit.Await;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -123,6 +125,22 @@ class ConsumerHeartbeatRequestsTest extends GroupRequestsTest {
     void heartbeatOfThePreviousEpoch() {
         expect("0-1: FENCED_MEMBER_EPOCH", () -> next(memberInThePreviousEpoch()));
         expect("0-1: NONE", () -> next(memberInThePreviousEpoch()).setTopicPartitions(List.of()));
+    }
+
+    /** A member that missed the answer never took its partitions, so it has no revocation to report later. */
+    @Test
+    void heartbeatOfThePreviousEpochGivesPartitionsUp() {
+        RawMember late = memberInThePreviousEpoch();
+        int epoch = answerTo(
+                        next(late).setSubscribedTopicNames(List.of("another")).setTopicPartitions(List.of()))
+                .memberEpoch();
+
+        Await.until(Group.SOON, () -> "partitions for the next member", () -> {
+            var assignment = answerTo(first(late.group(), "next")).assignment();
+            return assignment != null && !assignment.topicPartitions().isEmpty();
+        });
+
+        assertThat(answerTo(next(with(late, epoch))).errorCode()).isZero();
     }
 
     @Test

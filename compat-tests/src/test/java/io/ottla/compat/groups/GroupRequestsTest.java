@@ -130,8 +130,11 @@ abstract class GroupRequestsTest extends OnBothTargets {
     }
 
     private int beat(ConsumerGroupHeartbeatRequestData heartbeat) {
-        var answer = (ConsumerGroupHeartbeatResponseData)
+        return answerTo(heartbeat).memberEpoch();
+    }
+
+    ConsumerGroupHeartbeatResponseData answerTo(ConsumerGroupHeartbeatRequestData heartbeat) {
+        return (ConsumerGroupHeartbeatResponseData)
                 groups.ask(ApiKeys.CONSUMER_GROUP_HEARTBEAT, HEARTBEAT_VERSION, heartbeat);
-        return answer.memberEpoch();
     }
 }

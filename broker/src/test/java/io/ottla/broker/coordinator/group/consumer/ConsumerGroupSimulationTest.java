@@ -141,8 +141,10 @@ class ConsumerGroupSimulationTest {
             member.timeOut();
         }
 
+        /** The member gets the answer to the second copy, as a client that has given up on the first. */
         private void sendTwice(SimulatedConsumer member) {
             member.send();
+            deliverAll(member, false);
             member.onTheWay.add(member.awaited);
             deliverAll(member);
         }
