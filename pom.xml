@@ -23,6 +23,8 @@
     <module>wire</module>
     <module>storage</module>
     <module>extensions/s3</module>
+    <module>schemas</module>
+    <module>extensions/schema-formats</module>
     <module>controller</module>
     <module>extensions/plugin-bridge</module>
     <module>demo</module>
@@ -53,9 +55,12 @@
     <aiven-tiered-storage.version>1.0.0</aiven-tiered-storage.version>
 
     <!-- Run-time dependencies; docs/dependencies.md gives the reason for each. -->
+    <avro.version>1.12.2</avro.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <google-common-protos.version>2.85.0</google-common-protos.version>
     <jctools.version>4.0.7</jctools.version>
     <jose4j.version>0.9.7</jose4j.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.13.0</lz4.version>
     <netty.version>4.2.20.Final</netty.version>
@@ -66,6 +71,7 @@
     <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
+    <wire.version>7.2.2</wire.version>
     <zstd.version>1.5.7-28</zstd.version>
 
     <!-- Build-time and test-time dependencies. -->
@@ -147,6 +153,11 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>ottla-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>ottla-schemas</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

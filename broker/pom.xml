@@ -16,6 +16,10 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>ottla-schemas</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>ottla-plugin-bridge</artifactId>
     </dependency>
     <dependency>
@@ -101,6 +105,13 @@
     <dependency>
       <groupId>io.ottla</groupId>
       <artifactId>ottla-storage</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-schemas</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

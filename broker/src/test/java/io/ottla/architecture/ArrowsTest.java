@@ -33,6 +33,7 @@ class ArrowsTest {
             "config",
             "api",
             "observe",
+            "schemas",
             "tier",
             "coordinator",
             "control",
@@ -59,7 +60,9 @@ class ArrowsTest {
         "wire, controller",
         "wire, broker",
         "storage, controller",
+        "storage, schemas",
         "storage, broker",
+        "schemas, broker",
         "controller, broker"
     })
     void lowerModulesDoNotUseHigherOnes(String lower, String upper) {

@@ -1,0 +1,135 @@
+package io.ottla.schemas.decide;
+
+import io.ottla.schemas.format.Format;
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.image.Catalog;
+import io.ottla.schemas.image.Contract;
+import io.ottla.schemas.image.Reference;
+import io.ottla.schemas.image.Registry;
+import io.ottla.schemas.image.Schema;
+import io.ottla.schemas.image.SubjectName;
+import io.ottla.schemas.image.Version;
+import io.ottla.schemas.parse.Parser;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A schema that a client has sent for a subject, parsed.
+ *
+ * @param schema has the text as its format prints it, and references to fixed versions
+ */
+public record Candidate(SubjectName subject, Schema schema, ParsedSchema parsed, boolean isNormalized) {
+    /** The version in a reference that stands for the latest one. */
+    private static final int LATEST = -1;
+
+    /**
+     * Finds the candidate among its subject's versions: the newest live one, or else the newest deleted one. Without a
+     * contract of its own, it matches a version with any.
+     */
+    public Optional<Version> findIn(Catalog catalog, Parser parser, boolean alsoDeleted) {
+        Optional<Version> live = findAmong(Version::isLive, catalog, parser);
+        return alsoDeleted ? live.or(() -> findAmong(Version::isDeleted, catalog, parser)) : live;
+    }
+
+    private Optional<Version> findAmong(Predicate<Version> wanted, Catalog catalog, Parser parser) {
+        Supplier<Stream<Version>> versions =
+                () -> catalog.subject(subject).newestFirst().filter(wanted).filter(this::agreesBesidesText);
+        return versions.get()
+                .filter(version -> version.schema().text().equals(schema.text()))
+                .findFirst()
+                .or(() -> versions.get()
+                        .filter(version -> parser.printsAs(version, catalog, schema.text(), isNormalized))
+                        .findFirst());
+    }
+
+    /** Tells if a version has this schema, however it was printed. */
+    boolean isSchemaOf(Version version, Catalog catalog, Parser parser) {
+        return agreesBesidesText(version) && parser.printsAs(version, catalog, schema.text(), isNormalized);
+    }
+
+    private boolean agreesBesidesText(Version version) {
+        Schema stored = version.schema();
+        return stored.type().equals(schema.type())
+                && (isNormalized ? sorted(stored.references()) : stored.references()).equals(schema.references())
+                && schema.contract().orElse(stored.contract()).equals(stored.contract());
+    }
+
+    /**
+     * Parses what a client has sent.
+     *
+     * @param normalize the request's wish. The subject's settings may ask for it too
+     */
+    public static Candidate of(
+            SubjectName subject,
+            Schema sent,
+            boolean normalize,
+            Format.Strictness strictness,
+            Registry registry,
+            Parser parser) {
+        boolean isNormalized = normalize || registry.configFor(subject).normalizes();
+        if (sent.references().size() > Limits.IMPORTS_MAX) {
+            throw new Refusal(Reason.TOO_LARGE, "The schema has more than " + Limits.IMPORTS_MAX + " references.");
+        }
+        Refusal.ifTooLong(
+                "The names of the schema's references",
+                sent.references().stream().map(Reference::name).collect(Collectors.joining()));
+        List<Reference> references = sent.references().stream()
+                .map(reference -> fixed(reference, subject.context(), registry.catalog()))
+                .toList();
+        if (references.stream().map(Reference::name).distinct().count()
+                < references.stream().distinct().count()) {
+            throw Refusal.invalidSchema("two of its references have the same name");
+        }
+        Schema schema = sent.withReferences(isNormalized ? sorted(references) : references);
+        try {
+            ParsedSchema parsed = parser.parseNew(schema, subject.context(), registry.catalog(), strictness);
+            return new Candidate(
+                    subject,
+                    schema.withText(isNormalized ? parsed.normalizedText() : parsed.text()),
+                    parsed,
+                    isNormalized);
+        } catch (InvalidSchemaException invalid) {
+            throw Refusal.invalidSchema(invalid.getMessage());
+        }
+    }
+
+    private static Reference fixed(Reference reference, String context, Catalog catalog) {
+        if (reference.version() != LATEST) {
+            return reference;
+        }
+        SubjectName target = reference.target(context).subject();
+        Version latest = catalog.subject(target)
+                .latest()
+                .orElseThrow(() -> Refusal.invalidSchema("its reference '" + reference.name() + "' names subject '"
+                        + target + "', which has no version"));
+        return new Reference(reference.name(), reference.subject(), latest.number());
+    }
+
+    private static List<Reference> sorted(List<Reference> references) {
+        return references.stream()
+                .distinct()
+                .sorted(Comparator.comparing(Reference::name))
+                .toList();
+    }
+
+    /** The contract that it would be stored with. A part that it lacks comes from the latest version. */
+    Contract contractIn(Registry registry) {
+        Contract inherited = registry.catalog()
+                .subject(subject)
+                .latest()
+                .map(latest -> latest.schema().contract())
+                .orElse(Contract.NONE);
+        return registry.configFor(subject).complete(schema.contract().orElse(inherited));
+    }
+
+    Candidate withContract(Contract contract) {
+        return new Candidate(subject, schema.withContract(contract), parsed, isNormalized);
+    }
+}

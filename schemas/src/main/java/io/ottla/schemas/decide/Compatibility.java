@@ -1,0 +1,105 @@
+package io.ottla.schemas.decide;
+
+import io.ottla.schemas.format.Direction;
+import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.image.Config;
+import io.ottla.schemas.image.Contract;
+import io.ottla.schemas.image.Level;
+import io.ottla.schemas.image.Registry;
+import io.ottla.schemas.image.Version;
+import io.ottla.schemas.parse.Parser;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/** Checks a candidate against earlier versions, by the level of its subject. Each check has an instance of its own. */
+public final class Compatibility {
+    private static final int MESSAGES_MAX = 20;
+    private static final int MESSAGE_LENGTH_MAX = 1_000;
+
+    /** Parsing this many characters takes about as long as one step of a comparison. */
+    private static final int CHARACTERS_A_STEP = 10;
+
+    private final Registry registry;
+    private final Parser parser;
+    private final Candidate candidate;
+    private final Config config;
+    private final Effort effort = Effort.ofRequest();
+
+    public Compatibility(Registry registry, Parser parser, Candidate candidate) {
+        this.registry = registry;
+        this.parser = parser;
+        this.candidate = candidate;
+        config = registry.configFor(candidate.subject());
+    }
+
+    /** The reasons against the candidate as the next version. They are about the newest version that it breaks with. */
+    public List<String> problems() {
+        Contract contract = candidate.contractIn(registry);
+        Iterator<Version> earlier = registry.catalog()
+                .subject(candidate.subject())
+                .newestFirst()
+                .filter(Version::isLive)
+                .filter(version -> config.compatibilityGroup()
+                        .map(group ->
+                                version.schema().contract().property(group).equals(contract.property(group)))
+                        .orElse(true))
+                .iterator();
+        while (earlier.hasNext()) {
+            List<String> problems = problemsWith(earlier.next());
+            if (!problems.isEmpty() || !config.level().isTransitive()) {
+                return problems;
+            }
+        }
+        return List.of();
+    }
+
+    public List<String> problemsWith(Version earlier) {
+        if (config.level() == Level.NONE) {
+            return List.of();
+        }
+        String version = "version " + earlier.number();
+        if (!earlier.schema().type().equals(candidate.schema().type())) {
+            return List.of("The new schema has the type " + candidate.schema().type() + ", and " + version + " has "
+                    + earlier.schema().type() + ". Only the level NONE allows a change of type.");
+        }
+        effort.spend(earlier.schema().text().length() / CHARACTERS_A_STEP);
+        ParsedSchema parsed;
+        try {
+            parsed = parser.parse(earlier, registry.catalog());
+        } catch (InvalidSchemaException invalid) {
+            return List.of(cut("The stored " + version + " cannot be compared: " + invalid.getMessage())
+                    + " Delete that version, or set the level NONE.");
+        }
+        List<String> problems = new ArrayList<>();
+        for (Direction direction : config.level().directions()) {
+            String reader = switch (direction) {
+                case BACKWARD -> "A reader with the new schema fails on records of " + version;
+                case FORWARD -> "A reader with " + version + " fails on records of the new schema";
+            };
+            candidate.parsed().compareWith(parsed, direction, effort).stream()
+                    .limit(MESSAGES_MAX)
+                    .forEach(one -> problems.add(reader + ", at " + cut(one.place()) + ": " + cut(one.problem()) + ". "
+                            + cut(one.remedy())));
+        }
+        return problems;
+    }
+
+    /** @throws Refusal if the candidate may not be the next version */
+    void require() {
+        List<String> problems = problems();
+        if (!problems.isEmpty()) {
+            throw new Refusal(
+                    Reason.INCOMPATIBLE,
+                    "Schema being registered is incompatible with an earlier schema for subject \""
+                            + candidate.subject() + "\", whose level is " + config.level() + ". "
+                            + String.join(" ", problems));
+        }
+    }
+
+    private static String cut(String text) {
+        return text.length() > MESSAGE_LENGTH_MAX ? text.substring(0, MESSAGE_LENGTH_MAX) + "..." : text;
+    }
+}

@@ -1,0 +1,181 @@
+package io.ottla.schemas.decide;
+
+import io.ottla.schemas.format.Format;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.image.Change;
+import io.ottla.schemas.image.Mode;
+import io.ottla.schemas.image.Reference;
+import io.ottla.schemas.image.Registry;
+import io.ottla.schemas.image.Schema;
+import io.ottla.schemas.image.Subject;
+import io.ottla.schemas.image.SubjectName;
+import io.ottla.schemas.image.Version;
+import io.ottla.schemas.image.VersionKey;
+import io.ottla.schemas.parse.Parser;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Decides the id and the version of a schema. An id keeps its schema, and a version keeps its id. */
+public record Registration(Registry registry, Parser parser) {
+
+    /** What the caller of an import names. Another caller may name them too, if they are right. */
+    public record Wish(OptionalInt id, OptionalInt version, Optional<UUID> guid) {}
+
+    /** Returns the subject's version with this schema, and adds it if there is none. */
+    public Decided<Version> register(SubjectName subject, Schema sent, boolean normalize, Wish wish) {
+        Names.checkSubject(subject);
+        if (registry.modeFor(subject) == Mode.IMPORT && wish.id().isPresent()) {
+            return importSchema(subject, sent, wish);
+        }
+        // A schema that an older registry took may fail the strict parse, and its producers still register it.
+        Candidate candidate = Candidate.of(subject, sent, normalize, Format.Strictness.LENIENT, registry, parser);
+        Candidate complete = candidate.withContract(candidate.contractIn(registry));
+        Optional<Version> known = find(candidate, false).or(() -> find(complete, false));
+        // Some clients send 0 for "no id".
+        int wishedId = wish.id().orElse(0);
+        if (known.isPresent()) {
+            if (wishedId != 0 && wishedId != known.get().id()) {
+                throw new Refusal(
+                        Reason.OTHER_ID, "The schema has the id " + known.get().id() + ", and not " + wishedId + ".");
+            }
+            return new Decided<>(known.get(), List.of());
+        }
+        checkMode(subject, wishedId);
+        int number = nextNumber(subject);
+        if (wish.version().orElse(number) != number) {
+            throw Refusal.invalidSchema("the next version of subject '" + subject + "' is " + number + ", and not "
+                    + wish.version().getAsInt());
+        }
+        Candidate.of(subject, sent, normalize, Format.Strictness.STRICT, registry, parser);
+        checkStorable(subject, complete.schema());
+        checkReferencesAreLive(complete);
+        new Compatibility(registry, parser, complete).require();
+        return added(newVersion(new VersionKey(subject, number), complete));
+    }
+
+    private Optional<Version> find(Candidate candidate, boolean alsoDeleted) {
+        return candidate.findIn(registry.catalog(), parser, alsoDeleted);
+    }
+
+    private void checkMode(SubjectName subject, int wishedId) {
+        Refusal.ifReadOnly(registry, subject);
+        if (registry.modeFor(subject) == Mode.IMPORT) {
+            throw new Refusal(
+                    Reason.NOT_PERMITTED, "Subject " + subject + " is in import mode, so a new schema needs an id.");
+        }
+        if (wishedId != 0) {
+            throw new Refusal(
+                    Reason.NOT_PERMITTED,
+                    "Subject " + subject + " is not in import mode, so the registry chooses the id.");
+        }
+    }
+
+    private static void checkStorable(SubjectName subject, Schema schema) {
+        Refusal.ifTooLong(
+                "The metadata and rules for subject '" + subject + "'",
+                schema.contract().text());
+        if (schema.text().length() > Limits.TEXT_LENGTH_MAX) {
+            throw new Refusal(
+                    Reason.TOO_LARGE,
+                    "The schema has more than " + Limits.TEXT_LENGTH_MAX + " characters in the form that is stored.");
+        }
+    }
+
+    private void checkReferencesAreLive(Candidate candidate) {
+        for (Reference reference : candidate.schema().references()) {
+            VersionKey target = reference.target(candidate.subject().context());
+            if (registry.catalog().version(target).filter(Version::isLive).isEmpty()) {
+                throw Refusal.invalidSchema(
+                        "its reference '" + reference.name() + "' names " + target + ", which is deleted");
+            }
+        }
+    }
+
+    /** A schema that the context knows keeps its id, and its stored text. */
+    private Version newVersion(VersionKey key, Candidate candidate) {
+        String context = key.subject().context();
+        Schema schema = candidate.schema();
+        Optional<Version> same = Stream.concat(
+                        find(candidate, true)
+                                .filter(deleted -> deleted.schema().contract().equals(schema.contract()))
+                                .stream(),
+                        registry.catalog().withSchema(context, schema).limit(1))
+                .filter(version ->
+                        holderOf(context, version.id()).orElseThrow().schema().equals(version.schema()))
+                .findFirst();
+        if (same.isPresent()) {
+            return new Version(
+                    key, same.get().id(), same.get().guid(), same.get().schema(), false, Map.of());
+        }
+        if (registry.highestId(context) == Integer.MAX_VALUE) {
+            throw new Refusal(
+                    Reason.NOT_PERMITTED, "The context '" + context + "' has used up its ids. Use another context.");
+        }
+        return new Version(
+                key, registry.highestId(context) + 1, freeGuid(schema.digest(), schema), schema, false, Map.of());
+    }
+
+    /** Stores the text as it comes, so that it keeps the GUID that it had in the other registry. */
+    private Decided<Version> importSchema(SubjectName subject, Schema sent, Wish wish) {
+        int id = wish.id().getAsInt();
+        Candidate candidate = Candidate.of(subject, sent, false, Format.Strictness.LENIENT, registry, parser);
+        Optional<Version> holder = holderOf(subject.context(), id);
+        if (holder.isPresent() && !candidate.isSchemaOf(holder.get(), registry.catalog(), parser)) {
+            throw new Refusal(
+                    Reason.NOT_PERMITTED,
+                    "Overwrite new schema with id " + id
+                            + " is not permitted. The id belongs to another schema until all its versions are deleted permanently.");
+        }
+        Subject versions = registry.catalog().subject(subject);
+        Optional<Version> present = wish.version().isPresent()
+                ? versions.version(wish.version().getAsInt())
+                : versions.withId(id).filter(Version::isLive);
+        if (present.isPresent() && present.get().id() != id) {
+            throw new Refusal(
+                    Reason.NOT_PERMITTED,
+                    "The id of " + present.get().key() + " is " + present.get().id()
+                            + ". Delete that version permanently, or import to another one.");
+        }
+        if (present.filter(Version::isLive).isPresent()) {
+            return new Decided<>(present.get(), List.of());
+        }
+        Schema schema = holder.map(Version::schema).orElse(candidate.schema().withText(sent.text()));
+        checkStorable(subject, schema);
+        UUID guid =
+                holder.map(Version::guid).orElseGet(() -> freeGuid(wish.guid().orElseGet(schema::digest), schema));
+        VersionKey key = new VersionKey(subject, wish.version().orElseGet(() -> nextNumber(subject)));
+        return added(new Version(key, id, guid, schema, false, Map.of()));
+    }
+
+    private Optional<Version> holderOf(String context, int id) {
+        return registry.catalog().withId(context, id).findFirst();
+    }
+
+    /** Two schemas can have one digest, as when only their types differ. The later one then gets the next free GUID. */
+    private UUID freeGuid(UUID wanted, Schema schema) {
+        UUID guid = wanted;
+        while (registry.catalog()
+                .withGuid(guid)
+                .limit(1)
+                .anyMatch(version -> !version.schema().equals(schema))) {
+            guid = new UUID(guid.getMostSignificantBits(), guid.getLeastSignificantBits() + 1);
+        }
+        return guid;
+    }
+
+    private int nextNumber(SubjectName subject) {
+        int highest = registry.catalog().subject(subject).highestNumber();
+        if (highest == Integer.MAX_VALUE) {
+            throw new Refusal(Reason.NOT_PERMITTED, "Subject " + subject + " has used up its version numbers.");
+        }
+        return highest + 1;
+    }
+
+    private static Decided<Version> added(Version version) {
+        return new Decided<>(version, List.of(new Change.PutVersion(version)));
+    }
+}

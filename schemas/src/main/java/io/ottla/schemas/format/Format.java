@@ -1,0 +1,21 @@
+package io.ottla.schemas.format;
+
+/**
+ * A language of schemas. Formats are found by {@code ServiceLoader}, and load their libraries only at the first parse.
+ * Any thread may use one. A format reads no file and opens no connection.
+ */
+public interface Format {
+    /** How closely a schema is checked. */
+    enum Strictness {
+        /** For a new schema. */
+        STRICT,
+        /** For a schema that some registry has accepted. Faults that a reader of records can ignore pass. */
+        LENIENT
+    }
+
+    /** The name in {@code schemaType}, such as {@code AVRO}. */
+    String type();
+
+    /** @throws TooLargeException if the schema or one of its imports is past a limit of {@link Limits} */
+    ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException;
+}

@@ -1,0 +1,10 @@
+package io.ottla.schemas.format;
+
+/**
+ * One reason why a reader would fail. The texts speak of "the new schema" and "the earlier schema".
+ *
+ * @param place the field or type, as its author names it: {@code Order.items.price}
+ * @param problem a clause without a full stop: "the new schema adds it without a default"
+ * @param remedy a sentence about a change to the new schema that would be compatible: "Give it a default."
+ */
+public record Incompatibility(String place, String problem, String remedy) {}

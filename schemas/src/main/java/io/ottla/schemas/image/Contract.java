@@ -1,0 +1,78 @@
+package io.ottla.schemas.image;
+
+import io.ottla.storage.json.CompactJson;
+import io.ottla.storage.json.JsonFields;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The metadata and the rules of a schema, as JSON objects. The registry stores and merges them, and clients apply them.
+ * Either may be missing, which differs from being empty.
+ */
+public record Contract(Optional<Map<?, ?>> metadata, Optional<Map<?, ?>> ruleSet) {
+    public static final Contract NONE = new Contract(Optional.empty(), Optional.empty());
+
+    /** @throws IllegalArgumentException if one of the two fields is neither an object nor null */
+    public static Contract in(JsonFields json, String metadata, String ruleSet) {
+        return json.has(metadata) || json.has(ruleSet)
+                ? new Contract(objectIn(json, metadata), objectIn(json, ruleSet))
+                : NONE;
+    }
+
+    private static Optional<Map<?, ?>> objectIn(JsonFields json, String name) {
+        return json.has(name) ? Optional.of(json.object(name).values()) : Optional.empty();
+    }
+
+    /** Takes each missing part from {@code earlier}. */
+    public Contract orElse(Contract earlier) {
+        return new Contract(metadata.or(earlier::metadata), ruleSet.or(earlier::ruleSet));
+    }
+
+    /** Merges both. Where they differ, {@code stronger} counts. */
+    public Contract overriddenBy(Contract stronger) {
+        return new Contract(merge(metadata, stronger.metadata), merge(ruleSet, stronger.ruleSet));
+    }
+
+    /** A property of the metadata. */
+    public Optional<Object> property(String name) {
+        return metadata.map(all -> all.get("properties") instanceof Map<?, ?> properties ? properties.get(name) : null);
+    }
+
+    /** Adds the parts that are there to a JSON object. */
+    public void putInto(Map<String, Object> json) {
+        metadata.ifPresent(part -> json.put("metadata", part));
+        ruleSet.ifPresent(part -> json.put("ruleSet", part));
+    }
+
+    /** Both parts as text; empty for {@link #NONE}. */
+    public String text() {
+        return metadata.map(CompactJson::of).orElse("")
+                + ruleSet.map(CompactJson::of).orElse("");
+    }
+
+    private static Optional<Map<?, ?>> merge(Optional<Map<?, ?>> weaker, Optional<Map<?, ?>> stronger) {
+        return weaker.isPresent() && stronger.isPresent()
+                ? Optional.of((Map<?, ?>) mergeValues(weaker.get(), stronger.get()))
+                : stronger.or(() -> weaker);
+    }
+
+    /** Objects merge by their fields, rules by their names, and other lists as sets. */
+    private static Object mergeValues(Object weaker, Object stronger) {
+        if (weaker instanceof Map<?, ?> first && stronger instanceof Map<?, ?> second) {
+            Map<Object, Object> merged = new LinkedHashMap<>(first);
+            second.forEach((name, value) -> merged.put(name, mergeValues(merged.get(name), value)));
+            return merged;
+        }
+        if (weaker instanceof List<?> first && stronger instanceof List<?> second) {
+            Map<Object, Object> byName = new LinkedHashMap<>();
+            Stream.concat(first.stream(), second.stream())
+                    .forEach(item -> byName.put(item instanceof Map<?, ?> rule ? rule.get("name") : item, item));
+            return new ArrayList<>(byName.values());
+        }
+        return stronger == null ? weaker : stronger;
+    }
+}

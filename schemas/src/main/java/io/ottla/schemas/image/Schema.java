@@ -1,0 +1,110 @@
+package io.ottla.schemas.image;
+
+import io.ottla.storage.json.JsonFields;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * All that an id stands for.
+ *
+ * @param type the name of its format. A topic from another registry may have any
+ */
+public record Schema(String type, String text, List<Reference> references, Contract contract) {
+    /** The type of a request or record that names none. */
+    public static final String AVRO = "AVRO";
+
+    public Schema {
+        references = List.copyOf(references);
+    }
+
+    /**
+     * Reads the fields that requests, answers and records have in common.
+     *
+     * @throws IllegalArgumentException if one is missing or has another type
+     * @throws ArithmeticException if a reference's version is too large
+     */
+    public static Schema in(JsonFields json) {
+        List<Reference> references = new ArrayList<>();
+        for (Object item : json.has("references") ? json.get("references", List.class) : List.of()) {
+            JsonFields reference = new JsonFields(item instanceof Map<?, ?> fields ? fields : Map.of());
+            references.add(
+                    new Reference(reference.text("name"), reference.text("subject"), reference.integer("version")));
+        }
+        String type = json.has("schemaType") ? json.text("schemaType") : "";
+        return new Schema(
+                type.isEmpty() ? AVRO : type,
+                json.text("schema"),
+                references,
+                Contract.in(json, "metadata", "ruleSet"));
+    }
+
+    /** Writes the fields that {@link #in} reads. */
+    public void putInto(Map<String, Object> json) {
+        if (!type.equals(AVRO)) {
+            json.put("schemaType", type);
+        }
+        if (!references.isEmpty()) {
+            json.put("references", references.stream().map(Schema::fieldsOf).toList());
+        }
+        contract.putInto(json);
+        json.put("schema", text);
+    }
+
+    private static Map<String, Object> fieldsOf(Reference reference) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("name", reference.name());
+        json.put("subject", reference.subject());
+        json.put("version", reference.version());
+        return json;
+    }
+
+    public Schema withText(String other) {
+        return new Schema(type, other, references, contract);
+    }
+
+    public Schema withReferences(List<Reference> others) {
+        return new Schema(type, text, others, contract);
+    }
+
+    public Schema withContract(Contract other) {
+        return new Schema(type, text, references, other);
+    }
+
+    /** The MD5 of all but the type. Without a contract, it is the GUID that Confluent's registry gives the schema. */
+    public UUID digest() {
+        MessageDigest md5 = md5();
+        md5.update(text.getBytes(StandardCharsets.UTF_8));
+        for (Reference reference : references) {
+            md5.update((reference.name() + reference.subject()).getBytes(StandardCharsets.UTF_8));
+            md5.update(ByteBuffer.allocate(Integer.BYTES)
+                    .putInt(reference.version())
+                    .array());
+        }
+        ByteBuffer digest = ByteBuffer.wrap(md5.digest(contract.text().getBytes(StandardCharsets.UTF_8)));
+        return new UUID(digest.getLong(), digest.getLong());
+    }
+
+    private static MessageDigest md5() {
+        try {
+            return MessageDigest.getInstance("MD5");
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("the GUIDs of schemas need MD5, which this JVM lacks", missing);
+        }
+    }
+
+    /** The characters of all its texts. */
+    long length() {
+        return text.length()
+                + contract.text().length()
+                + references.stream()
+                        .mapToLong(one -> one.name().length() + one.subject().length())
+                        .sum();
+    }
+}

@@ -1,0 +1,71 @@
+package io.ottla.schemas.parse;
+
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.Source;
+import io.ottla.schemas.format.TooLargeException;
+import io.ottla.schemas.image.Reference;
+import io.ottla.schemas.image.Schema;
+import io.ottla.schemas.image.VersionKey;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Collects the texts that a schema refers to, directly or through others. Of two with the same name, the first counts. */
+public final class Imports {
+
+    /** Finds the schema of a version, also a soft-deleted one. */
+    public interface Finder {
+        Optional<Schema> find(VersionKey key);
+    }
+
+    private final Finder finder;
+    private final List<Source.Import> found = new ArrayList<>();
+    private final Set<String> names = new HashSet<>();
+    private long length;
+
+    private Imports(Finder finder) {
+        this.finder = finder;
+    }
+
+    /** @throws TooLargeException if the references are too many, too long or too deep */
+    public static Source sourceOf(Schema schema, String context, Finder finder) throws InvalidSchemaException {
+        Imports imports = new Imports(finder);
+        imports.collect(schema, context, 0);
+        return new Source(schema.text(), imports.found);
+    }
+
+    private void collect(Schema schema, String context, int depth) throws InvalidSchemaException {
+        length += schema.text().length();
+        checkLimits(depth);
+        for (Reference reference : schema.references()) {
+            if (names.add(reference.name())) {
+                VersionKey key = reference.target(context);
+                Schema target = finder.find(key)
+                        .orElseThrow(() -> new InvalidSchemaException(
+                                "its reference '" + reference.name() + "' names " + key + ", which does not exist"));
+                if (!target.type().equals(schema.type())) {
+                    throw new InvalidSchemaException("its reference '" + reference.name() + "' names " + key
+                            + ", which has the type " + target.type());
+                }
+                collect(target, key.subject().context(), depth + 1);
+                found.add(new Source.Import(reference.name(), target.text()));
+            }
+        }
+    }
+
+    private void checkLimits(int depth) {
+        if (names.size() > Limits.IMPORTS_MAX) {
+            throw new TooLargeException("The schema refers to more than " + Limits.IMPORTS_MAX + " others.");
+        }
+        if (depth > Limits.NESTING_MAX) {
+            throw new TooLargeException("The schema has a chain of more than " + Limits.NESTING_MAX + " references.");
+        }
+        if (length > Limits.SOURCE_LENGTH_MAX) {
+            throw new TooLargeException(
+                    "The schema and its references have more than " + Limits.SOURCE_LENGTH_MAX + " characters.");
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.ottla.schemas.parse;
+
+import io.ottla.schemas.format.Format;
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.Source;
+import io.ottla.schemas.format.TooLargeException;
+import io.ottla.schemas.image.Catalog;
+import io.ottla.schemas.image.Schema;
+import io.ottla.schemas.image.Version;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Parses schemas of all formats. Stored ones are parsed at their first use. Any thread may use it. */
+public final class Parser {
+    /** A parsed schema needs some tens of bytes for each character of its source. */
+    private static final int KEPT_CHARACTERS = 500_000;
+
+    private static final int SCHEMA_CHARACTERS_MIN = 200;
+    private static final int KEPT_HASHES = 100_000;
+
+    private record Typed(String type, Source source) {}
+
+    private record Printing(UUID guid, boolean isNormalized) {}
+
+    private final Map<String, Format> formats = new TreeMap<>();
+    private final Memo<Typed, ParsedSchema> parsed = new Memo<>(KEPT_CHARACTERS);
+    private final Memo<Printing, Integer> hashes = new Memo<>(KEPT_HASHES);
+
+    public Parser(Collection<? extends Format> formats) {
+        formats.forEach(format -> this.formats.put(format.type(), format));
+    }
+
+    public List<String> types() {
+        return List.copyOf(formats.keySet());
+    }
+
+    /** Parses a schema that a client has sent. */
+    public ParsedSchema parseNew(Schema schema, String context, Catalog catalog, Format.Strictness strictness)
+            throws InvalidSchemaException {
+        if (schema.text().length() > Limits.TEXT_LENGTH_MAX) {
+            throw new TooLargeException("The schema has more than " + Limits.TEXT_LENGTH_MAX + " characters.");
+        }
+        return formatOf(schema.type()).parse(Imports.sourceOf(schema, context, finderIn(catalog)), strictness);
+    }
+
+    public ParsedSchema parse(Version version, Catalog catalog) throws InvalidSchemaException {
+        return parse(version.schema(), version.context(), finderIn(catalog));
+    }
+
+    /** Parses a schema that a registry has stored. One that is past a limit counts as invalid. */
+    public ParsedSchema parse(Schema schema, String context, Imports.Finder finder) throws InvalidSchemaException {
+        try {
+            Typed key = new Typed(schema.type(), Imports.sourceOf(schema, context, finder));
+            long weight = Math.max(SCHEMA_CHARACTERS_MIN, key.source().length());
+            Optional<ParsedSchema> known = parsed.find(key, weight);
+            if (known.isPresent()) {
+                return known.get();
+            }
+            ParsedSchema result = formatOf(schema.type()).parse(key.source(), Format.Strictness.LENIENT);
+            parsed.put(key, result, weight);
+            return result;
+        } catch (TooLargeException tooLarge) {
+            throw new InvalidSchemaException(tooLarge.getMessage());
+        }
+    }
+
+    /** Tells if a stored version, parsed and printed again, is {@code text}. Another registry may have printed it. */
+    public boolean printsAs(Version version, Catalog catalog, String text, boolean isNormalized) {
+        Printing printing = new Printing(version.guid(), isNormalized);
+        if (hashes.find(printing, 1).filter(hash -> hash != text.hashCode()).isPresent()) {
+            return false;
+        }
+        try {
+            ParsedSchema schema = parse(version, catalog);
+            String printed = isNormalized ? schema.normalizedText() : schema.text();
+            hashes.put(printing, printed.hashCode(), 1);
+            return printed.equals(text);
+        } catch (InvalidSchemaException invalid) {
+            return false;
+        }
+    }
+
+    private Format formatOf(String type) throws InvalidSchemaException {
+        if (!formats.containsKey(type)) {
+            throw new InvalidSchemaException(
+                    "its schemaType is '" + type + "', and not one of " + String.join(", ", types()));
+        }
+        return formats.get(type);
+    }
+
+    private static Imports.Finder finderIn(Catalog catalog) {
+        return key -> catalog.version(key).map(Version::schema);
+    }
+}

@@ -1,0 +1,163 @@
+package io.ottla.schemas.rest;
+
+import io.ottla.schemas.decide.Candidate;
+import io.ottla.schemas.decide.Reason;
+import io.ottla.schemas.decide.Refusal;
+import io.ottla.schemas.format.Format;
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.image.Catalog;
+import io.ottla.schemas.image.Registry;
+import io.ottla.schemas.image.Schema;
+import io.ottla.schemas.image.Subject;
+import io.ottla.schemas.image.SubjectName;
+import io.ottla.schemas.image.Version;
+import io.ottla.schemas.parse.Parser;
+import io.ottla.storage.json.Json;
+import io.ottla.storage.json.JsonFields;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+
+/**
+ * A request that has found its route, with the image that answers it.
+ *
+ * @param variables the segments of the path that the route leaves open, by their names
+ */
+record Call(
+        Address address, Map<String, String> variables, String body, Registry registry, Parser parser, Rights rights) {
+
+    Catalog catalog() {
+        return registry.catalog();
+    }
+
+    /** The subject in the path, or the one that it is an alias of. */
+    SubjectName subject(Rights.Operation operation) {
+        SubjectName subject = registry.unalias(scope());
+        require(operation, subject);
+        return subject;
+    }
+
+    /** The subject or context in the path; without one, the whole registry. */
+    SubjectName scope() {
+        return address.subject(variables.getOrDefault("subject", ""));
+    }
+
+    boolean mayRead(SubjectName subject) {
+        return subject.isContext() || rights.onTopic(Rights.Operation.DESCRIBE, subject.topic());
+    }
+
+    /** Any user may read the settings of a context. A change to them needs the right to the cluster. */
+    void require(Rights.Operation operation, SubjectName subject) {
+        if (subject.isContext()) {
+            if (operation != Rights.Operation.DESCRIBE) {
+                requireCluster();
+            }
+        } else if (!rights.onTopic(operation, subject.topic())) {
+            throw new Refusal(
+                    Reason.FORBIDDEN,
+                    "Subject '" + subject + "' needs the right " + operation + " on the topic '" + subject.topic()
+                            + "'.");
+        }
+    }
+
+    void requireCluster() {
+        if (!rights.mayAlterCluster()) {
+            throw new Refusal(Reason.FORBIDDEN, "This change needs the right ALTER_CONFIGS on the cluster.");
+        }
+    }
+
+    /** The number of the version in the path; empty for the latest. */
+    OptionalInt versionNumber() {
+        String text = variables.get("version");
+        if (text.equalsIgnoreCase("latest") || text.equals("-1")) {
+            return OptionalInt.empty();
+        }
+        if (!text.matches("[0-9]{1,10}") || Long.parseLong(text) < 1 || Long.parseLong(text) > Integer.MAX_VALUE) {
+            throw new Refusal(
+                    Reason.INVALID_VERSION,
+                    "The specified version '" + text + "' is not a valid version id. Use a number from 1 to "
+                            + Integer.MAX_VALUE + ", or \"latest\".");
+        }
+        return OptionalInt.of(Integer.parseInt(text));
+    }
+
+    /** The version in the path. */
+    Version version(SubjectName name, boolean alsoDeleted) {
+        OptionalInt number = versionNumber();
+        Predicate<Version> isShown = version -> alsoDeleted || version.isLive();
+        Subject subject = catalog().subject(name);
+        Version newest = subject.newestFirst().filter(isShown).findFirst().orElseThrow(() -> Refusal.noSubject(name));
+        return number.isEmpty()
+                ? subject.latest().orElse(newest)
+                : subject.version(number.getAsInt())
+                        .filter(isShown)
+                        .orElseThrow(() -> Refusal.noVersion(number.getAsInt()));
+    }
+
+    Map<String, Object> json() {
+        try {
+            return Json.object(body.startsWith("\uFEFF") ? body.substring(1) : body);
+        } catch (Json.InvalidJsonException invalid) {
+            throw new Refusal(
+                    Reason.BAD_REQUEST,
+                    "The body must be one JSON object, with each name once. A schema in it is a string, so its quotes and line breaks need escapes.");
+        }
+    }
+
+    /** The schema in the body. The user has to be allowed to read the subjects that it refers to. */
+    Schema schemaFor(SubjectName subject, JsonFields json) {
+        if (!(json.values().get("schema") instanceof String text) || text.isBlank()) {
+            throw Refusal.invalidSchema("the body needs the field \"schema\", with the schema's text as a string");
+        }
+        Schema schema;
+        try {
+            schema = Schema.in(json);
+        } catch (IllegalArgumentException | ArithmeticException invalid) {
+            throw Refusal.invalidSchema(invalid.getMessage());
+        }
+        schema.references()
+                .forEach(reference -> require(
+                        Rights.Operation.DESCRIBE,
+                        reference.target(subject.context()).subject()));
+        return schema;
+    }
+
+    Candidate candidateFor(SubjectName subject, Format.Strictness strictness) {
+        return Candidate.of(
+                subject,
+                schemaFor(subject, new JsonFields(json())),
+                address.flag("normalize"),
+                strictness,
+                registry,
+                parser);
+    }
+
+    /** A version's text in the form that {@code format} names. The stored text serves if there is no such form. */
+    String textOf(Version version) {
+        Optional<String> form = address.parameter("format");
+        try {
+            return form.isEmpty()
+                    ? version.schema().text()
+                    : parser.parse(version, catalog())
+                            .textIn(form.get())
+                            .orElse(version.schema().text());
+        } catch (InvalidSchemaException invalid) {
+            return version.schema().text();
+        }
+    }
+
+    Map<String, Object> describe(Version version) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("subject", version.subject());
+        json.put("version", version.number());
+        json.put("id", version.id());
+        json.put("guid", version.guid());
+        version.schema().withText(textOf(version)).putInto(json);
+        if (version.isDeleted()) {
+            json.put("deleted", true);
+        }
+        return json;
+    }
+}

@@ -1,0 +1,12 @@
+package io.ottla.schemas.rest;
+
+import io.ottla.schemas.topic.TopicRecord;
+import java.util.List;
+
+/**
+ * The answer to a request, and the batch that has to be committed first.
+ *
+ * @param records empty if the answer holds as it is. Otherwise they have to follow the image's last record at once. If
+ *     the log has moved on, the request is decided again
+ */
+public record Outcome(Response response, List<TopicRecord> records) {}

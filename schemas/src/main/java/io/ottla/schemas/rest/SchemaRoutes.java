@@ -1,0 +1,115 @@
+package io.ottla.schemas.rest;
+
+import io.ottla.schemas.decide.Reason;
+import io.ottla.schemas.decide.Refusal;
+import io.ottla.schemas.image.SubjectName;
+import io.ottla.schemas.image.Version;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The routes below {@code /schemas}. A user may read a schema if one of its subjects allows it. */
+final class SchemaRoutes {
+    private SchemaRoutes() {}
+
+    static List<Route> all() {
+        return List.of(
+                Route.reading("GET /schemas", SchemaRoutes::schemas),
+                Route.reading("GET /schemas/types", call -> call.parser().types())
+                        .lasting(),
+                Route.reading("GET /schemas/ids/{id}", SchemaRoutes::schemaWithId)
+                        .lastingIf(call -> !call.address().flag("fetchMaxId")),
+                Route.reading("GET /schemas/ids/{id}/schema", call -> Response.ofText(call.textOf(withId(call))))
+                        .lasting(),
+                Route.reading(
+                        "GET /schemas/ids/{id}/subjects",
+                        call -> call.address()
+                                .page(holders(call).map(Version::subject).distinct())),
+                Route.reading(
+                        "GET /schemas/ids/{id}/versions",
+                        call -> call.address().page(holders(call).map(SchemaRoutes::placeOf))),
+                Route.reading("GET /schemas/guids/{guid}", call -> schemaOf(call, withGuid(call)))
+                        .lasting());
+    }
+
+    private static Object schemas(Call call) {
+        Address address = call.address();
+        return address
+                .page(call.catalog().subjects().entrySet().stream()
+                        .filter(subject -> address.selects(subject.getKey()) && call.mayRead(subject.getKey()))
+                        .map(Map.Entry::getValue)
+                        .flatMap(subject -> address.flag("latestOnly")
+                                ? subject.newestFirst().filter(address::shows).limit(1)
+                                : subject.oldestFirst().filter(address::shows)))
+                .stream()
+                .map(call::describe)
+                .toList();
+    }
+
+    private static Object schemaWithId(Call call) {
+        Version version = withId(call);
+        Map<String, Object> json = schemaOf(call, version);
+        if (call.address().flag("fetchMaxId")) {
+            json.put("maxId", call.registry().highestId(version.context()));
+        }
+        return json;
+    }
+
+    private static Map<String, Object> schemaOf(Call call, Version version) {
+        Map<String, Object> json = call.describe(version);
+        json.keySet().removeAll(List.of("id", "deleted"));
+        return json;
+    }
+
+    private static Version withId(Call call) {
+        String text = call.variables().get("id");
+        if (!text.matches("-?[0-9]{1,10}") || Long.parseLong(text) != (int) Long.parseLong(text)) {
+            throw RestApi.noRoute();
+        }
+        int id = Integer.parseInt(text);
+        SubjectName hint = call.registry()
+                .unalias(call.address()
+                        .subject(call.address().parameter("subject").orElse("")));
+        Version found = call.catalog().resolve(id, hint).orElseThrow(() -> notFound(text));
+        return readable(call, found, call.catalog().withId(found.context(), id));
+    }
+
+    private static Version withGuid(Call call) {
+        String text = call.variables().get("guid");
+        UUID guid;
+        try {
+            guid = UUID.fromString(text);
+        } catch (IllegalArgumentException invalid) {
+            throw notFound(text);
+        }
+        Version found = call.catalog().withGuid(guid).findFirst().orElseThrow(() -> notFound(text));
+        return readable(call, found, call.catalog().withGuid(guid));
+    }
+
+    private static Version readable(Call call, Version found, Stream<Version> others) {
+        return Stream.concat(Stream.of(found), others)
+                .filter(version -> version.schema().equals(found.schema()) && call.mayRead(version.subject()))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(
+                        Reason.FORBIDDEN, "The schema needs the right DESCRIBE on the topic of one of its subjects."));
+    }
+
+    private static Stream<Version> holders(Call call) {
+        Version found = withId(call);
+        return call.catalog()
+                .withId(found.context(), found.id())
+                .filter(version -> call.address().shows(version) && call.mayRead(version.subject()))
+                .sorted(Comparator.comparing(Version::subject).thenComparingInt(Version::number));
+    }
+
+    private static Map<String, Object> placeOf(Version version) {
+        return new TreeMap<>(Map.of("subject", version.subject(), "version", version.number()));
+    }
+
+    private static Refusal notFound(String id) {
+        return new Refusal(Reason.NO_SCHEMA, "Schema " + id + " not found");
+    }
+}

@@ -1,0 +1,118 @@
+package io.ottla.schemas.rest;
+
+import io.ottla.schemas.decide.Decided;
+import io.ottla.schemas.decide.Reason;
+import io.ottla.schemas.decide.Refusal;
+import io.ottla.schemas.decide.Tuning;
+import io.ottla.schemas.image.Change;
+import io.ottla.schemas.image.Config;
+import io.ottla.schemas.image.Level;
+import io.ottla.schemas.image.Mode;
+import io.ottla.schemas.image.SubjectName;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The routes below {@code /config} and {@code /mode}, each for the whole registry and for a subject or context. */
+final class SettingRoutes {
+    /** The name of the level in a PUT. Records and other answers have {@link Config#LEVEL}. */
+    private static final String LEVEL_IN_PUT = "compatibility";
+
+    private SettingRoutes() {}
+
+    static List<Route> all() {
+        return Stream.of("", "/{subject}")
+                .flatMap(scope -> Stream.of(
+                        Route.reading("GET /config" + scope, SettingRoutes::config),
+                        Route.changing("PUT /config" + scope, SettingRoutes::setConfig),
+                        Route.changing("DELETE /config" + scope, SettingRoutes::deleteConfig),
+                        Route.reading("GET /mode" + scope, SettingRoutes::mode),
+                        Route.changing("PUT /mode" + scope, SettingRoutes::setMode),
+                        Route.changing("DELETE /mode" + scope, SettingRoutes::deleteMode)))
+                .toList();
+    }
+
+    private static SubjectName scope(Call call, Rights.Operation operation) {
+        call.require(operation, call.scope());
+        return call.scope();
+    }
+
+    private static boolean needsOwn(Call call) {
+        return call.variables().containsKey("subject")
+                && !call.scope().equals(SubjectName.GLOBAL)
+                && !call.address().flag("defaultToGlobal");
+    }
+
+    private static Object config(Call call) {
+        SubjectName scope = scope(call, Rights.Operation.DESCRIBE);
+        if (needsOwn(call) && !call.registry().configs().containsKey(scope)) {
+            throw new Refusal(
+                    Reason.NO_CONFIG, "Subject '" + scope + "' does not have subject-level compatibility configured");
+        }
+        return call.registry().configFor(scope).fields();
+    }
+
+    private static Decided<Response> setConfig(Call call) {
+        SubjectName scope = scope(call, Rights.Operation.ALTER_CONFIGS);
+        Map<String, Object> update = new LinkedHashMap<>();
+        call.json().forEach((name, value) -> {
+            if (value != null && (name.equals(LEVEL_IN_PUT) || name.equals(Config.LEVEL))) {
+                update.put(Config.LEVEL, levelOf(value).name());
+            } else if (value != null && Config.TYPES.containsKey(name)) {
+                if (!Config.TYPES.get(name).isInstance(value)) {
+                    throw new Refusal(Reason.INVALID_CONFIG, "The setting " + name + " has a value of the wrong type.");
+                }
+                update.put(name, value);
+            }
+        });
+        if (update.isEmpty()) {
+            throw new Refusal(
+                    Reason.INVALID_CONFIG,
+                    "Invalid compatibility level: the body has neither \"compatibility\" nor another known setting.");
+        }
+        List<Change> changes = new Tuning(call.registry()).setConfig(scope, new Config(update));
+        Optional.ofNullable(update.remove(Config.LEVEL)).ifPresent(level -> update.put(LEVEL_IN_PUT, level));
+        return Route.answer(update, changes);
+    }
+
+    private static Level levelOf(Object value) {
+        return Level.named(value.toString())
+                .orElseThrow(() -> new Refusal(
+                        Reason.INVALID_CONFIG,
+                        "Invalid compatibility level. Use one of " + List.of(Level.values()) + "."));
+    }
+
+    private static Decided<Response> deleteConfig(Call call) {
+        Decided<Config> decided = new Tuning(call.registry()).deleteConfig(scope(call, Rights.Operation.ALTER_CONFIGS));
+        return Route.answer(decided.result().fields(), decided.changes());
+    }
+
+    private static Object mode(Call call) {
+        SubjectName scope = scope(call, Rights.Operation.DESCRIBE);
+        if (needsOwn(call) && !call.registry().modes().containsKey(scope)) {
+            throw new Refusal(Reason.NO_MODE, "Subject '" + scope + "' does not have subject-level mode configured");
+        }
+        return Map.of("mode", call.registry().modeFor(scope));
+    }
+
+    private static Decided<Response> setMode(Call call) {
+        SubjectName scope = scope(call, Rights.Operation.ALTER_CONFIGS);
+        Mode mode = Mode.named(String.valueOf(call.json().get("mode")))
+                .orElseThrow(() ->
+                        new Refusal(Reason.INVALID_MODE, "Invalid mode. Use one of " + List.of(Mode.values()) + "."));
+        if (mode == Mode.IMPORT) {
+            // An import takes ids that all subjects share.
+            call.requireCluster();
+        }
+        return Route.answer(
+                Map.of("mode", mode),
+                new Tuning(call.registry()).setMode(scope, mode, call.address().flag("force")));
+    }
+
+    private static Decided<Response> deleteMode(Call call) {
+        Decided<Mode> decided = new Tuning(call.registry()).deleteMode(scope(call, Rights.Operation.ALTER_CONFIGS));
+        return Route.answer(Map.of("mode", decided.result()), decided.changes());
+    }
+}

@@ -1,0 +1,109 @@
+package io.ottla.schemas.fake;
+
+import io.ottla.schemas.format.Direction;
+import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Format;
+import io.ottla.schemas.format.Incompatibility;
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.Source;
+import io.ottla.schemas.format.UndecodableException;
+import io.ottla.storage.json.CompactJson;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * A format for tests that need no library. A schema lists fields, as in {@code id name?}, where the question mark makes
+ * one optional. A field that begins with {@code @} names an import. A payload lists the fields that it has, in ASCII.
+ * The format takes Avro's name, so that requests need no {@code schemaType}.
+ */
+public final class WordsFormat implements Format {
+    /** Only a lenient parse accepts this field. */
+    public static final String OUTDATED = "outdated";
+
+    private final String type;
+
+    public WordsFormat() {
+        this("AVRO");
+    }
+
+    public WordsFormat(String type) {
+        this.type = type;
+    }
+
+    @Override
+    public String type() {
+        return type;
+    }
+
+    @Override
+    public ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
+        List<String> fields = wordsOf(source.text());
+        for (String field : fields) {
+            boolean isValid = field.startsWith("@")
+                    ? source.imports().stream().anyMatch(one -> field.equals("@" + one.name()))
+                    : field.matches("[\\w-]+[?]?") && (strictness == Strictness.LENIENT || !field.equals(OUTDATED));
+            if (!isValid) {
+                throw new InvalidSchemaException("'" + field + "' is no field");
+            }
+        }
+        return new Words(fields);
+    }
+
+    private static List<String> wordsOf(String text) {
+        return text.isBlank() ? List.of() : List.of(text.strip().split("\\s+"));
+    }
+
+    private record Words(List<String> fields) implements ParsedSchema {
+        @Override
+        public String text() {
+            return String.join(" ", fields);
+        }
+
+        @Override
+        public String normalizedText() {
+            return String.join(" ", new TreeSet<>(fields));
+        }
+
+        @Override
+        public Optional<String> textIn(String form) {
+            return form.equals("upper") ? Optional.of(text().toUpperCase(Locale.ROOT)) : Optional.empty();
+        }
+
+        @Override
+        public List<Incompatibility> compareWith(ParsedSchema earlier, Direction direction, Effort effort) {
+            Words reader = direction == Direction.BACKWARD ? this : (Words) earlier;
+            Words writer = direction == Direction.BACKWARD ? (Words) earlier : this;
+            effort.spend(fields.size());
+            return reader.missingIn(writer.fields)
+                    .map(field -> new Incompatibility(field, "only the reader has it", "Make it optional."))
+                    .toList();
+        }
+
+        private Stream<String> missingIn(List<String> written) {
+            return fields.stream().filter(field -> !field.endsWith("?") && !written.contains(field));
+        }
+
+        @Override
+        public String toJson(ByteBuffer payload) throws UndecodableException {
+            List<String> written = wordsOf(
+                    StandardCharsets.US_ASCII.decode(payload.duplicate()).toString());
+            Optional<String> missing = missingIn(written).findFirst();
+            if (missing.isPresent()) {
+                throw new UndecodableException("the field " + missing.get() + " is missing");
+            }
+            return CompactJson.of(Map.of("fields", written));
+        }
+
+        @Override
+        public void check(ByteBuffer payload) throws UndecodableException {
+            toJson(payload);
+        }
+    }
+}
