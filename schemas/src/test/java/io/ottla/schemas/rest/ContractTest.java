@@ -1,0 +1,64 @@
+package io.ottla.schemas.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.schemas.TestRegistry;
+import org.junit.jupiter.api.Test;
+
+/** Registers schemas with metadata and rules. */
+class ContractTest {
+    private static final String RULES = "'ruleSet':{'domainRules':[{'name':'encrypt','kind':'TRANSFORM'}]}";
+
+    private final TestRegistry registry = new TestRegistry();
+
+    @Test
+    void aProducerWithoutTheRulesGetsTheVersionThatHasThem() {
+        registry.post("s", "{'schema':'a'," + RULES + "}");
+
+        assertThat(registry.register("s", "a")).isEqualTo("1/1");
+        assertThat(registry.ask("GET /schemas/ids/1")).contains(RULES);
+    }
+
+    @Test
+    void theNextVersionInheritsTheRules() {
+        registry.post("s", "{'schema':'a'," + RULES + "}");
+
+        assertThat(registry.register("s", "a b?")).isEqualTo("2/2");
+        assertThat(registry.ask("GET /schemas/ids/2")).contains(RULES);
+    }
+
+    @Test
+    void otherMetadataMakesAnotherVersion() {
+        registry.post("s", "{'schema':'a','metadata':{'properties':{'major':'1'}}}");
+
+        assertThat(registry.post("s", "{'schema':'a','metadata':{'properties':{'major':'2'}}}"))
+                .isEqualTo("2/2");
+        assertThat(registry.idAndVersion("GET /subjects/s/metadata?key=major&value=1", ""))
+                .isEqualTo("1/1");
+        assertThat(registry.ask("GET /subjects/s/metadata?key=major&value=3")).isEqualTo("40403");
+    }
+
+    @Test
+    void defaultsAndOverridesAreMergedOnce() {
+        registry.ask(
+                "PUT /config",
+                "{'defaultMetadata':{'properties':{'a':'default','b':'default'}},'overrideMetadata':{'properties':{'c':'forced'}},'defaultRuleSet':{'domainRules':[{'name':'encrypt'},{'name':'check'}]}}");
+        String body = "{'schema':'a','metadata':{'properties':{'b':'own','c':'own'}}," + RULES + "}";
+
+        assertThat(registry.ask("POST /subjects/s/versions", body))
+                .contains(
+                        "{'a':'default','b':'own','c':'forced'}",
+                        "[{'name':'encrypt','kind':'TRANSFORM'},{'name':'check'}]");
+        assertThat(registry.post("s", body)).isEqualTo("1/1");
+    }
+
+    @Test
+    void onlyVersionsOfOneCompatibilityGroupAreCompared() {
+        registry.ask("PUT /config/s", "{'compatibilityGroup':'major'}");
+        registry.post("s", "{'schema':'a','metadata':{'properties':{'major':'1'}}}");
+
+        assertThat(registry.register("s", "b")).isEqualTo("409");
+        assertThat(registry.post("s", "{'schema':'b','metadata':{'properties':{'major':'2'}}}"))
+                .isEqualTo("2/2");
+    }
+}
