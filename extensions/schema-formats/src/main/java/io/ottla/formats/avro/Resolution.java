@@ -1,0 +1,189 @@
+package io.ottla.formats.avro;
+
+import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Incompatibility;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.TooLargeException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.avro.Schema;
+import org.apache.avro.SchemaCompatibility;
+
+/**
+ * Finds where a reader's schema fails on a writer's, with the verdicts of Avro's {@link SchemaCompatibility}. That class
+ * cannot be stopped, doubles its list of problems with each level of a type that is used twice, and names no field inside
+ * a union. Each comparison has an instance of its own.
+ */
+final class Resolution {
+    private static final int PROBLEMS_MAX = 20;
+
+    /** A level of records takes three calls, and two recursive schemas may meet again only after several rounds. */
+    private static final int CALLS_DEEP_MAX = 6 * Limits.NESTING_MAX;
+
+    /** The price of an object that is kept, so that the effort bounds memory too. */
+    private static final int STEPS_TO_KEEP = 20;
+
+    /** A problem, put into words only if it is reported. A union drops those of the types that it tries in vain. */
+    private interface Problem extends Supplier<Incompatibility> {}
+
+    private final Mismatches mismatches;
+    private final Effort effort;
+
+    /** The problems of each pair of named types. A pair that is being compared has none so far. */
+    private final Map<Schema.SeenPair, List<Problem>> compared = new HashMap<>();
+
+    private int callsDeep;
+
+    Resolution(Mismatches mismatches, Effort effort) {
+        this.mismatches = mismatches;
+        this.effort = effort;
+    }
+
+    List<Incompatibility> problems(Schema reader, Schema writer, Place place) {
+        return compare(reader, writer, place).stream()
+                .map(Problem::get)
+                .distinct()
+                .toList();
+    }
+
+    private List<Problem> compare(Schema reader, Schema writer, Place place) {
+        effort.spend(1);
+        if (++callsDeep > CALLS_DEEP_MAX) {
+            throw new TooLargeException("The two schemas nest too deeply in each other to be compared.");
+        }
+        List<Problem> problems;
+        if (writer.isUnion()) {
+            problems = List.of();
+            for (Schema branch : writer.getTypes()) {
+                problems = joined(problems, branch(reader, branch, place));
+            }
+        } else {
+            problems = reader.isUnion() ? anyBranch(reader, writer, place) : single(reader, writer, place);
+        }
+        callsDeep--;
+        return problems;
+    }
+
+    /** Compares one type of a writer's union. */
+    private List<Problem> branch(Schema reader, Schema writer, Place place) {
+        return reader.isUnion() || reader.getType() == writer.getType() || isPromoted(reader, writer)
+                ? compare(reader, writer, place)
+                : problem(() -> mismatches.branch(place, writer));
+    }
+
+    /** If no type of the union fits, the problems are those of the first with the writer's kind and name. */
+    private List<Problem> anyBranch(Schema union, Schema writer, Place place) {
+        Integer namesake = union.getIndexNamed(writer.getFullName());
+        if (namesake != null
+                && compare(union.getTypes().get(namesake), writer, place).isEmpty()) {
+            return List.of();
+        }
+        List<Problem> nearest = List.of();
+        for (Schema reader : union.getTypes()) {
+            effort.spend(1);
+            if (isPromoted(reader, writer) || (reader.getType() == writer.getType() && namesMatch(reader, writer))) {
+                List<Problem> problems = compare(reader, writer, place);
+                if (problems.isEmpty()) {
+                    return problems;
+                }
+                nearest = nearest.isEmpty() ? problems : nearest;
+            }
+        }
+        return nearest.isEmpty() ? problem(() -> mismatches.branch(place, writer)) : nearest;
+    }
+
+    private List<Problem> single(Schema reader, Schema writer, Place place) {
+        if (reader.getType() != writer.getType()) {
+            return isPromoted(reader, writer) ? List.of() : problem(() -> mismatches.type(place, reader, writer));
+        }
+        return switch (reader.getType()) {
+            case ARRAY -> compare(reader.getElementType(), writer.getElementType(), place);
+            case MAP -> compare(reader.getValueType(), writer.getValueType(), place);
+            case RECORD, ENUM, FIXED -> named(reader, writer, place.inside(reader));
+            case NULL, BOOLEAN, INT, LONG, FLOAT, DOUBLE, BYTES, STRING, UNION -> List.of();
+        };
+    }
+
+    private static boolean isPromoted(Schema reader, Schema writer) {
+        Schema.Type to = reader.getType();
+        return switch (writer.getType()) {
+            case INT -> to == Schema.Type.LONG || to == Schema.Type.FLOAT || to == Schema.Type.DOUBLE;
+            case LONG -> to == Schema.Type.FLOAT || to == Schema.Type.DOUBLE;
+            case FLOAT -> to == Schema.Type.DOUBLE;
+            case STRING -> to == Schema.Type.BYTES;
+            case BYTES -> to == Schema.Type.STRING;
+            case NULL, BOOLEAN, DOUBLE, RECORD, ENUM, FIXED, ARRAY, MAP, UNION -> false;
+        };
+    }
+
+    private boolean namesMatch(Schema reader, Schema writer) {
+        if (!Place.isNamed(reader)) {
+            return true;
+        }
+        effort.spend(reader.getAliases().size());
+        return SchemaCompatibility.schemaNameEquals(reader, writer);
+    }
+
+    private List<Problem> named(Schema reader, Schema writer, Place place) {
+        Schema.SeenPair pair = new Schema.SeenPair(reader, writer);
+        List<Problem> problems = compared.putIfAbsent(pair, List.of());
+        if (problems != null) {
+            return problems;
+        }
+        effort.spend(STEPS_TO_KEEP);
+        problems = namesMatch(reader, writer) ? List.of() : problem(() -> mismatches.name(place, reader, writer));
+        if (reader.getType() == Schema.Type.RECORD) {
+            for (Schema.Field field : reader.getFields()) {
+                problems = joined(problems, field(field, writer, place.field(field.name())));
+            }
+        } else if (reader.getType() == Schema.Type.ENUM) {
+            problems = joined(problems, symbols(reader, writer, place));
+        } else if (reader.getFixedSize() != writer.getFixedSize()) {
+            problems = joined(problems, problem(() -> mismatches.size(place, reader, writer)));
+        }
+        compared.put(pair, problems);
+        return problems;
+    }
+
+    private List<Problem> field(Schema.Field field, Schema writer, Place place) {
+        effort.spend(1L + field.aliases().size());
+        Schema.Field written = writer.getField(field.name());
+        for (String alias : field.aliases()) {
+            Schema.Field other = writer.getField(alias);
+            if (other != null && written != null && other != written) {
+                return problem(() -> mismatches.ambiguousAlias(place, alias));
+            }
+            written = other == null ? written : other;
+        }
+        if (written != null) {
+            return compare(field.schema(), written.schema(), place);
+        }
+        return field.hasDefaultValue() ? List.of() : problem(() -> mismatches.missingDefault(place));
+    }
+
+    private List<Problem> symbols(Schema reader, Schema writer, Place place) {
+        effort.spend(writer.getEnumSymbols().size());
+        return reader.getEnumDefault() != null
+                        || writer.getEnumSymbols().stream().allMatch(reader::hasEnumSymbol)
+                ? List.of()
+                : problem(() -> mismatches.symbols(place, reader, writer));
+    }
+
+    private List<Problem> problem(Problem problem) {
+        effort.spend(STEPS_TO_KEEP);
+        return List.of(problem);
+    }
+
+    private static List<Problem> joined(List<Problem> first, List<Problem> second) {
+        if (second.isEmpty() || first.size() == PROBLEMS_MAX) {
+            return first;
+        }
+        return Stream.concat(first.stream(), second.stream())
+                .distinct()
+                .limit(PROBLEMS_MAX)
+                .toList();
+    }
+}

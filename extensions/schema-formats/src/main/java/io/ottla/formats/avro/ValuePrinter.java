@@ -1,0 +1,110 @@
+package io.ottla.formats.avro;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.UndecodableException;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import org.apache.avro.Schema;
+
+/** Prints a payload that has passed {@link ValueCheck} as plain JSON: a union is just its value. */
+final class ValuePrinter {
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private final Input input;
+    private final StringWriter text;
+    private final JsonGenerator json;
+    private final LogicalValues logical;
+
+    private ValuePrinter(Input input, StringWriter text, JsonGenerator json) {
+        this.input = input;
+        this.text = text;
+        this.json = json;
+        logical = new LogicalValues(json);
+    }
+
+    static String print(Schema root, ByteBuffer payload) throws UndecodableException {
+        Input input = new Input(payload);
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(text)) {
+            ValuePrinter printer = new ValuePrinter(input, text, json);
+            if (root.getType() == Schema.Type.BYTES) {
+                printer.logical.writeBytes(root, input.readBytes(input.remaining()));
+            } else {
+                printer.value(root);
+            }
+            printer.checkLength();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return text.toString();
+    }
+
+    private void value(Schema type) throws IOException, UndecodableException {
+        checkLength();
+        switch (type.getType()) {
+            case NULL -> json.writeNull();
+            case BOOLEAN -> json.writeBoolean(input.readBoolean());
+            case INT, LONG -> logical.writeNumber(type, input.readLong());
+            case FLOAT -> json.writeNumber(input.readFloat());
+            case DOUBLE -> json.writeNumber(input.readDouble());
+            case BYTES -> logical.writeBytes(type, input.readBytes(input.readLength()));
+            case FIXED -> logical.writeBytes(type, input.readBytes(type.getFixedSize()));
+            case STRING -> json.writeString(string());
+            case ENUM -> json.writeString(type.getEnumSymbols().get(input.readInt()));
+            case UNION -> value(type.getTypes().get(input.readInt()));
+            case RECORD -> record(type);
+            case ARRAY -> array(type.getElementType());
+            case MAP -> map(type.getValueType());
+        }
+    }
+
+    private void record(Schema type) throws IOException, UndecodableException {
+        json.writeStartObject();
+        for (Schema.Field field : type.getFields()) {
+            json.writeFieldName(field.name());
+            value(field.schema());
+        }
+        json.writeEndObject();
+    }
+
+    private void array(Schema item) throws IOException, UndecodableException {
+        json.writeStartArray();
+        for (long left = nextBlock(); left > 0; left = left > 1 ? left - 1 : nextBlock()) {
+            value(item);
+        }
+        json.writeEndArray();
+    }
+
+    private void map(Schema item) throws IOException, UndecodableException {
+        json.writeStartObject();
+        for (long left = nextBlock(); left > 0; left = left > 1 ? left - 1 : nextBlock()) {
+            json.writeFieldName(string());
+            value(item);
+        }
+        json.writeEndObject();
+    }
+
+    /** Returns the count of the next block's items. */
+    private long nextBlock() throws UndecodableException {
+        long count = input.readLong();
+        if (count < 0) {
+            input.readLength();
+        }
+        return Math.abs(count);
+    }
+
+    private String string() throws UndecodableException {
+        return new String(input.readBytes(input.readLength()), StandardCharsets.UTF_8);
+    }
+
+    private void checkLength() throws UndecodableException {
+        if (text.getBuffer().length() + json.getOutputBuffered() > Limits.JSON_LENGTH_MAX) {
+            throw new UndecodableException("its JSON has more than " + Limits.JSON_LENGTH_MAX + " characters");
+        }
+    }
+}
