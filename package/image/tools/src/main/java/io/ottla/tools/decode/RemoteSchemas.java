@@ -1,0 +1,106 @@
+package io.ottla.tools.decode;
+
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.UndecodableException;
+import io.ottla.schemas.image.Schema;
+import io.ottla.schemas.image.SubjectName;
+import io.ottla.schemas.image.VersionKey;
+import io.ottla.schemas.parse.Parser;
+import io.ottla.schemas.payload.Framed;
+import io.ottla.storage.json.JsonFields;
+import java.net.HttpURLConnection;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** Fetches and parses the schemas that records name, with their references, and keeps the latest used. */
+final class RemoteSchemas {
+    /** A schema that was missing is asked for again after this time. */
+    static final long MISS_KEPT_MS = 10_000;
+
+    private static final int KEPT_MAX = 1_000;
+
+    /** The subject belongs to it, since each context counts its own ids. */
+    private record Wanted(Framed.Pointer pointer, SubjectName subject) {}
+
+    /** Has a schema, or else a problem. */
+    private record Kept(ParsedSchema schema, String problem, long sinceMs) {}
+
+    private final RegistryClient registry;
+    private final Parser parser;
+    private final LongSupplier clockMs;
+    private final LinkedHashMap<Wanted, Kept> kept = new LinkedHashMap<>();
+
+    RemoteSchemas(RegistryClient registry, Parser parser, LongSupplier clockMs) {
+        this.registry = registry;
+        this.parser = parser;
+        this.clockMs = clockMs;
+    }
+
+    /** @throws RegistryException if the registry cannot be asked */
+    ParsedSchema find(Framed.Pointer pointer, SubjectName subject) throws UndecodableException {
+        Wanted wanted = new Wanted(pointer, subject);
+        Kept known = kept.get(wanted);
+        if (known == null || (known.schema() == null && clockMs.getAsLong() - known.sinceMs() >= MISS_KEPT_MS)) {
+            known = load(wanted);
+        }
+        kept.putLast(wanted, known);
+        if (kept.size() > KEPT_MAX) {
+            kept.pollFirstEntry();
+        }
+        if (known.schema() == null) {
+            throw new UndecodableException(known.problem());
+        }
+        return known.schema();
+    }
+
+    private Kept load(Wanted wanted) {
+        String name = "the schema with the " + wanted.pointer();
+        try {
+            JsonFields json = fieldsOf(fetch(wanted));
+            String context = json.values().get("subject") instanceof String subject
+                    ? SubjectName.parse(subject).context()
+                    : SubjectName.DEFAULT_CONTEXT;
+            return new Kept(parser.parse(Schema.in(json), context, this::referenced), null, 0);
+        } catch (InvalidSchemaException invalid) {
+            return new Kept(null, name + " is invalid: " + invalid.getMessage(), clockMs.getAsLong());
+        } catch (IllegalArgumentException | ArithmeticException missing) {
+            return new Kept(null, name + " cannot be had: " + missing.getMessage(), clockMs.getAsLong());
+        }
+    }
+
+    private RegistryClient.Answer fetch(Wanted wanted) {
+        return switch (wanted.pointer()) {
+            case Framed.Guid guid -> registry.get("/schemas/guids/" + guid.guid());
+            case Framed.Id id -> {
+                String path = "/schemas/ids/" + id.id();
+                RegistryClient.Answer answer = registry.get(path + "?subject=" + encoded(wanted.subject()));
+                // The subject leads to the id's context. Some registries take it for a condition.
+                yield answer.status() == HttpURLConnection.HTTP_NOT_FOUND ? registry.get(path) : answer;
+            }
+        };
+    }
+
+    private Optional<Schema> referenced(VersionKey key) {
+        RegistryClient.Answer answer =
+                registry.get("/subjects/" + encoded(key.subject()) + "/versions/" + key.number() + "?deleted=true");
+        return answer.status() == HttpURLConnection.HTTP_NOT_FOUND
+                ? Optional.empty()
+                : Optional.of(Schema.in(fieldsOf(answer)));
+    }
+
+    /** @throws IllegalArgumentException like {@link Schema#in}, if the answer has no schema */
+    private static JsonFields fieldsOf(RegistryClient.Answer answer) {
+        if (!answer.isOk()) {
+            throw new IllegalArgumentException("the registry answers with " + answer.reason());
+        }
+        return answer.json().orElseThrow(() -> new IllegalArgumentException("the registry's answer is no JSON object"));
+    }
+
+    private static String encoded(SubjectName subject) {
+        return URLEncoder.encode(subject.toString(), StandardCharsets.UTF_8).replace("+", "%20");
+    }
+}

@@ -1,0 +1,88 @@
+package io.ottla.tools.decode;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A server on loopback with canned answers. Any other path gets status 404. */
+final class FakeRegistry implements AutoCloseable {
+    private record Canned(int status, String body) {}
+
+    private final HttpServer server;
+    private final Map<String, Canned> answers = new ConcurrentHashMap<>();
+    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<String> logins = new CopyOnWriteArrayList<>();
+    private volatile String requiredLogin;
+
+    FakeRegistry() {
+        try {
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+        server.createContext("/", this::handle);
+        server.start();
+        answer("/schemas/types", 200, "['AVRO']");
+    }
+
+    /** @param body apostrophes stand for quotes. For a redirect, it is the target */
+    void answer(String address, int status, String body) {
+        answers.put(address, new Canned(status, body.replace('\'', '"')));
+    }
+
+    void require(String authorization) {
+        requiredLogin = authorization;
+    }
+
+    List<String> asked() {
+        return asked;
+    }
+
+    /** The header Authorization of each request, or "none". */
+    List<String> logins() {
+        return logins;
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    static RegistryClient client(String urls, Map<String, String> settings) {
+        return new RegistryClient(
+                RegistrySettings.of(Optional.of(urls), settings), Duration.ofSeconds(60), Duration.ZERO);
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        String login = Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), "none");
+        asked.add(exchange.getRequestURI().toString());
+        logins.add(login);
+        Canned canned = requiredLogin == null || requiredLogin.equals(login)
+                ? answers.getOrDefault(asked.getLast(), new Canned(404, "{\"message\":\"not found\"}"))
+                : new Canned(401, "{}");
+        try (exchange) {
+            byte[] body = canned.body().getBytes(StandardCharsets.UTF_8);
+            if (canned.status() == 302) {
+                exchange.getResponseHeaders().set("Location", canned.body());
+            }
+            // A kept connection would delay each answer by Nagle's algorithm.
+            exchange.getResponseHeaders().set("Connection", "close");
+            exchange.sendResponseHeaders(canned.status(), body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}
