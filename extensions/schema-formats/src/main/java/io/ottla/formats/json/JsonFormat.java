@@ -1,0 +1,19 @@
+package io.ottla.formats.json;
+
+import io.ottla.schemas.format.Format;
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.Source;
+
+/** The schemas of the type {@code JSON}. */
+public final class JsonFormat implements Format {
+    @Override
+    public String type() {
+        return "JSON";
+    }
+
+    @Override
+    public ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
+        return JsonSchema.parse(source, strictness);
+    }
+}

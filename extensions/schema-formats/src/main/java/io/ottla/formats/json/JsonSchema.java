@@ -1,0 +1,119 @@
+package io.ottla.formats.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.formats.json.check.Allowance;
+import io.ottla.formats.json.check.Validator;
+import io.ottla.formats.json.compare.Comparison;
+import io.ottla.formats.json.link.Linker;
+import io.ottla.formats.json.link.NormalForm;
+import io.ottla.formats.json.model.Node;
+import io.ottla.formats.json.pattern.TooCostlyException;
+import io.ottla.formats.json.text.BadJsonException;
+import io.ottla.formats.json.text.JsonText;
+import io.ottla.formats.json.text.Printing;
+import io.ottla.schemas.format.Direction;
+import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Format.Strictness;
+import io.ottla.schemas.format.Incompatibility;
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.Source;
+import io.ottla.schemas.format.TooLargeException;
+import io.ottla.schemas.format.UndecodableException;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A JSON Schema with its imports. */
+final class JsonSchema implements ParsedSchema {
+    private final String text;
+    private final Node root;
+    private final Validator validator = new Validator();
+
+    private JsonSchema(String text, Node root) {
+        this.text = text;
+        this.root = root;
+    }
+
+    static ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
+        if (source.imports().size() > Limits.IMPORTS_MAX) {
+            throw new TooLargeException("The schema refers to more than " + Limits.IMPORTS_MAX + " others.");
+        }
+        if (source.length() > Limits.SOURCE_LENGTH_MAX) {
+            throw new TooLargeException(
+                    "The schema and its references have more than " + Limits.SOURCE_LENGTH_MAX + " characters.");
+        }
+        JsonNode json = read(source.text(), "schema");
+        Map<String, JsonNode> imports = new LinkedHashMap<>();
+        for (Source.Import one : source.imports()) {
+            imports.put(one.name(), read(one.text(), "reference " + Printing.quoted(one.name())));
+        }
+        String text = Printing.compact(json);
+        checkLength(text, "schema");
+        return new JsonSchema(text, Linker.link(json, imports, strictness, source.length()));
+    }
+
+    private static JsonNode read(String text, String subject) throws InvalidSchemaException {
+        checkLength(text, subject);
+        try {
+            return JsonText.read(text);
+        } catch (BadJsonException bad) {
+            if (bad.isPastLimit()) {
+                throw new TooLargeException("The " + subject + " " + bad.getMessage() + ".");
+            }
+            throw new InvalidSchemaException("the " + subject + " " + bad.getMessage());
+        }
+    }
+
+    private static void checkLength(String text, String subject) {
+        if (text.length() > Limits.TEXT_LENGTH_MAX) {
+            throw new TooLargeException("The " + subject + " has more than " + Limits.TEXT_LENGTH_MAX + " characters.");
+        }
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    @Override
+    public String normalizedText() {
+        try {
+            return NormalForm.of(JsonText.read(text));
+        } catch (BadJsonException bad) {
+            throw new IllegalStateException("A printed schema " + bad.getMessage(), bad);
+        }
+    }
+
+    @Override
+    public List<Incompatibility> compareWith(ParsedSchema earlier, Direction direction, Effort effort) {
+        return Comparison.problems(root, ((JsonSchema) earlier).root, direction, effort);
+    }
+
+    @Override
+    public String toJson(ByteBuffer payload) throws UndecodableException {
+        try {
+            return JsonText.oneLine(payload);
+        } catch (BadJsonException bad) {
+            throw new UndecodableException("it " + bad.getMessage());
+        }
+    }
+
+    @Override
+    public void check(ByteBuffer payload) throws UndecodableException {
+        Optional<String> fault;
+        try {
+            fault = validator.faultOf(root, JsonText.read(payload), new Allowance(payload.remaining()));
+        } catch (BadJsonException bad) {
+            throw new UndecodableException("it " + bad.getMessage());
+        } catch (TooCostlyException costly) {
+            throw new UndecodableException("its check " + costly.getMessage());
+        }
+        if (fault.isPresent()) {
+            throw new UndecodableException(fault.get());
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.ottla.formats.json.link;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.formats.json.link.Place.Resource;
+import io.ottla.formats.json.model.Node;
+import io.ottla.formats.json.model.Rule;
+import io.ottla.formats.json.pattern.Regexes;
+import io.ottla.formats.json.text.Printing;
+import io.ottla.schemas.format.Format.Strictness;
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.TooLargeException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Builds the graph of a schema. The target of a {@code $dynamicRef} depends on the way to it, so a place becomes one
+ * node for each {@link Scope} that it is reached in. Without dynamic anchors there is one scope.
+ */
+public final class Linker {
+    private static final int WORK_MIN = 100_000;
+    private static final int VISITING = -1;
+
+    /** The outermost dynamic anchor of each name on a way through the schema. Scopes are compared by identity. */
+    static final class Scope {
+        private final Map<String, JsonNode> anchors = new HashMap<>();
+        private final Map<Resource, Scope> entered = new HashMap<>();
+    }
+
+    record Visit(Place place, Scope scope) {}
+
+    private final Places places;
+    private final Strictness strictness;
+    private final Regexes regexes = new Regexes();
+    private final Map<Visit, Node> nodes = new LinkedHashMap<>();
+    private final Deque<Visit> undefined = new ArrayDeque<>();
+    private final Map<Node, Integer> chainLengths = new HashMap<>();
+    private long workLeft;
+
+    private Linker(Places places, Strictness strictness, long sourceLength) {
+        this.places = places;
+        this.strictness = strictness;
+        workLeft = WORK_MIN + sourceLength;
+    }
+
+    public static Node link(JsonNode schema, Map<String, JsonNode> imports, Strictness strictness, long sourceLength)
+            throws InvalidSchemaException {
+        if (!schema.isObject() && !schema.isBoolean()) {
+            throw new InvalidSchemaException("the schema must be an object, true or false");
+        }
+        return new Linker(new Places(schema, imports), strictness, sourceLength).link(schema);
+    }
+
+    private Node link(JsonNode schema) throws InvalidSchemaException {
+        Node root = nodeOf(schema, new Scope());
+        while (!undefined.isEmpty()) {
+            Visit visit = undefined.remove();
+            List<Rule> rules = new RuleReader(new Keywords(this, visit)).read();
+            spend(visit.place().json.size()
+                    + rules.stream().mapToLong(Rule::weight).sum());
+            nodes.get(visit).define(rules);
+        }
+        for (Node node : nodes.values()) {
+            chainLength(node, 0);
+        }
+        return root;
+    }
+
+    /** An import has been accepted earlier, so only the schema itself is checked closely. */
+    boolean isStrictAt(Place place) {
+        return strictness == Strictness.STRICT && place.resource.document.importName.isEmpty();
+    }
+
+    Regexes regexes() {
+        return regexes;
+    }
+
+    /** Returns the node of an object or a boolean. It may be defined later. */
+    Node nodeOf(JsonNode schema, Scope scope) {
+        spend(1);
+        if (schema.isBoolean()) {
+            return schema.booleanValue() ? Node.ANY : Node.NEVER;
+        }
+        Place place = places.of(schema);
+        return nodes.computeIfAbsent(new Visit(place, enter(scope, place.resource)), visit -> {
+            undefined.add(visit);
+            return new Node(schema.has("default"));
+        });
+    }
+
+    Node targetOf(Visit from, String keyword, String reference) throws InvalidSchemaException {
+        spend(reference.length() / 2);
+        JsonNode target = places.find(from.place().resource, reference)
+                .orElseThrow(
+                        () -> new InvalidSchemaException(
+                                "at " + from.place() + ", the " + keyword + " "
+                                        + Printing.quoted(reference)
+                                        + " names no part of the schema or of its references. The registry"
+                                        + " loads nothing from a network or a file: register that schema, and list it in 'references'"));
+        String anchor = Addresses.fragmentOf(reference);
+        boolean isDynamic = !keyword.equals("$ref")
+                && target.isObject()
+                && places.of(target).resource.dynamicAnchors.containsKey(anchor);
+        return nodeOf(isDynamic ? from.scope().anchors.getOrDefault(anchor, target) : target, from.scope());
+    }
+
+    private Scope enter(Scope outer, Resource resource) {
+        if (resource.dynamicAnchors.isEmpty()) {
+            return outer;
+        }
+        return outer.entered.computeIfAbsent(resource, unused -> {
+            Scope inner = new Scope();
+            inner.anchors.putAll(resource.dynamicAnchors);
+            inner.anchors.putAll(outer.anchors);
+            spend(inner.anchors.size());
+            return inner.anchors.size() == outer.anchors.size() ? outer : inner;
+        });
+    }
+
+    private void spend(long work) {
+        workLeft -= work;
+        if (workLeft < 0) {
+            throw new TooLargeException("The schema's dynamic anchors can be combined in too many ways.");
+        }
+    }
+
+    /** Measures the longest chain of subschemas that apply to one value. A validator would never leave a circle of them. */
+    private int chainLength(Node node, int depth) throws InvalidSchemaException {
+        Integer known = chainLengths.putIfAbsent(node, VISITING);
+        if (known != null && known == VISITING) {
+            throw new InvalidSchemaException("at " + placeOf(node)
+                    + ", references form a circle that leads through no property and no item, so no check would end");
+        }
+        if (depth + (known == null ? 0 : known) > Limits.NESTING_MAX) {
+            throw new TooLargeException("The schema has a chain of more than " + Limits.NESTING_MAX + " references.");
+        }
+        if (known != null) {
+            return known;
+        }
+        int length = 0;
+        for (Rule rule : node.rules()) {
+            if (rule instanceof Rule.InPlace) {
+                for (Node child : rule.children()) {
+                    length = Math.max(length, 1 + chainLength(child, depth + 1));
+                }
+            }
+        }
+        chainLengths.put(node, length);
+        return length;
+    }
+
+    private Place placeOf(Node node) {
+        return nodes.entrySet().stream()
+                .filter(entry -> entry.getValue() == node)
+                .map(entry -> entry.getKey().place())
+                .findFirst()
+                .orElseThrow();
+    }
+}

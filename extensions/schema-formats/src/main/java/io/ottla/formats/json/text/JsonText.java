@@ -1,0 +1,190 @@
+package io.ottla.formats.json.text;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.schemas.format.Limits;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+
+/** Reads texts that are exactly one JSON value, after an optional byte order mark. */
+public final class JsonText {
+    private static final int DIGITS_MAX = 1_000;
+    private static final int EXPONENT_MAX = 999_999_999;
+    private static final int LONG_DIGITS = 18;
+    private static final char BYTE_ORDER_MARK = 0xFEFF;
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    /** The part of Jackson's messages that is about its own settings. */
+    private static final Pattern ADVICE = Pattern.compile(
+            "( \\(start marker| \\(for \\w+ starting|: enable `| \\(not recognized as one| \\(consider).*");
+
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
+
+    private interface Reading<T> {
+        T from(JsonParser parser) throws IOException, BadJsonException;
+    }
+
+    /** What happens to a name that an object has twice. */
+    private enum Repeats {
+        LAST_COUNTS,
+        REFUSED
+    }
+
+    private JsonText() {}
+
+    /** Reads a schema. Of two members with the same name the last counts, as in other registries. */
+    public static JsonNode read(String text) throws BadJsonException {
+        return whole(CharBuffer.wrap(text.toCharArray()), parser -> tree(parser, Repeats.LAST_COUNTS));
+    }
+
+    /** Reads a record. A repeated name is refused, since consumers differ on which of its values counts. */
+    public static JsonNode read(ByteBuffer payload) throws BadJsonException {
+        return whole(decode(payload), parser -> tree(parser, Repeats.REFUSED));
+    }
+
+    /** Returns a record without its blanks. Numbers stay as they are written. */
+    public static String oneLine(ByteBuffer payload) throws BadJsonException {
+        String line = Printing.printable(whole(decode(payload), JsonText::copy));
+        checkLength(line.length());
+        return line;
+    }
+
+    private static CharBuffer decode(ByteBuffer payload) throws BadJsonException {
+        int bytesOfCharacterMax = 3;
+        checkLength(payload.remaining() / bytesOfCharacterMax);
+        try {
+            CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(payload.duplicate());
+            checkLength(text.length());
+            return text;
+        } catch (CharacterCodingException malformed) {
+            throw BadJsonException.malformed("is not UTF-8");
+        }
+    }
+
+    private static void checkLength(int characters) throws BadJsonException {
+        if (characters > Limits.JSON_LENGTH_MAX) {
+            throw BadJsonException.pastLimit("has more than " + Limits.JSON_LENGTH_MAX + " characters");
+        }
+    }
+
+    private static <T> T whole(CharBuffer text, Reading<T> reading) throws BadJsonException {
+        int start = !text.isEmpty() && text.get(0) == BYTE_ORDER_MARK ? 1 : 0;
+        try (JsonParser parser = FACTORY.createParser(text.array(), start, text.length() - start)) {
+            if (parser.nextToken() == null) {
+                throw BadJsonException.malformed("is empty");
+            }
+            T result = reading.from(parser);
+            if (parser.nextToken() != null) {
+                throw notJson(parser.currentTokenLocation(), "A second value follows the first");
+            }
+            return result;
+        } catch (JsonProcessingException malformed) {
+            throw notJson(
+                    malformed.getLocation(),
+                    ADVICE.matcher(malformed.getOriginalMessage()).replaceFirst(""));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private static BadJsonException notJson(JsonLocation at, String cause) {
+        String place = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
+        return BadJsonException.malformed("is not JSON" + place + ": " + Printing.printable(cause));
+    }
+
+    private static JsonNode tree(JsonParser parser, Repeats repeats) throws IOException, BadJsonException {
+        checkNesting(parser);
+        JsonToken token = parser.currentToken();
+        if (token == JsonToken.START_OBJECT) {
+            ObjectNode object = NODES.objectNode();
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                parser.nextToken();
+                if (object.replace(name, tree(parser, repeats)) != null && repeats == Repeats.REFUSED) {
+                    throw BadJsonException.malformed("has the property " + Printing.quoted(name) + " twice");
+                }
+            }
+            return object;
+        }
+        if (token == JsonToken.START_ARRAY) {
+            ArrayNode array = NODES.arrayNode();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                array.add(tree(parser, repeats));
+            }
+            return array;
+        }
+        if (token.isNumeric()) {
+            return number(parser);
+        }
+        if (token.isBoolean()) {
+            return NODES.booleanNode(token == JsonToken.VALUE_TRUE);
+        }
+        return token == JsonToken.VALUE_NULL ? NODES.nullNode() : NODES.textNode(parser.getText());
+    }
+
+    private static JsonNode number(JsonParser parser) throws IOException, BadJsonException {
+        if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT && parser.getTextLength() <= LONG_DIGITS) {
+            return NODES.numberNode(parser.getLongValue());
+        }
+        if (parser.getTextLength() > 2 * DIGITS_MAX) {
+            throw hugeNumber();
+        }
+        try {
+            BigDecimal number = new BigDecimal(parser.getText());
+            if (number.precision() > DIGITS_MAX || Math.abs(number.precision() - 1L - number.scale()) > EXPONENT_MAX) {
+                throw hugeNumber();
+            }
+            return DecimalNode.valueOf(number);
+        } catch (NumberFormatException overflow) {
+            throw hugeNumber();
+        }
+    }
+
+    private static BadJsonException hugeNumber() {
+        return BadJsonException.pastLimit(
+                "has a number with more than " + DIGITS_MAX + " digits, or with an exponent past " + EXPONENT_MAX);
+    }
+
+    private static String copy(JsonParser parser) throws IOException, BadJsonException {
+        StringWriter line = new StringWriter();
+        try (JsonGenerator out = FACTORY.createGenerator(line)) {
+            do {
+                checkNesting(parser);
+                if (parser.currentToken().isNumeric()) {
+                    out.writeNumber(parser.getText());
+                } else {
+                    out.copyCurrentEvent(parser);
+                }
+            } while (!parser.getParsingContext().inRoot() && parser.nextToken() != null);
+        }
+        return line.toString();
+    }
+
+    private static void checkNesting(JsonParser parser) throws BadJsonException {
+        if (parser.getParsingContext().getNestingDepth() > Limits.NESTING_MAX) {
+            throw BadJsonException.pastLimit("has more than " + Limits.NESTING_MAX + " levels");
+        }
+    }
+}
