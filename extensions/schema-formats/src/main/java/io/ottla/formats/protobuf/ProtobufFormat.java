@@ -1,0 +1,20 @@
+package io.ottla.formats.protobuf;
+
+import io.ottla.schemas.format.Format;
+import io.ottla.schemas.format.Format.Strictness;
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.Source;
+
+/** Reads a schema from the text of a .proto file, or from its descriptor in Base64. */
+public final class ProtobufFormat implements Format {
+    @Override
+    public String type() {
+        return "PROTOBUF";
+    }
+
+    @Override
+    public ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
+        return ProtobufSchema.of(source, strictness);
+    }
+}

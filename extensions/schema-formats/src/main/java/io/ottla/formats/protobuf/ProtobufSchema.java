@@ -1,0 +1,111 @@
+package io.ottla.formats.protobuf;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import io.ottla.formats.protobuf.compare.Comparison;
+import io.ottla.formats.protobuf.link.Linker;
+import io.ottla.formats.protobuf.link.Serialized;
+import io.ottla.formats.protobuf.model.Maps;
+import io.ottla.formats.protobuf.model.Symbols;
+import io.ottla.formats.protobuf.payload.Layouts;
+import io.ottla.formats.protobuf.payload.Payloads;
+import io.ottla.formats.protobuf.print.Printer;
+import io.ottla.formats.protobuf.print.Style;
+import io.ottla.schemas.format.Direction;
+import io.ottla.schemas.format.Effort;
+import io.ottla.schemas.format.Format.Strictness;
+import io.ottla.schemas.format.Incompatibility;
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.Source;
+import io.ottla.schemas.format.TooLargeException;
+import io.ottla.schemas.format.UndecodableException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/** A linked file, with all that it imports. */
+final class ProtobufSchema implements ParsedSchema {
+    private final FileDescriptor file;
+    private final String text;
+    private final Layouts layouts;
+
+    private ProtobufSchema(FileDescriptor file) throws InvalidSchemaException {
+        this.file = file;
+        text = Printer.print(file, Style.PLAIN);
+        layouts = new Layouts(Symbols.reachableFrom(file));
+    }
+
+    static ProtobufSchema of(Source source, Strictness strictness) throws InvalidSchemaException {
+        if (source.length() > Limits.SOURCE_LENGTH_MAX) {
+            throw new TooLargeException(
+                    "The schema and its references have more than " + Limits.SOURCE_LENGTH_MAX + " characters.");
+        }
+        Linker linker = new Linker(source.imports(), strictness);
+        ProtobufSchema schema = new ProtobufSchema(
+                Serialized.matches(source.text())
+                        ? throughText(linker.linkDescriptor(source.text()), linker)
+                        : linker.linkText(source.text()));
+        if (strictness == Strictness.STRICT
+                && Math.max(schema.text.length(), schema.normalizedText().length()) > Limits.TEXT_LENGTH_MAX) {
+            throw new TooLargeException(
+                    "The schema has more than " + Limits.TEXT_LENGTH_MAX + " characters when it is printed.");
+        }
+        return schema;
+    }
+
+    /** Reads a descriptor as its stored text will be read. A descriptor can say things that no text can. */
+    private static FileDescriptor throughText(FileDescriptor sent, Linker linker) throws InvalidSchemaException {
+        FileDescriptor file = linker.linkPrinted(Printer.print(sent, Style.PLAIN));
+        requireSameOrder(sent.getMessageTypes(), file.getMessageTypes());
+        return file;
+    }
+
+    private static void requireSameOrder(List<Descriptor> sent, List<Descriptor> printed)
+            throws InvalidSchemaException {
+        for (int index = 0; index < sent.size(); index++) {
+            Descriptor message = sent.get(index);
+            if (index < printed.size() && printed.get(index).getName().equals(message.getName())) {
+                requireSameOrder(message.getNestedTypes(), printed.get(index).getNestedTypes());
+            } else if (!Maps.isEntry(message)) {
+                throw new InvalidSchemaException(
+                        "no text can keep " + message.getFullName() + " at its place among the messages");
+            }
+        }
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    @Override
+    public String normalizedText() {
+        try {
+            return Printer.print(file, Style.NORMALIZED);
+        } catch (InvalidSchemaException invalid) {
+            throw new IllegalStateException("The file was printed once already", invalid);
+        }
+    }
+
+    @Override
+    public Optional<String> textIn(String form) {
+        return form.equalsIgnoreCase("serialized") ? Optional.of(Serialized.write(file)) : Optional.empty();
+    }
+
+    @Override
+    public List<Incompatibility> compareWith(ParsedSchema earlier, Direction direction, Effort effort) {
+        return Comparison.of(file, ((ProtobufSchema) earlier).file, direction, effort);
+    }
+
+    @Override
+    public String toJson(ByteBuffer payload) throws UndecodableException {
+        return Payloads.toJson(file, layouts, payload);
+    }
+
+    @Override
+    public void check(ByteBuffer payload) throws UndecodableException {
+        Payloads.check(file, layouts, payload);
+    }
+}

@@ -1,0 +1,136 @@
+package io.ottla.formats.protobuf.link;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumDescriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import io.ottla.formats.protobuf.model.Fields;
+import io.ottla.formats.protobuf.syntax.Draft;
+import io.ottla.formats.protobuf.syntax.Range;
+import io.ottla.schemas.format.InvalidSchemaException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The rules for a new schema that protoc has and protobuf-java lacks. Rules that only protect generated code are left
+ * out, since schemas that are made at run time break them: those on names in JSON, and on values of sibling enums.
+ */
+final class Rules {
+    private static final Range FOR_PROTOBUF = new Range(19_000, 19_999);
+
+    private final Draft draft;
+    private final FileDescriptor file;
+    private final boolean isProto3;
+
+    Rules(Draft draft, FileDescriptor file) {
+        this.draft = draft;
+        this.file = file;
+        isProto3 = Fields.isProto3(file);
+    }
+
+    void check() throws InvalidSchemaException {
+        scope(file.getMessageTypes(), file.getEnumTypes(), file.getExtensions());
+    }
+
+    private void scope(List<Descriptor> messages, List<EnumDescriptor> enums, List<FieldDescriptor> extensions)
+            throws InvalidSchemaException {
+        for (Descriptor message : messages) {
+            message(message);
+            scope(message.getNestedTypes(), message.getEnumTypes(), message.getExtensions());
+        }
+        for (EnumDescriptor enumeration : enums) {
+            enumeration(enumeration);
+        }
+        for (FieldDescriptor extension : extensions) {
+            field(extension);
+            forbid(extension.isRequired(), extension, "is an extension, so it cannot be required");
+        }
+    }
+
+    private void message(Descriptor message) throws InvalidSchemaException {
+        DescriptorProto proto = message.toProto();
+        forbid(proto.getOptions().getMessageSetWireFormat(), message, "is a MessageSet, which is not supported");
+        forbid(isProto3 && proto.getExtensionRangeCount() > 0, message, "has extensions, which proto3 does not allow");
+        List<Range> ranges = new ArrayList<>(Range.reservedIn(proto));
+        proto.getExtensionRangeList().forEach(range -> ranges.add(Range.until(range.getStart(), range.getEnd())));
+        NavigableMap<Integer, Range> taken = disjoint(message, ranges);
+        Set<String> reservedNames = new HashSet<>(proto.getReservedNameList());
+        for (FieldDescriptor field : message.getFields()) {
+            field(field);
+            forbid(reservedNames.contains(field.getName()), field, "has a reserved name");
+            forbid(
+                    contains(taken, field.getNumber()),
+                    field,
+                    "has the number " + field.getNumber() + ", which is reserved or left to extensions");
+        }
+        Set<String> oneofs = new HashSet<>();
+        for (OneofDescriptor oneof : message.getRealOneofs()) {
+            forbid(
+                    !oneofs.add(oneof.getName()) || message.findFieldByName(oneof.getName()) != null,
+                    oneof,
+                    "is defined twice");
+        }
+    }
+
+    private void field(FieldDescriptor field) throws InvalidSchemaException {
+        forbid(
+                field.getNumber() >= FOR_PROTOBUF.first() && field.getNumber() <= FOR_PROTOBUF.last(),
+                field,
+                "has a number from 19000 to 19999, which Protobuf keeps for itself");
+        if (isProto3) {
+            forbid(field.isRequired(), field, "is required, which proto3 does not allow");
+            forbid(field.hasDefaultValue(), field, "has a default, which proto3 does not allow");
+            forbid(Fields.isGroup(field), field, "is a group, which proto3 does not allow");
+        }
+    }
+
+    private void enumeration(EnumDescriptor enumeration) throws InvalidSchemaException {
+        EnumDescriptorProto proto = enumeration.toProto();
+        EnumValueDescriptor first = enumeration.getValues().getFirst();
+        forbid(isProto3 && first.getNumber() != 0, first, "is the first value, so proto3 requires the number 0");
+        NavigableMap<Integer, Range> reserved = disjoint(enumeration, Range.reservedIn(proto));
+        Set<String> reservedNames = new HashSet<>(proto.getReservedNameList());
+        Set<Integer> numbers = new HashSet<>();
+        for (EnumValueDescriptor value : enumeration.getValues()) {
+            forbid(reservedNames.contains(value.getName()), value, "has a reserved name");
+            forbid(contains(reserved, value.getNumber()), value, "has a reserved number");
+            forbid(
+                    !numbers.add(value.getNumber()) && !proto.getOptions().getAllowAlias(),
+                    value,
+                    "has the number of another value. Change it, or set the option allow_alias");
+        }
+    }
+
+    /** Returns the ranges by their first numbers. */
+    private NavigableMap<Integer, Range> disjoint(GenericDescriptor owner, List<Range> ranges)
+            throws InvalidSchemaException {
+        NavigableMap<Integer, Range> byFirst = new TreeMap<>();
+        for (Range range : ranges) {
+            Map.Entry<Integer, Range> before = byFirst.floorEntry(range.last());
+            forbid(before != null && before.getValue().last() >= range.first(), owner, "has ranges that overlap");
+            byFirst.put(range.first(), range);
+        }
+        return byFirst;
+    }
+
+    private static boolean contains(NavigableMap<Integer, Range> ranges, int number) {
+        Map.Entry<Integer, Range> before = ranges.floorEntry(number);
+        return before != null && before.getValue().last() >= number;
+    }
+
+    private void forbid(boolean isBroken, GenericDescriptor declaration, String problem) throws InvalidSchemaException {
+        if (isBroken) {
+            throw draft.fault(declaration.getFullName(), " " + problem);
+        }
+    }
+}

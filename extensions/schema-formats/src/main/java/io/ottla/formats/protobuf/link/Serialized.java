@@ -1,0 +1,75 @@
+package io.ottla.formats.protobuf.link;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import io.ottla.formats.protobuf.model.Budget;
+import io.ottla.formats.protobuf.model.Names;
+import io.ottla.formats.protobuf.syntax.FileParser;
+import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.format.TooLargeException;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.List;
+
+/** A file's descriptor in Base64, as the clients for Python and JavaScript send and read it. */
+public final class Serialized {
+    /** A descriptor has some levels more than its text: the file, a map's entry, a field and its options. */
+    private static final int LEVELS_MAX = Limits.NESTING_MAX + 10;
+
+    private Serialized() {}
+
+    /** Tells if a text has only the characters of Base64. Each statement of a .proto file has others. */
+    public static boolean matches(String text) {
+        return !text.isBlank()
+                && text.strip()
+                        .chars()
+                        .allMatch(letter ->
+                                Names.isLetter(letter) || Names.isDigit(letter) || "+/=\r\n".indexOf(letter) >= 0);
+    }
+
+    static FileDescriptorProto read(String text) throws InvalidSchemaException {
+        FileDescriptorProto file = decode(text);
+        if (file.hasEdition() || file.getSyntax().equals("editions")) {
+            throw new InvalidSchemaException(FileParser.NO_EDITIONS);
+        }
+        if (!List.of("", "proto2", "proto3").contains(file.getSyntax())) {
+            throw new InvalidSchemaException("the syntax of its descriptor must be \"proto3\" or \"proto2\"");
+        }
+        if (file.getUnknownFields().getSerializedSize() == file.getSerializedSize()) {
+            throw neither();
+        }
+        return file.toBuilder().clearSourceCodeInfo().build();
+    }
+
+    private static FileDescriptorProto decode(String text) throws InvalidSchemaException {
+        try {
+            CodedInputStream bytes = CodedInputStream.newInstance(
+                    Base64.getDecoder().decode(text.strip().replace("\r", "").replace("\n", "")));
+            bytes.setRecursionLimit(LEVELS_MAX);
+            return FileDescriptorProto.parseFrom(bytes);
+        } catch (IOException | IllegalArgumentException invalid) {
+            if (String.valueOf(invalid.getMessage()).contains("levels of nesting")) {
+                throw new TooLargeException("The schema has more than " + Limits.NESTING_MAX + " levels.");
+            }
+            throw neither();
+        }
+    }
+
+    private static InvalidSchemaException neither() {
+        return new InvalidSchemaException(
+                "it is neither the text of a .proto file nor a FileDescriptorProto in Base64");
+    }
+
+    /** Leaves out the options without a definition, since a client's runtime may refuse them. */
+    public static String write(FileDescriptor file) {
+        try {
+            FileDescriptorProto proto = Completion.of(
+                    file, (options, written, scope) -> OptionEncoder.bytesBesides(written, options), new Budget());
+            return Base64.getEncoder().encodeToString(proto.toByteArray());
+        } catch (InvalidSchemaException invalid) {
+            throw new IllegalStateException("The file was completed once already", invalid);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.ottla.formats.protobuf.model;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+
+/** Facts about fields that their descriptors leave to the syntax. */
+public final class Fields {
+    public static final int NUMBER_MAX = (1 << 29) - 1;
+
+    private Fields() {}
+
+    public static boolean isProto3(FileDescriptor file) {
+        return file.toProto().getSyntax().equals("proto3");
+    }
+
+    public static boolean isGroup(FieldDescriptor field) {
+        return field.getType() == FieldDescriptor.Type.GROUP;
+    }
+
+    public static boolean isMessage(FieldDescriptor field) {
+        return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+    }
+
+    /** The label that the field has in a text; empty if it has none. */
+    public static String label(FieldDescriptor field) {
+        if (field.isRepeated()) {
+            return "repeated";
+        }
+        if (field.isRequired()) {
+            return "required";
+        }
+        boolean saysOptional = !isProto3(field.getFile()) || field.toProto().getProto3Optional();
+        return saysOptional && field.getRealContainingOneof() == null ? "optional" : "";
+    }
+}
