@@ -99,6 +99,11 @@ public final class Ottla implements AutoCloseable {
         return broker.get().consoleEndpoint();
     }
 
+    /** The value of {@code schema.registry.url} for clients. Empty unless {@code ottla.schemas.listener} is set. */
+    public Optional<String> schemaRegistryUrl() {
+        return broker.get().schemaRegistryUrl();
+    }
+
     /** The address of the control for tests, over HTTP. Empty unless {@code ottla.test.listener} is set. */
     public Optional<Endpoint> testEndpoint() {
         return testEndpoint;

@@ -126,7 +126,7 @@ class ArrowsTest {
     @CsvSource({
         "io.netty.., io.ottla.broker.[net|peer|cli.certificate]..",
         "io.prometheus.., io.ottla.broker.observe.prometheus..",
-        "com.sun.net.httpserver.., io.ottla.broker.[observe.console|observe.prometheus|testing.http]..",
+        "com.sun.net.httpserver.., io.ottla.broker.[observe.console|observe.registry|observe.web|observe.prometheus|testing.http]..",
         "com.google.protobuf.., io.ottla.broker.observe.telemetry",
         "org.jose4j.., io.ottla.broker.security.oauth",
         "org.apache.kafka.., io.ottla.plugin.kafka",

@@ -149,6 +149,11 @@ public final class OttlaCluster implements AutoCloseable {
         return bootstrapServers;
     }
 
+    /** The URL of the schema registry of the first broker that runs. Empty unless {@code ottla.schemas.listener} is set. */
+    public Optional<String> schemaRegistryUrl() {
+        return anyBroker().schemaRegistryUrl();
+    }
+
     /** Causes faults in these brokers, looks into them, and resets them between tests. */
     public OttlaControl control() {
         return testbed.control();

@@ -15,8 +15,10 @@ import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.image.SecurityImage;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -136,26 +138,60 @@ public record NetworkSettings(
         if (listeners.stream().allMatch(one -> one.securityProtocol() == SecurityProtocol.PLAINTEXT)) {
             return listener(interBrokerListenerName).orElseThrow();
         }
+        return strictest(listeners, OttlaKeys.CONSOLE_LISTENER, "the console", "browsers", given);
+    }
+
+    /**
+     * Like {@link #consoleSource}. It avoids the listener between brokers, to which a plug-in may give all rights. That
+     * listener's certificates do not count if clients have an encrypted listener of their own.
+     */
+    Listener schemasSource(Map<String, String> given) {
+        List<Listener> ofClients = listeners.stream()
+                .filter(one -> !one.name().equals(interBrokerListenerName))
+                .toList();
+        boolean isApart =
+                ofClients.stream().anyMatch(one -> one.securityProtocol().encrypted())
+                        && listener(interBrokerListenerName).orElseThrow().securityProtocol() == SecurityProtocol.SSL;
+        return strictest(
+                isApart ? ofClients : listeners,
+                OttlaKeys.SCHEMAS_LISTENER,
+                "the schema registry",
+                "its clients",
+                given);
+    }
+
+    /** The names, in lower case, that lead to this node and to one of its HTTP servers. */
+    public Set<String> hostNames(Endpoint server) {
+        return Stream.concat(
+                        Stream.of(server.host()),
+                        listeners.stream()
+                                .map(one -> one.advertised().map(Endpoint::host).orElse(one.host())))
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private Listener strictest(
+            List<Listener> among, String key, String server, String clients, Map<String, String> given) {
         List<Listener> strictestFirst = Stream.of(
                         SecurityProtocol.SASL_SSL,
                         SecurityProtocol.SASL_PLAINTEXT,
                         SecurityProtocol.SSL,
                         SecurityProtocol.PLAINTEXT)
-                .flatMap(protocol -> listeners.stream().filter(one -> one.securityProtocol() == protocol))
+                .flatMap(protocol -> among.stream().filter(one -> one.securityProtocol() == protocol))
                 .toList();
         boolean hasUsers = strictestFirst.stream()
                 .anyMatch(one -> one.securityProtocol().authenticated() || needsCertificate(one, given));
         List<Listener> usable = strictestFirst.stream()
-                .filter(one -> obstacle(one, given).isEmpty())
+                .filter(one -> obstacle(one, server, clients, given).isEmpty())
                 .filter(one -> one.securityProtocol().authenticated() == hasUsers)
                 .toList();
         if (usable.isEmpty()) {
             throw SettingsException.wrong(
-                    OttlaKeys.CONSOLE_LISTENER,
-                    given.get(OttlaKeys.CONSOLE_LISTENER),
+                    key,
+                    given.get(key),
                     "nothing while "
                             + strictestFirst.stream()
-                                    .flatMap(one -> obstacle(one, given).stream())
+                                    .flatMap(one -> obstacle(one, server, clients, given).stream())
                                     .findFirst()
                                     .orElseThrow());
         }
@@ -168,19 +204,20 @@ public record NetworkSettings(
                 .orElse(strictest);
     }
 
-    /** The reason why the console cannot use a listener; empty if it can. */
-    private static Optional<String> obstacle(Listener listener, Map<String, String> given) {
+    /** The reason why an HTTP server cannot use a listener; empty if it can. */
+    private static Optional<String> obstacle(
+            Listener listener, String server, String clients, Map<String, String> given) {
         if (listener.security() instanceof Security.Sasl sasl
                 && sasl.logins().mechanisms().stream().noneMatch(SaslMechanism::hasPasswords)) {
             String mechanisms = sasl.logins().mechanisms().stream()
                     .map(SaslMechanism::saslName)
                     .collect(Collectors.joining(" and "));
-            return Optional.of("listener " + listener.name() + " has only logins by " + mechanisms
-                    + ", since the console needs SCRAM or PLAIN");
+            return Optional.of("listener " + listener.name() + " has only logins by " + mechanisms + ", since " + server
+                    + " needs SCRAM or PLAIN");
         }
         return needsCertificate(listener, given)
-                ? Optional.of("listener " + listener.name()
-                        + " has ssl.client.auth=required, since the console cannot ask browsers for certificates")
+                ? Optional.of("listener " + listener.name() + " has ssl.client.auth=required, since " + server
+                        + " cannot ask " + clients + " for certificates")
                 : Optional.empty();
     }
 

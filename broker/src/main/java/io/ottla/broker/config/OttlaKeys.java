@@ -27,6 +27,9 @@ final class OttlaKeys {
     /** The address that serves the console; none unless it is set. */
     static final String CONSOLE_LISTENER = "ottla.console.listener";
 
+    /** The address that serves the schema registry; none unless it is set. */
+    static final String SCHEMAS_LISTENER = "ottla.schemas.listener";
+
     /** Whether a port that has closed counts as the end of its node. */
     static final String PORT_WATCH_ENABLE = "ottla.port.watch.enable";
 
@@ -50,6 +53,7 @@ final class OttlaKeys {
             METRICS_LISTENER,
             METRICS_SERIES_MAX,
             CONSOLE_LISTENER,
+            SCHEMAS_LISTENER,
             Writes.KEY,
             RaftTimeouts.FOUNDING_KEY,
             PORT_WATCH_ENABLE,
@@ -118,16 +122,32 @@ final class OttlaKeys {
 
     /** The console's address, if it is set. Refused if the console can use no listener. */
     static Optional<Endpoint> consoleListener(Map<String, String> given, NodeSettings node, NetworkSettings network) {
-        String text = given.get(CONSOLE_LISTENER);
+        Optional<Endpoint> found = ofBroker(CONSOLE_LISTENER, given, node);
+        if (found.isPresent()) {
+            Listener unused = network.consoleSource(given);
+            Writes unusedWrites = consoleWrites(given);
+        }
+        return found;
+    }
+
+    /** The schema registry's address, if it is set. Refused if the registry can use no listener. */
+    static Optional<Endpoint> schemasListener(Map<String, String> given, NodeSettings node, NetworkSettings network) {
+        Optional<Endpoint> found = ofBroker(SCHEMAS_LISTENER, given, node);
+        if (found.isPresent()) {
+            Listener unused = network.schemasSource(given);
+        }
+        return found;
+    }
+
+    private static Optional<Endpoint> ofBroker(String key, Map<String, String> given, NodeSettings node) {
+        String text = given.get(key);
         if (text == null) {
             return Optional.empty();
         }
-        Endpoint found = endpoint(CONSOLE_LISTENER, text, "host:port, or :port for this machine alone");
+        Endpoint found = endpoint(key, text, "host:port, or :port for this machine alone");
         if (!node.isBroker()) {
-            throw SettingsException.wrong(CONSOLE_LISTENER, text, "nothing on a node that is only a controller");
+            throw SettingsException.wrong(key, text, "nothing on a node that is only a controller");
         }
-        Listener unused = network.consoleSource(given);
-        Writes unusedWrites = consoleWrites(given);
         return Optional.of(found.host().isEmpty() ? new Endpoint("localhost", found.port()) : found);
     }
 

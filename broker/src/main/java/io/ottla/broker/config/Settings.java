@@ -85,6 +85,16 @@ public record Settings(
         return network.consoleSource(configs.given());
     }
 
+    /** The address that serves the schema registry, if any. */
+    public Optional<Endpoint> schemasListener() {
+        return OttlaKeys.schemasListener(configs.given(), node, network);
+    }
+
+    /** The listener whose TLS, logins and rights hold for the schema registry. Called only if that has a listener. */
+    public Listener schemasSource() {
+        return network.schemasSource(configs.given());
+    }
+
     /** The changes that users may make in the console. */
     public Writes consoleWrites() {
         return OttlaKeys.consoleWrites(configs.given());

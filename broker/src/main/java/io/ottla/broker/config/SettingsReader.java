@@ -159,6 +159,7 @@ final class SettingsReader {
         NetworkSettings network = NetworkSettings.of(node, listeners, configs, values, keys.sources());
         Optional<Endpoint> metricsListener = OttlaKeys.metricsListener(given);
         Optional<Endpoint> consoleListener = OttlaKeys.consoleListener(given, node, network);
+        Optional<Endpoint> unusedSchemas = OttlaKeys.schemasListener(given, node, network);
         QuorumSettings quorum =
                 new QuorumReader(values, node, network.controllerListeners()).read(OttlaKeys.foundingMs(given));
         KRaftSettings controller = KRaftSettings.of(values, given, quorum);

@@ -8,8 +8,10 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.NodeClient;
+import io.ottla.broker.schemas.Schemas;
 import io.ottla.controller.Controller;
 import io.ottla.wire.io.ApiMessage;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -17,13 +19,15 @@ import java.util.function.UnaryOperator;
  * The parts of a running broker that the control for tests uses.
  *
  * @param others asks other brokers in the name of this one
+ * @param schemas empty without {@code ottla.schemas.listener}
  */
 public record BrokerInsides(
         RunningBroker running,
         Controller controller,
         PartitionService partitions,
         Coordinators<GroupCommand, GroupEvent, ApiMessage> groups,
-        BrokerCalls others) {
+        BrokerCalls others,
+        Optional<Schemas> schemas) {
     private static final int ANSWER_TIMEOUT_MS = 5_000;
 
     /**
@@ -47,6 +51,7 @@ public record BrokerInsides(
                 network.controller(),
                 broker.partitions(),
                 broker.groups().coordinators(),
-                others);
+                others,
+                running.schemaRegistryUrl().map(any -> broker.schemas().service()));
     }
 }

@@ -39,6 +39,7 @@ final class BrokerRole {
     private final TierWiring tier;
     private final GroupWiring groups;
     private final ReplicationWiring replication;
+    private final SchemaWiring schemas;
     private final TrafficWiring traffic;
     private final TierReadWiring tierReads;
     private final ShareStateWiring shareStates;
@@ -68,6 +69,7 @@ final class BrokerRole {
         groups = new GroupWiring(node, service, shareStates);
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
+        schemas = new SchemaWiring(node, network, service, replication);
         traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
         tierReads = new TierReadWiring(node, tier, service);
         var deadLetters = new DeadLetterWiring(node, service, replication);
@@ -100,6 +102,7 @@ final class BrokerRole {
                 new BackupWiring(tier, service, groups, shareStates),
                 logReports,
                 telemetry,
+                schemas,
                 network);
     }
 
@@ -115,7 +118,9 @@ final class BrokerRole {
         ControllerAccess cluster = new ControllerAccess(controller, quorum.map(QuorumEndpoint::link), beforeStop);
         quorum.ifPresent(endpoint -> stalls.tellOthersOn(endpoint.loop()));
         parts.forEach(part -> part.follow(cluster));
-        network.serve(handlers(cluster, quorum), traffic.quotas());
+        HandlerTable handlers = handlers(cluster, quorum);
+        schemas.askThrough(handlers);
+        network.serve(handlers, traffic.quotas());
         parts.forEach(part -> part.beforeJoin(cluster));
         FirstFolderReports folders = membership.join(cluster, partitions);
 
@@ -200,6 +205,10 @@ final class BrokerRole {
 
     ShareWiring shares() {
         return shares;
+    }
+
+    SchemaWiring schemas() {
+        return schemas;
     }
 
     TierWiring tier() {

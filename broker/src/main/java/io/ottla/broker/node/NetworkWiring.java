@@ -4,6 +4,7 @@ import io.ottla.broker.api.discovery.NodeAddresses;
 import io.ottla.broker.config.ConnectionLimits;
 import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.RequestQuota;
 import io.ottla.broker.dispatch.address.ConnectionQuotas;
@@ -38,6 +39,8 @@ final class NetworkWiring implements BrokerPart {
 
     /** Has the credentials for logins. Set before clients are let in. */
     private volatile Controller controller;
+
+    private Authorizer authorizer;
 
     /** Starts the shards and opens the listeners, without accepting connections yet. */
     NetworkWiring(Node node, Optional<TlsEndpoints> tls, Optional<PluginWiring> plugins) throws IOException {
@@ -83,7 +86,8 @@ final class NetworkWiring implements BrokerPart {
     }
 
     void serve(HandlerTable handlers, RequestQuota quota) {
-        server.serve(handlers, Authorizers.of(settings, controller, plugins), quota);
+        authorizer = Authorizers.of(settings, controller, plugins);
+        server.serve(handlers, authorizer, quota);
         node.parts().add("The connections", server::close);
     }
 
@@ -103,6 +107,11 @@ final class NetworkWiring implements BrokerPart {
     /** This node's own controller. Called after {@link #follow}. */
     Controller controller() {
         return controller;
+    }
+
+    /** Called after {@link #serve}. */
+    Authorizer authorizer() {
+        return authorizer;
     }
 
     Server server() {

@@ -40,11 +40,8 @@ import io.ottla.storage.disk.DiskWithSpare;
 import io.ottla.storage.log.StorageFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -142,6 +139,7 @@ public final class NodeStart {
         plugins = openPlugins();
         Optional<TlsEndpoints> tls = openTls();
         Optional<ConsoleEndpoint> console = openConsole(tls);
+        Optional<RegistryListener> registry = openRegistry(tls);
         // The ports are bound before anything is written. If a port is taken, the start changes nothing.
         // The broker reaches the active controller over the quorum's I/O loop. So this loop starts before the broker,
         // and ends after it.
@@ -187,6 +185,9 @@ public final class NodeStart {
                 node.metrics(),
                 metricsEndpoint,
                 consoleEndpoint,
+                registry.isPresent()
+                        ? Optional.of(registry.get().serve(broker.orElseThrow(), controller))
+                        : Optional.empty(),
                 node.parts());
     }
 
@@ -255,24 +256,20 @@ public final class NodeStart {
             return Optional.empty();
         }
         Endpoint wanted = settings.consoleListener().get();
-        Set<String> names = new HashSet<>();
-        names.add(wanted.host().toLowerCase(Locale.ROOT));
-        for (Listener listener : settings.network().listeners()) {
-            names.add(listener.advertised()
-                    .map(Endpoint::host)
-                    .orElse(listener.host())
-                    .toLowerCase(Locale.ROOT));
-        }
         Listener source = settings.consoleSource();
         ConsoleEndpoint opened = ConsoleEndpoint.open(
                 new InetSocketAddress(wanted.host(), wanted.port()),
-                names,
+                settings.network().hostNames(wanted),
                 node.metrics(),
                 node.clockMs(),
                 tls.isPresent() ? tls.get().of(source.name()) : Optional.empty(),
                 source.security() instanceof Security.Sasl sasl ? Optional.of(sasl.logins()) : Optional.empty());
         node.parts().add("The console", opened::close);
         return Optional.of(opened);
+    }
+
+    private Optional<RegistryListener> openRegistry(Optional<TlsEndpoints> tls) throws IOException {
+        return settings.schemasListener().isPresent() ? Optional.of(new RegistryListener(node, tls)) : Optional.empty();
     }
 
     private Endpoint serve(ConsoleEndpoint console, BrokerRole broker, Controller controller) {

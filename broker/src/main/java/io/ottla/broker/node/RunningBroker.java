@@ -12,6 +12,7 @@ public final class RunningBroker implements AutoCloseable {
     private final Metrics metrics;
     private final Optional<Endpoint> metricsEndpoint;
     private final Optional<Endpoint> consoleEndpoint;
+    private final Optional<String> schemaRegistryUrl;
     private final StartedParts parts;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -20,11 +21,13 @@ public final class RunningBroker implements AutoCloseable {
             Metrics metrics,
             Optional<Endpoint> metricsEndpoint,
             Optional<Endpoint> consoleEndpoint,
+            Optional<String> schemaRegistryUrl,
             StartedParts parts) {
         this.endpoints = List.copyOf(endpoints);
         this.metrics = metrics;
         this.metricsEndpoint = metricsEndpoint;
         this.consoleEndpoint = consoleEndpoint;
+        this.schemaRegistryUrl = schemaRegistryUrl;
         this.parts = parts;
     }
 
@@ -42,6 +45,10 @@ public final class RunningBroker implements AutoCloseable {
 
     public Optional<Endpoint> consoleEndpoint() {
         return consoleEndpoint;
+    }
+
+    public Optional<String> schemaRegistryUrl() {
+        return schemaRegistryUrl;
     }
 
     @Override

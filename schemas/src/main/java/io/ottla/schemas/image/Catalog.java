@@ -42,6 +42,10 @@ public final class Catalog {
         return subjects;
     }
 
+    public int versionCount() {
+        return offsets.size();
+    }
+
     /** An unknown subject is an empty one. */
     public Subject subject(SubjectName name) {
         return subjects.getOrDefault(name, Subject.EMPTY);

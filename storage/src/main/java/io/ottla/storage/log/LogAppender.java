@@ -44,6 +44,10 @@ final class LogAppender {
         this.stagedEndOffset = log.logEndOffset;
     }
 
+    long stagedEndOffset() {
+        return stagedEndOffset;
+    }
+
     boolean isEmpty() {
         return writer.staged().isEmpty();
     }

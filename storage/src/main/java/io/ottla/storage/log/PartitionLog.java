@@ -153,9 +153,13 @@ public final class PartitionLog {
         return log.health.isDamaged() && !log.config.tier().isEnabled() ? log.firstStoredOffset() : log.logStartOffset;
     }
 
-    /** The end of the written log. Staged batches do not count. */
+    /** The end of the written log. Staged batches count only for {@link #stagedEndOffset}. */
     public long logEndOffset() {
         return log.logEndOffset;
+    }
+
+    public long stagedEndOffset() {
+        return appender.stagedEndOffset();
     }
 
     /** After a restart, this is the log's local start until {@link #updateHighWatermark} is called. */

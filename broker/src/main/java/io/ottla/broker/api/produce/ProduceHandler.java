@@ -2,6 +2,7 @@ package io.ottla.broker.api.produce;
 
 import io.ottla.broker.coordinator.guard.TransactionGuards;
 import io.ottla.broker.coordinator.guard.TransactionalBatch;
+import io.ottla.broker.data.append.ConditionalAppend;
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.ClusterViews;
 import io.ottla.broker.data.partition.CompressionCheck;
@@ -16,6 +17,7 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.metrics.TopicTraffic;
 import io.ottla.broker.shard.Gather;
+import io.ottla.broker.shard.Lazy;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -62,6 +64,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     private final TransactionGuards guards;
     private final ClientQuotas quotas;
     private final CompressionCheck check;
+    private final Lazy<SchemaAppends> schemaAppends;
     private final BlockHeap blocks = new BlockHeap(Unpacking.REBUILD_FACTOR * TopicSettings.REPACKED_BYTES_MAX);
 
     public ProduceHandler(
@@ -75,6 +78,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         this.guards = guards;
         this.quotas = quotas;
         this.check = check;
+        this.schemaAppends = new Lazy<>(() -> new SchemaAppends(partitions, views));
     }
 
     @Override
@@ -100,6 +104,11 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
 
     @Override
     public void handle(RequestContext context, ProduceRequest request, Responder<ProduceResponse> responder) {
+        if (request.acks() == ConditionalAppend.ACKS
+                && ConditionalAppend.in(request).isPresent()) {
+            schemaAppends.get().handle(context, request, responder);
+            return;
+        }
         Unpack unpack = check == CompressionCheck.ALL
                 ? Unpack.ALWAYS
                 : BatchSample.of(context.connection()).next();

@@ -14,7 +14,10 @@ public final class ObjectStores {
     public static ObjectStore open(StoreSettings settings, RandomGenerator random) {
         return switch (settings) {
             case StoreSettings.Folder folder -> new FolderStore(new FileDisk(), folder.root(), random);
-            case StoreSettings.S3 s3 -> S3Module.open(s3);
+            case StoreSettings.S3 s3 ->
+                Modules.find(StoreSettings.S3Provider.class, "s3", "ottla-s3", s3.toString())
+                        .getFirst()
+                        .open(s3);
         };
     }
 }

@@ -14,6 +14,9 @@ final class ThreadPool implements Pool {
     /** Enough for an interrupted task to close its files. */
     private static final long END_PATIENCE_MS = 200;
 
+    /** The checks of schemas recurse deeply. Only the used pages take memory. */
+    private static final long STACK_BYTES = 16 << 20;
+
     private final ThreadPoolExecutor executor;
     private final Waiting waiting;
 
@@ -25,7 +28,11 @@ final class ThreadPool implements Pool {
                 IDLE_S,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                Thread.ofPlatform().name("ottla-" + name + "-", 0).daemon().factory(),
+                Thread.ofPlatform()
+                        .name("ottla-" + name + "-", 0)
+                        .daemon()
+                        .stackSize(STACK_BYTES)
+                        .factory(),
                 new ThreadPoolExecutor.DiscardPolicy());
         executor.allowCoreThreadTimeOut(true);
     }

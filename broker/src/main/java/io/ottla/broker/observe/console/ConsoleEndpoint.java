@@ -9,10 +9,10 @@ import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Weight;
-import io.ottla.broker.observe.console.secure.HttpsListener;
-import io.ottla.broker.observe.console.secure.PasswordLogins;
-import io.ottla.broker.observe.console.secure.Users;
 import io.ottla.broker.observe.lag.OwnQueues;
+import io.ottla.broker.observe.web.secure.HttpsListener;
+import io.ottla.broker.observe.web.secure.PasswordLogins;
+import io.ottla.broker.observe.web.secure.Users;
 import io.ottla.broker.peer.client.BrokerConnection;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
@@ -51,6 +51,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private static final int NO_BODY = -1;
     private static final int UNKNOWN_LENGTH = 0;
     private static final int OK = 200;
+    private static final int USERS_MAX = 20;
     static final String API = "/api/";
 
     static final long PATIENCE_S = 10;
@@ -187,8 +188,8 @@ public final class ConsoleEndpoint implements AutoCloseable {
                             + " ottla.console.listener begin with localhost");
         }
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
-        Optional<Users<Api>> users =
-                logins.map(sasl -> new Users<>(new PasswordLogins(sasl, security), new UserApis(known), clockMs));
+        Optional<Users<Api>> users = logins.map(
+                sasl -> new Users<>(new PasswordLogins(sasl, security), new UserApis(known), clockMs, USERS_MAX));
         serving.set(new Serving(known, new Api.OwnFacts(metrics, found, led), allowed, users));
     }
 

@@ -2,7 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.web.KnownHosts;
-import java.util.Locale;
+import io.ottla.broker.observe.web.Sites;
 import java.util.Set;
 
 /**
@@ -45,14 +45,10 @@ final class Guard {
 
     void check(Sender sender) throws Refusal {
         checkHost(sender.host());
-        if (sender.origin() != null && !isSameOrigin(sender)) {
+        if (Sites.isOther(sender.method(), sender.host(), sender.origin(), sender.site(), sender.mode())) {
             throw new Refusal(FORBIDDEN, "pages of other sites cannot use the console");
         }
-        String site = sender.site();
-        if (site != null && !site.equals("same-origin") && !site.equals("none") && !isFollowedLink(sender)) {
-            throw new Refusal(FORBIDDEN, "pages of other sites cannot use the console");
-        }
-        if (isChange(sender.method()) && sender.ownHeader() == null) {
+        if (Sites.isChange(sender.method()) && sender.ownHeader() == null) {
             throw new Refusal(FORBIDDEN, "a request that changes something needs the header " + OWN_HEADER);
         }
     }
@@ -64,21 +60,5 @@ final class Guard {
                     "this console does not know the name that you used for it: use its address, or set the name in"
                             + " ottla.console.listener");
         }
-    }
-
-    /** Accepts both schemes, because browsers may reach the console through a proxy that speaks TLS. */
-    private static boolean isSameOrigin(Sender sender) {
-        String origin = sender.origin().toLowerCase(Locale.ROOT);
-        String host = sender.host().toLowerCase(Locale.ROOT);
-        return origin.equals("http://" + host) || origin.equals("https://" + host);
-    }
-
-    /** Links to the console work from anywhere. The other site does not see the answer. */
-    private static boolean isFollowedLink(Sender sender) {
-        return !isChange(sender.method()) && "navigate".equals(sender.mode());
-    }
-
-    private static boolean isChange(String method) {
-        return !method.equals("GET") && !method.equals("HEAD");
     }
 }

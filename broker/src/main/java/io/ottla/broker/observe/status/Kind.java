@@ -30,6 +30,7 @@ public enum Kind {
     DISK_FILLS(Level.WARNING, "docs/recovery.md#a-full-disk"),
     STORE_FAILS(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
     UPLOADS_WAIT(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
+    SCHEMAS_UNUSABLE(Level.WARNING, "docs/recovery.md#the-schema-registry-refuses-changes"),
     MEMORY_SHORT(Level.WARNING, "docs/limits.md#when-the-budget-is-spent"),
     RECORDS_CUT_OFF(Level.WARNING, "docs/recovery.md#records-that-were-cut-off"),
     TRANSACTION_OPEN(Level.WARNING, "docs/recovery.md#a-transaction-hangs"),

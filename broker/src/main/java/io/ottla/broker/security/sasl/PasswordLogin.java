@@ -1,5 +1,7 @@
 package io.ottla.broker.security.sasl;
 
+import io.ottla.broker.net.session.Principal;
+import io.ottla.broker.net.session.Session;
 import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.controller.image.SecurityImage;
 import io.ottla.controller.image.SecurityImage.ScramUser;
@@ -30,6 +32,11 @@ public final class PasswordLogin implements ClientLogin {
 
     public String user() {
         return credentials.user();
+    }
+
+    /** The session that a listener begins after this login. */
+    public Session session() {
+        return new Session(new Principal("User", user()), Optional.of(new FinishedLogin(mechanism, user(), false)));
     }
 
     @Override

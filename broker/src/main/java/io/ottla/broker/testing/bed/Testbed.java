@@ -25,8 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,14 +51,7 @@ public final class Testbed implements AutoCloseable {
     }
 
     private ControlEndpoint listen(Endpoint wanted, Settings settings) {
-        Set<String> names = Stream.concat(
-                        Stream.of(wanted.host()),
-                        settings.network().listeners().stream()
-                                .map(listener -> listener.advertised()
-                                        .map(Endpoint::host)
-                                        .orElse(listener.host())))
-                .map(name -> name.toLowerCase(Locale.ROOT))
-                .collect(Collectors.toUnmodifiableSet());
+        Set<String> names = settings.network().hostNames(wanted);
         try {
             return new ControlEndpoint(
                     wanted, new KnownHosts(names), control.thenApply(ready -> new Routes(ready, this::advertise)));

@@ -1,9 +1,9 @@
 package io.ottla.broker.testing.run;
 
 import io.ottla.broker.config.Settings;
-import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.HandlerCall;
 import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.OwnCall;
 import io.ottla.broker.node.BrokerInsides;
 import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.node.machine.Server;
@@ -14,7 +14,6 @@ import io.ottla.broker.testing.fault.FaultyCalls;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.controller.image.TopicsImage;
 import io.ottla.storage.dirs.CleanShutdownMarker;
-import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,8 +83,8 @@ public final class TestedNode implements AutoCloseable {
 
     /** Sends a request past the cable and the faults, in the newest version. */
     public ApiMessage ask(ApiMessage request) throws NotYetException {
-        ApiHandler<?, ?> handler = handlers.find(ApiKey.find(request.apiKey()));
-        return answer(OwnCall.begin(handler, settings.network().interBrokerListenerName(), request));
+        return answer(OwnCall.begin(
+                handlers, settings.network().interBrokerListenerName(), request, System.currentTimeMillis()));
     }
 
     /** Waits for work of this broker. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker without the metrics endpoint, the console and OAUTHBEARER does not load the classes for them. */
+/** A broker without the metrics endpoint, the console, the schema registry and OAUTHBEARER does not load the classes for them. */
 @Timeout(120)
 @Tag("full")
 class AbsentWhenOffTest {
@@ -28,6 +28,11 @@ class AbsentWhenOffTest {
         assertThat(loaded)
                 .noneMatch(line -> line.contains("io.ottla.broker.observe.prometheus")
                         || line.contains("io.ottla.broker.observe.console")
+                        || line.contains("io.ottla.broker.observe.web")
+                        || line.contains("io.ottla.broker.observe.registry")
+                        || line.contains("io.ottla.broker.schemas")
+                        || line.contains("io.ottla.schemas")
+                        || line.contains("io.ottla.formats")
                         || line.contains("io.ottla.broker.observe.lag")
                         || line.contains("io.ottla.broker.observe.hot")
                         || line.contains("io.ottla.broker.data.traffic")

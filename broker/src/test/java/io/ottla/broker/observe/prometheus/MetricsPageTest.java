@@ -16,6 +16,7 @@ import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.metrics.Sample;
 import io.ottla.broker.node.Traffic;
 import io.ottla.broker.observe.health.BrokerHealth;
+import io.ottla.broker.observe.registry.RegistryClient;
 import io.ottla.broker.observe.scrape.AllValues;
 import io.ottla.broker.observe.telemetry.TelemetryMetrics;
 import io.ottla.broker.security.sasl.SaslLogins;
@@ -86,9 +87,11 @@ class MetricsPageTest {
                 .set("controller.quorum.voters", "1@localhost:" + controllerPort)
                 .temporaryData()
                 .set("ottla.metrics.listener", "localhost:0")
+                .set("ottla.schemas.listener", ":0")
                 .build();
         try (Ottla broker = Ottla.start(settings)) {
             Traffic.produce(broker);
+            RegistryClient.of(broker).get("/");
             RequestErrors.count(broker.metrics(), "Fetch", "OFFSET_OUT_OF_RANGE", RequestErrors.CONSOLE_CLIENT_ID);
             add(broker.metrics(), samples);
         }

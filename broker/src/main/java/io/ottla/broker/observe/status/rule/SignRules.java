@@ -42,6 +42,7 @@ record SignRules(int brokerId, Sign sign) {
             case TIER_FAILS -> tierFails();
             case UPLOAD_WAITS -> uploadWaits();
             case CERTIFICATE -> certificate();
+            case SCHEMAS -> schemas();
         };
     }
 
@@ -159,6 +160,12 @@ record SignRules(int brokerId, Sign sign) {
         return of(Kind.UPLOADS_WAIT, "Segments of " + partitions() + " have waited over " + wait + " for their upload")
                 .because("The store fails, the copy quota is below the rate of writes, or a transaction is open.")
                 .remedy("Look for an error in the log of " + broker() + ", or raise the quota.");
+    }
+
+    private Finding schemas() {
+        return of(Kind.SCHEMAS_UNUSABLE, "The schema registry of " + broker() + " cannot use the topic _schemas")
+                .because(said(sign.detail()))
+                .remedy("Correct the topic's settings, its replicas or the brokers' rights. No restart is needed.");
     }
 
     private Finding certificate() {

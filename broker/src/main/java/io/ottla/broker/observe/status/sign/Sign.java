@@ -50,7 +50,9 @@ public record Sign(Type type, Optional<TopicPartition> partition, long amount, S
         /** A segment has waited for longer than {@link Signs#UPLOAD_WAIT_MAX}. */
         UPLOAD_WAITS,
         /** The detail names the listener. The amount is the milliseconds left, and negative after the end. */
-        CERTIFICATE
+        CERTIFICATE,
+        /** The detail tells why the schema registry cannot use its topic. */
+        SCHEMAS
     }
 
     public static Sign ofBroker(Type type, long amount, String detail) {

@@ -1,9 +1,9 @@
-package io.ottla.broker.observe.console.secure;
+package io.ottla.broker.observe.web.secure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.broker.observe.console.secure.Users.TooManyUsersException;
+import io.ottla.broker.observe.web.secure.Users.TooManyUsersException;
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.security.sasl.SaslClient;
@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how long the console relies on a login, in virtual time. The broker is a table of passwords. */
 class UsersTest {
+    private static final int USERS_MAX = 20;
     private final Map<String, String> passwords = new HashMap<>(Map.of("alice", "old", "bob", "old"));
     private final List<String> logins = new ArrayList<>();
     private boolean isAway;
@@ -55,7 +56,8 @@ class UsersTest {
                     return false;
                 }
             },
-            () -> nowMs);
+            () -> nowMs,
+            USERS_MAX);
 
     /** In PLAIN, this has the name and the password. */
     private static String firstMessage(ClientLogin login) {
@@ -125,7 +127,7 @@ class UsersTest {
         find("alice", "old");
         find("bob", "old");
         nowMs++;
-        for (int others = 2; others < Users.USERS_MAX; others++) {
+        for (int others = 2; others < USERS_MAX; others++) {
             passwords.put("user" + others, "x");
             find("user" + others, "x");
         }
@@ -144,7 +146,7 @@ class UsersTest {
     /** Each login makes the console collect new facts, so users must not push each other out all the time. */
     @Test
     void usersWithOpenPagesAreNotForgottenForOthers() throws Exception {
-        for (int user = 0; user < Users.USERS_MAX; user++) {
+        for (int user = 0; user < USERS_MAX; user++) {
             passwords.put("user" + user, "x");
             find("user" + user, "x");
         }
@@ -152,7 +154,7 @@ class UsersTest {
             nowMs += 1_000;
             assertThatThrownBy(() -> find("alice", "old")).isInstanceOf(TooManyUsersException.class);
             logins.clear();
-            for (int user = 0; user < Users.USERS_MAX; user++) {
+            for (int user = 0; user < USERS_MAX; user++) {
                 assertThat(find("user" + user, "x")).isPresent();
             }
             assertThat(logins).isEmpty();

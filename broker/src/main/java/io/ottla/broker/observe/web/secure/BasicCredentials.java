@@ -1,4 +1,4 @@
-package io.ottla.broker.observe.console.secure;
+package io.ottla.broker.observe.web.secure;
 
 import io.ottla.broker.security.jaas.Credentials;
 import java.nio.charset.StandardCharsets;

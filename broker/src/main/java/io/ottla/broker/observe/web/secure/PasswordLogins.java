@@ -1,4 +1,4 @@
-package io.ottla.broker.observe.console.secure;
+package io.ottla.broker.observe.web.secure;
 
 import io.ottla.broker.security.jaas.Credentials;
 import io.ottla.broker.security.sasl.PasswordLogin;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Chooses the mechanisms by which the console logs in as a user. A listener may know some of its users by PLAIN, and
+ * Chooses the mechanisms by which an HTTP server logs in as a user. A listener may know some of its users by PLAIN, and
  * others by SCRAM. A login by each mechanism would count as a failure for all but one of them.
  */
 public final class PasswordLogins {

@@ -1,4 +1,4 @@
-package io.ottla.broker.observe.console.secure;
+package io.ottla.broker.observe.web.secure;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -39,7 +39,7 @@ public final class HttpsListener {
         return Runtime.version().feature() >= JAVA_WITHOUT_PINNING
                 ? Executors.newVirtualThreadPerTaskExecutor()
                 : Executors.newCachedThreadPool(task -> {
-                    Thread thread = new Thread(task, "ottla-console");
+                    Thread thread = new Thread(task, "ottla-https");
                     thread.setDaemon(true);
                     return thread;
                 });

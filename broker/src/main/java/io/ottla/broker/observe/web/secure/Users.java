@@ -1,4 +1,4 @@
-package io.ottla.broker.observe.console.secure;
+package io.ottla.broker.observe.web.secure;
 
 import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.security.jaas.Credentials;
@@ -23,23 +23,17 @@ import javax.crypto.spec.SecretKeySpec;
  * The users whose logins the broker has accepted lately. Each has a {@code T} of its own, which belongs to a name and a
  * password together. A refused login is not kept. Any thread may use this class.
  *
- * @param <T> what the console keeps for a user
+ * @param <T> what the server keeps for a user
  */
 public final class Users<T> {
     /**
-     * The highest number of users at a time. The one who has been away for longest is forgotten first. Users who log in
-     * at the same moment may exceed the number until the next login.
-     */
-    static final int USERS_MAX = 20;
-
-    /**
      * A user with an open page sends requests more often than this. Such a user is not forgotten for another one.
-     * Otherwise 21 users would push each other out at each request, and each request would need a login and new facts.
+     * Otherwise too many users would push each other out at each request, and each request would need a login and new facts.
      */
     static final long IN_USE_MS = 10_000;
 
     /**
-     * The time after which the console logs in again. A changed password so holds within a minute, even if the broker
+     * The time after which the server logs in again. A changed password so holds within a minute, even if the broker
      * takes some seconds to answer.
      */
     static final long CHECKED_MS = 40_000;
@@ -50,12 +44,13 @@ public final class Users<T> {
     private final PasswordLogins logins;
     private final Broker<T> broker;
     private final LongSupplier clockMs;
+    private final int usersMax;
     private final SecretKeySpec secret;
 
     /** By the hash of name and password, so that a comparison tells nothing about a password. */
     private final Map<String, User<T>> known = new ConcurrentHashMap<>();
 
-    /** Logs in to the broker, and makes what the console keeps for a user. */
+    /** Logs in to the broker, and makes what the server keeps for a user. */
     public interface Broker<T> {
         /**
          * Logs in once.
@@ -77,12 +72,17 @@ public final class Users<T> {
         }
     }
 
-    /** {@link #USERS_MAX} others use the console at the moment. */
+    /** The highest number of others use the server at the moment. */
     public static final class TooManyUsersException extends Exception {
         private static final long serialVersionUID = 1L;
     }
 
-    public Users(PasswordLogins logins, Broker<T> broker, LongSupplier clockMs) {
+    /**
+     * @param usersMax the highest number of users at a time. The one who has been away for longest is forgotten first.
+     *     Users who log in at the same moment may exceed the number until the next login
+     */
+    public Users(PasswordLogins logins, Broker<T> broker, LongSupplier clockMs, int usersMax) {
+        this.usersMax = usersMax;
         this.logins = logins;
         this.broker = broker;
         this.clockMs = clockMs;
@@ -138,7 +138,7 @@ public final class Users<T> {
     }
 
     private void makeRoom(long nowMs) throws TooManyUsersException {
-        while (known.size() >= USERS_MAX) {
+        while (known.size() >= usersMax) {
             Map.Entry<String, User<T>> eldest = Collections.min(
                     known.entrySet(),
                     Comparator.comparingLong(entry -> entry.getValue().usedAtMs()));

@@ -1,13 +1,9 @@
-package io.ottla.broker.testing.run;
+package io.ottla.broker.dispatch;
 
-import io.ottla.broker.dispatch.Access;
-import io.ottla.broker.dispatch.ApiHandler;
-import io.ottla.broker.dispatch.PermittedCall;
-import io.ottla.broker.dispatch.RequestContext;
-import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.net.ConnectionInfo;
 import io.ottla.broker.net.session.Principal;
 import io.ottla.storage.log.LogSlice;
+import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.BufferRecords;
 import io.ottla.wire.message.FetchResponse;
@@ -17,26 +13,33 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** A request of the test itself. It goes straight to the handler, so it needs no login, certificate or right. */
-final class OwnCall<R> implements Responder<R> {
+/** A request from inside the broker. It goes straight to the handler, so it needs no login, certificate or right. */
+public final class OwnCall<R> implements Responder<R> {
     private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     private final CompletableFuture<R> answer = new CompletableFuture<>();
 
     private OwnCall() {}
 
+    /** Sends a request in the newest version. */
+    public static CompletableFuture<ApiMessage> begin(
+            HandlerTable handlers, String listener, ApiMessage request, long nowMs) {
+        return begin(handlers.find(ApiKey.find(request.apiKey())), listener, request, nowMs)
+                .thenApply(answer -> answer);
+    }
+
     // The caller has found the handler by the request's API.
     @SuppressWarnings("unchecked")
-    static <Q extends ApiMessage, R extends ApiMessage> CompletableFuture<R> begin(
-            ApiHandler<Q, R> handler, String listener, ApiMessage request) {
+    private static <Q extends ApiMessage, R extends ApiMessage> CompletableFuture<R> begin(
+            ApiHandler<Q, R> handler, String listener, ApiMessage request, long nowMs) {
         RequestContext context = new RequestContext(
                 new ConnectionInfo(-1, listener, HERE, HERE),
                 Principal.ANONYMOUS,
                 (short) handler.versions().highest(),
                 0,
-                "ottla-control",
+                "ottla-own",
                 0,
-                System.currentTimeMillis(),
+                nowMs,
                 Access.UNLIMITED);
         OwnCall<R> call = new OwnCall<>();
         PermittedCall.handle(handler, context, (Q) request, call);
@@ -51,7 +54,7 @@ final class OwnCall<R> implements Responder<R> {
         answer.complete(response);
     }
 
-    /** Reads on the broker's thread. On the test's thread, an interrupt would close the segment's file. */
+    /** Reads on the broker's thread. On the caller's thread, an interrupt would close the segment's file. */
     private void readRecords(FetchResponse.PartitionData partition) {
         if (partition.records() instanceof LogSlice slice) {
             try {

@@ -1,0 +1,92 @@
+package io.ottla.broker.api.produce;
+
+import io.ottla.broker.data.append.AppendTurns;
+import io.ottla.broker.data.append.ConditionalAppend;
+import io.ottla.broker.data.partition.AppendReply;
+import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionReceiver;
+import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.Responder;
+import io.ottla.broker.shard.NextStep;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.controller.access.Operation;
+import io.ottla.schemas.topic.SchemaTopic;
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.producer.Verification;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.Admission;
+import io.ottla.wire.batch.BatchAdmission;
+import io.ottla.wire.batch.BatchRules;
+import io.ottla.wire.io.BufferRecords;
+import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.ProduceRequest;
+import io.ottla.wire.message.ProduceResponse;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The leader's side of a {@link ConditionalAppend}. Only brokers may ask for one, and only for the registry's topic. */
+final class SchemaAppends {
+    private static final TopicPartition PARTITION = new TopicPartition(SchemaTopic.NAME, 0);
+    private static final short ACKS_ALL = -1;
+
+    private final PartitionTable table;
+    private final ClusterViews views;
+    private final AppendTurns turns = new AppendTurns();
+
+    SchemaAppends(Partitions partitions, ClusterViews views) {
+        this.table = partitions.tableOf(PARTITION);
+        this.views = views;
+    }
+
+    void handle(RequestContext context, ProduceRequest request, Responder<ProduceResponse> responder) {
+        var response = new ProduceResponseBuilder(
+                views.current(), context.apiVersion(), context.connection().listenerName());
+        Consumer<AppendReply> reply = one -> responder.send(response.response(request, List.of(one)));
+        ProduceRequest.TopicProduceData topic = request.topicData().getFirst();
+        ProduceRequest.PartitionProduceData data = topic.partitionData().getFirst();
+        if (!context.access().may(Operation.CLUSTER_ACTION)) {
+            reply.accept(AppendReply.refused(ErrorCode.CLUSTER_AUTHORIZATION_FAILED));
+        } else if (data.index() == PARTITION.partition() && data.records() instanceof BufferRecords records) {
+            ConditionalAppend condition = ConditionalAppend.in(request).orElseThrow();
+            responder.offload(() -> {
+                Admission admission = admit(records.buffer(), context);
+                table.shard()
+                        .send(new NextStep(
+                                turn -> find(topic.topicId(), condition, admission, turn, reply), responder::fail));
+            });
+        } else {
+            reply.accept(AppendReply.refused(ErrorCode.INVALID_REQUEST));
+        }
+    }
+
+    private Admission admit(ByteBuffer batch, RequestContext context) {
+        BatchRules rules = views.current().settingsOf(PARTITION.topic()).batches();
+        return BatchAdmission.decide(
+                batch, context.apiVersion(), rules, table.shard().clock().nowMs(context.receivedAtMs()));
+    }
+
+    private void find(
+            Uuid topicId, ConditionalAppend condition, Admission admission, ShardTurn turn, Consumer<AppendReply> to) {
+        Consumer<ErrorCode> refuse = error -> to.accept(AppendReply.refused(error));
+        Consumer<Partition> append = partition -> {
+            ErrorCode error = partition.isOf(topicId)
+                    ? partition.checkLeader(condition.leaderEpoch())
+                    : ErrorCode.UNKNOWN_TOPIC_ID;
+            if (error != ErrorCode.NONE) {
+                refuse.accept(error);
+            } else if (admission instanceof Admission.Refused refused) {
+                refuse.accept(refused.error());
+            } else if (turns.admits(condition, partition.log().stagedEndOffset(), turn.steadyMs())) {
+                ByteBuffer batch = ((Admission.Admitted) admission).batch().bytes();
+                table.append(partition, batch, Verification.NO_TICKET, ACKS_ALL, turn, to);
+            } else {
+                refuse.accept(ConditionalAppend.LOST);
+            }
+        };
+        table.find(PARTITION, PartitionReceiver.of(append, refuse));
+    }
+}

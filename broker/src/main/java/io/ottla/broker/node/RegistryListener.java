@@ -1,0 +1,71 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.config.Endpoint;
+import io.ottla.broker.config.Listener;
+import io.ottla.broker.config.Security;
+import io.ottla.broker.net.tls.TlsEndpoints;
+import io.ottla.broker.net.tls.TlsSockets;
+import io.ottla.broker.observe.registry.Gate;
+import io.ottla.broker.observe.registry.RegistryEndpoint;
+import io.ottla.broker.observe.web.secure.PasswordLogins;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.controller.Controller;
+import io.ottla.schemas.format.Format;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The HTTP listener of the schema registry. Used on the thread that starts the node. */
+final class RegistryListener {
+    private static final Logger LOG = LoggerFactory.getLogger(RegistryListener.class);
+
+    private final Node node;
+    private final Endpoint wanted;
+    private final Listener source;
+    private final Optional<TlsSockets> tls;
+    private final RegistryEndpoint endpoint;
+
+    /** Opens the port. Missing formats stop the start here, before anything is written. */
+    RegistryListener(Node node, Optional<TlsEndpoints> endpoints) throws IOException {
+        this.node = node;
+        this.wanted = node.settings().schemasListener().orElseThrow();
+        this.source = node.settings().schemasSource();
+        this.tls = endpoints.flatMap(all -> all.of(source.name())).map(TlsSockets::new);
+        List<Format> unused = SchemaStart.formats();
+        try {
+            this.endpoint = new RegistryEndpoint(
+                    new InetSocketAddress(wanted.host(), wanted.port()),
+                    node.settings().network().hostNames(wanted),
+                    tls,
+                    node.metrics());
+        } catch (IOException e) {
+            throw new IOException("the schema registry cannot be served at " + wanted + ": " + e.getMessage(), e);
+        }
+        node.parts().add("The port of the schema registry", endpoint::close);
+    }
+
+    /** Returns the registry's URL. */
+    String serve(BrokerRole broker, Controller controller) {
+        Optional<PasswordLogins> logins = source.security() instanceof Security.Sasl sasl
+                ? Optional.of(new PasswordLogins(
+                        sasl.logins(), () -> controller.image().security()))
+                : Optional.empty();
+        NetworkWiring network = broker.network();
+        var home = new ClusterClient.Home(node.id(), network.ownAddress(source.name()), new LongAdder(), tls);
+        endpoint.serve(
+                broker.schemas().service(),
+                new Gate(source.name(), home, logins, network.authorizer(), node.clockMs()));
+        InetSocketAddress bound = endpoint.address();
+        if (logins.isPresent() && tls.isEmpty() && !bound.getAddress().isLoopbackAddress()) {
+            LOG.warn("Clients send passwords to the schema registry in the clear. Use a listener with SASL_SSL");
+        }
+        String host = bound.getAddress().isAnyLocalAddress() ? "localhost" : wanted.host();
+        String url = (tls.isPresent() ? "https://" : "http://") + new Endpoint(host, bound.getPort());
+        LOG.info("The schema registry is at {}", url);
+        return url;
+    }
+}

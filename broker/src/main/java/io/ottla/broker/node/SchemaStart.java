@@ -1,0 +1,53 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.config.SettingsException;
+import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.OwnCall;
+import io.ottla.broker.node.machine.Modules;
+import io.ottla.broker.schemas.SchemaEnvironment;
+import io.ottla.broker.schemas.SchemaService;
+import io.ottla.schemas.format.Format;
+import io.ottla.schemas.parse.Parser;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+
+/** Puts a node's schema registry together. Loaded only if the node needs one. */
+record SchemaStart(Node node, NetworkWiring network, Optional<OtherBrokers> others) {
+    private static final int SHARE_OF_HEAP = 8;
+
+    SchemaService start(PartitionService partitions, ControllerAccess cluster, HandlerTable handlers) {
+        String listener = node.settings().network().interBrokerListenerName();
+        var ways = new SchemaEnvironment.Network(
+                request -> OwnCall.begin(
+                        handlers, listener, request, node.machine().nowMs()),
+                () -> others.map(any -> network.connections(network.toBrokers())),
+                id -> others.flatMap(brokers -> brokers.addressOf(id)),
+                cluster.commands());
+        var environment = new SchemaEnvironment(
+                partitions.views()::current,
+                ways,
+                node.threads()::startPool,
+                node.clockMs(),
+                node.machine()::steadyMs,
+                node.random());
+        return new SchemaService(
+                environment, new Parser(formatsOrNone()), Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP);
+    }
+
+    /** A validation by ids needs no format. */
+    private static List<Format> formatsOrNone() {
+        try {
+            return formats();
+        } catch (SettingsException missing) {
+            LoggerFactory.getLogger(SchemaStart.class).warn("Records cannot be decoded: {}", missing.getMessage());
+            return List.of();
+        }
+    }
+
+    static List<Format> formats() {
+        return Modules.find(Format.class, "schemas", "ottla-schema-formats", "the schema registry");
+    }
+}

@@ -1,0 +1,78 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.schemas.SchemaService;
+import io.ottla.broker.schemas.Schemas;
+import io.ottla.broker.shard.Lazy;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The schema registry. It is made at the start if it has a listener, and else when a topic's validation first asks for
+ * it. Until then, none of its classes is loaded.
+ */
+final class SchemaWiring implements BrokerPart {
+    private final Node node;
+    private final Lazy<SchemaService> service;
+
+    /** Both are set before clients are let in. */
+    private volatile ControllerAccess cluster;
+
+    private volatile HandlerTable handlers;
+
+    SchemaWiring(Node node, NetworkWiring network, PartitionService partitions, ReplicationWiring replication) {
+        this.node = node;
+        // A lambda would load the class of its result.
+        this.service = new Lazy<>(new Supplier<>() {
+            @Override
+            public SchemaService get() {
+                return new SchemaStart(node, network, replication.others()).start(partitions, cluster, handlers);
+            }
+        });
+        node.parts().add("The schema registry", this::stop);
+    }
+
+    /** The first call of {@code get} reads jars, so no I/O loop should make it. */
+    Supplier<? extends Schemas> lazy() {
+        return service;
+    }
+
+    SchemaService service() {
+        return service.get();
+    }
+
+    void askThrough(HandlerTable own) {
+        handlers = own;
+    }
+
+    @Override
+    public void follow(ControllerAccess cluster) {
+        this.cluster = cluster;
+        cluster.controller().addListener((before, after, delta) -> {
+            if (service.ifMade().isPresent()) {
+                service().clusterChanged();
+            }
+        });
+    }
+
+    /** The reader would otherwise ask again and again once fetches no longer wait. */
+    @Override
+    public void afterJoin() {
+        node.parts().add("The reading of schemas", this::stop);
+    }
+
+    private void stop() throws InterruptedException {
+        if (service.ifMade().isPresent()) {
+            service().close();
+        }
+    }
+
+    @Override
+    public List<Sign> signs() {
+        Optional<String> trouble = service.ifMade().isPresent() ? service().trouble() : Optional.empty();
+        return trouble.isPresent() ? List.of(Sign.ofBroker(Sign.Type.SCHEMAS, 1, trouble.get())) : List.of();
+    }
+}

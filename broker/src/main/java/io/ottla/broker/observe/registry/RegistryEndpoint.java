@@ -1,0 +1,184 @@
+package io.ottla.broker.observe.registry;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.broker.net.tls.TlsSockets;
+import io.ottla.broker.observe.web.KnownHosts;
+import io.ottla.broker.observe.web.secure.HttpsListener;
+import io.ottla.broker.schemas.SchemaService;
+import io.ottla.schemas.decide.Reason;
+import io.ottla.schemas.decide.Refusal;
+import io.ottla.schemas.rest.Request;
+import io.ottla.schemas.rest.Response;
+import io.ottla.schemas.rest.RestApi;
+import io.ottla.schemas.rest.Rights;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Serves the schema registry over HTTP or HTTPS. The port is opened before the broker writes anything. Until {@link
+ * #serve}, it answers that the broker is starting.
+ */
+public final class RegistryEndpoint implements AutoCloseable {
+    private static final int BACKLOG = 1_000;
+    private static final int EXCHANGES_MAX = 1_000;
+    private static final long EXCHANGE_PATIENCE_MS = 60_000;
+    private static final long ANSWER_PATIENCE_MS = 45_000;
+
+    /** A body takes several times its size while it is decoded and parsed. */
+    private static final int ROOM_BYTES =
+            Math.clamp(Runtime.getRuntime().maxMemory() / 64, RestApi.BODY_BYTES_MAX, 256 << 20);
+
+    private static final int PIECE_BYTES = 32 << 10;
+    private static final int NO_BODY = -1;
+
+    private final HttpServer server;
+    private final Exchanges exchanges;
+    private final RegistryGuard guard;
+    private final Metrics metrics;
+    private final Semaphore room = new Semaphore(ROOM_BYTES);
+
+    /** Null until {@link #serve}. */
+    private volatile Serving serving;
+
+    private record Serving(SchemaService service, Gate gate) {}
+
+    /**
+     * Starts to listen.
+     *
+     * @param address port 0 for any free port
+     * @param names the names, in lower case, that lead to this broker
+     */
+    public RegistryEndpoint(InetSocketAddress address, Set<String> names, Optional<TlsSockets> tls, Metrics metrics)
+            throws IOException {
+        this.metrics = metrics;
+        this.server = tls.isPresent() ? HttpsListener.open(address, tls.get()) : HttpServer.create(address, BACKLOG);
+        this.guard =
+                new RegistryGuard(new KnownHosts(names), address().getAddress().isLoopbackAddress());
+        this.exchanges = new Exchanges(
+                tls.isPresent() ? HttpsListener.threads() : Executors.newVirtualThreadPerTaskExecutor(),
+                EXCHANGES_MAX,
+                EXCHANGE_PATIENCE_MS);
+        server.setExecutor(exchanges);
+        server.createContext("/", this::handle);
+        server.start();
+    }
+
+    public InetSocketAddress address() {
+        return server.getAddress();
+    }
+
+    public void serve(SchemaService service, Gate gate) {
+        serving = new Serving(service, gate);
+        metrics.gauge(
+                MetricName.of("schema_subjects"),
+                () -> service.known().catalog().subjects().size());
+        metrics.gauge(
+                MetricName.of("schema_versions"),
+                () -> service.known().catalog().versionCount());
+        metrics.gauge(MetricName.of("schema_heap_bytes"), () -> service.known().bytes());
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange;
+                BodyRoom own = new BodyRoom(room, ROOM_BYTES)) {
+            Response response;
+            try {
+                response = answer(exchange, own);
+                own.growTo(response.body().length());
+            } catch (Refusal refusal) {
+                response = Response.error(refusal.reason(), refusal.getMessage());
+                own.close();
+                discardBody(exchange);
+            }
+            send(exchange, response);
+        }
+    }
+
+    private Response answer(HttpExchange exchange, BodyRoom own) throws IOException {
+        guard.check(exchange.getRequestMethod(), exchange.getRequestHeaders()::getFirst);
+        Serving now = serving;
+        if (now == null) {
+            throw new Refusal(Reason.BUSY, "The broker is starting.");
+        }
+        ConnectionInfo connection = now.gate().connectionOf(exchange);
+        try {
+            Rights rights = now.gate().admit(exchange, connection);
+            Request request = Request.of(
+                    exchange.getRequestMethod(), target(exchange.getRequestURI()), own.read(exchange.getRequestBody()));
+            return now.service().answer(request, rights).get(ANSWER_PATIENCE_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the request has ended", e);
+        } catch (ExecutionException | TimeoutException late) {
+            throw new Refusal(Reason.TIMEOUT, "The registry has not answered in time. A change may still take effect.");
+        } finally {
+            connection.attachments().closed();
+        }
+    }
+
+    /** A path that begins with two slashes would be read as a host. */
+    private static String target(URI uri) {
+        return uri.isAbsolute()
+                ? uri.getRawPath() + "?" + Objects.requireNonNullElse(uri.getRawQuery(), "")
+                : uri.toString();
+    }
+
+    /** Most clients read the answer only after they have sent all. A closed connection would hide the error. */
+    private static void discardBody(HttpExchange exchange) throws IOException {
+        byte[] piece = new byte[PIECE_BYTES];
+        InputStream body = exchange.getRequestBody();
+        for (long left = 16L * RestApi.BODY_BYTES_MAX; left > 0; left -= piece.length) {
+            if (body.readNBytes(piece, 0, piece.length) < piece.length) {
+                return;
+            }
+        }
+    }
+
+    private void send(HttpExchange exchange, Response response) throws IOException {
+        metrics.counter(MetricName.of("schema_requests_total", "status", Integer.toString(response.status())))
+                .increment();
+        Headers headers = exchange.getResponseHeaders();
+        String accepted =
+                Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Accept"), "");
+        boolean wantsPlainJson = accepted.contains("application/json") && !accepted.contains("vnd.schemaregistry");
+        headers.set("Content-Type", wantsPlainJson ? "application/json" : Response.MEDIA_TYPE);
+        headers.set("X-Content-Type-Options", "nosniff");
+        headers.set("Cache-Control", "no-store");
+        if (response.status() == Reason.NOT_LOGGED_IN.status()) {
+            headers.set("WWW-Authenticate", "Basic realm=\"Ottla\", charset=\"UTF-8\"");
+        }
+        if (exchange.getRequestMethod().equals("HEAD")) {
+            exchange.sendResponseHeaders(response.status(), NO_BODY);
+            return;
+        }
+        byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(response.status(), body.length);
+        // Java's server keeps a buffer of twice the largest write, for each connection.
+        for (int at = 0; at < body.length; at += PIECE_BYTES) {
+            exchange.getResponseBody().write(body, at, Math.min(PIECE_BYTES, body.length - at));
+        }
+    }
+
+    /** Stops serving, without waiting for requests in progress. */
+    @Override
+    public void close() {
+        server.stop(0);
+        exchanges.close();
+    }
+}

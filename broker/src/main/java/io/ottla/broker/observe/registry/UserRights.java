@@ -1,0 +1,70 @@
+package io.ottla.broker.observe.registry;
+
+import io.ottla.broker.dispatch.Access;
+import io.ottla.broker.dispatch.Authorizer;
+import io.ottla.broker.dispatch.RequestContext;
+import io.ottla.broker.dispatch.UndecidedException;
+import io.ottla.broker.net.ConnectionInfo;
+import io.ottla.broker.net.session.Session;
+import io.ottla.controller.access.ResourceKind;
+import io.ottla.schemas.decide.Reason;
+import io.ottla.schemas.decide.Refusal;
+import io.ottla.schemas.rest.Rights;
+import io.ottla.wire.api.ApiKey;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/** The rights that the broker's authorizer gives to one request. They may wait for a plug-in. */
+public final class UserRights implements Rights {
+    private static final String CLIENT_ID = "schema-registry";
+
+    private final Access access;
+
+    private UserRights(Access access) {
+        this.access = access;
+    }
+
+    /** Waits for a principal builder. This and each later question throw a {@link Refusal} if a plug-in fails. */
+    public static Rights of(Authorizer authorizer, Session session, ConnectionInfo connection, ApiKey api, long nowMs) {
+        Access access = authorizer.accessOf(session.principal(), connection, api);
+        if (authorizer.waitsFor(connection)) {
+            var context = new RequestContext(
+                    connection, session.principal(), (short) api.versions().highest(), 0, CLIENT_ID, 0, nowMs, access);
+            try {
+                access = authorizer.admit(context, session, api).access();
+            } catch (UndecidedException failed) {
+                throw undecided();
+            }
+        }
+        return access.isUnlimited() ? Rights.ALL : new UserRights(access);
+    }
+
+    private static Refusal undecided() {
+        return new Refusal(Reason.BUSY, "A plug-in has not decided on the user's rights. The broker's log says why.");
+    }
+
+    /** A list asks about each subject, so a refusal to describe is not logged. */
+    @Override
+    public boolean onTopic(Operation operation, String topic) {
+        var asked = io.ottla.controller.access.Operation.valueOf(operation.name());
+        return ask(() -> operation == Operation.DESCRIBE
+                ? access.sees(asked, ResourceKind.TOPIC, topic)
+                : access.may(asked, ResourceKind.TOPIC, topic));
+    }
+
+    @Override
+    public boolean mayAlterCluster() {
+        return ask(() -> access.may(io.ottla.controller.access.Operation.ALTER_CONFIGS));
+    }
+
+    private boolean ask(Supplier<Boolean> question) {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        access.run(() -> answer.complete(question.get()), answer::completeExceptionally);
+        try {
+            return answer.join();
+        } catch (CompletionException failed) {
+            throw undecided();
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package io.ottla.broker.schemas;
+
+import io.ottla.broker.shard.Pool;
+import io.ottla.schemas.decide.Deletion;
+import io.ottla.schemas.decide.Reason;
+import io.ottla.schemas.decide.Refusal;
+import io.ottla.schemas.image.Change;
+import io.ottla.schemas.image.Registry;
+import io.ottla.schemas.parse.Parser;
+import io.ottla.schemas.rest.Outcome;
+import io.ottla.schemas.rest.Request;
+import io.ottla.schemas.rest.Response;
+import io.ottla.schemas.rest.RestApi;
+import io.ottla.schemas.rest.Rights;
+import io.ottla.schemas.topic.SchemaTopic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node's schema registry, without its HTTP. Any thread may use it, and no method blocks. */
+public final class SchemaService implements Schemas {
+    private static final Logger LOG = LoggerFactory.getLogger(SchemaService.class);
+
+    /** Two, so that one slow check leaves room for other requests. */
+    private static final int CHECKERS = 2;
+
+    private static final int CLEARED_AT_ONCE = 5_000;
+
+    /** A reader that fails for less time probably waits for an election. */
+    private static final long LASTING_FAILURE_MS = 30_000;
+
+    private final SchemaEnvironment node;
+    private final Parser parser;
+    private final RestApi api;
+    private final List<Brokers> connections = new ArrayList<>();
+    private final List<Pool> pools = new ArrayList<>();
+    private final Pool checkers;
+    private final TopicReader reader;
+    private final CatchUps catchUps;
+    private final TopicWriter writer;
+    private final AtomicReference<Leader> leader;
+
+    /** The results that callers wait for. An ended pool drops its tasks. */
+    private final Queue<CompletableFuture<?>> open = new ConcurrentLinkedQueue<>();
+
+    private volatile boolean isClosed;
+
+    /**
+     * Begins to read the topic.
+     *
+     * @param bytesMax the heap that the schemas may take
+     */
+    public SchemaService(SchemaEnvironment node, Parser parser, long bytesMax) {
+        this.node = node;
+        this.parser = parser;
+        this.api = new RestApi(parser, bytesMax);
+        this.leader = new AtomicReference<>(node.leader());
+        this.checkers = pool("schema-checker");
+        this.reader = new TopicReader(node, brokers());
+        this.catchUps = new CatchUps(node, brokers(), reader, pool("schema-catch-up"));
+        this.writer = new TopicWriter(node, brokers(), reader, pool("schema-writer"));
+        checkers.resize(CHECKERS);
+        pool("schema-reader").execute(reader::run);
+    }
+
+    private Pool pool(String name) {
+        pools.add(node.pools().apply(name));
+        return pools.getLast();
+    }
+
+    private Brokers brokers() {
+        connections.add(new Brokers(node));
+        return connections.getLast();
+    }
+
+    @Override
+    public Registry known() {
+        return reader.reading().topic().registry();
+    }
+
+    @Override
+    public CompletableFuture<Registry> catchUp() {
+        return untilClosed(catchUps.begin().thenApply(reading -> reading.topic().registry()));
+    }
+
+    @Override
+    public Parser parser() {
+        return parser;
+    }
+
+    @Override
+    public CompletableFuture<Void> clear() {
+        Function<SchemaTopic, Outcome> some = topic -> {
+            List<Change> changes = new Deletion(topic.registry())
+                    .ofEverything().stream().limit(CLEARED_AT_ONCE).toList();
+            return new Outcome(null, changes.isEmpty() ? List.of() : topic.recordsFor(changes));
+        };
+        return untilClosed(change(some)
+                .thenCompose(
+                        outcome -> outcome.records().isEmpty() ? CompletableFuture.completedFuture(null) : clear()));
+    }
+
+    /** Answers a request of the API. The result does not fail. */
+    public CompletableFuture<Response> answer(Request request, Rights rights) {
+        Supplier<CompletableFuture<Response>> decided =
+                () -> change(topic -> api.decide(request, topic, rights)).thenApply(Outcome::response);
+        return untilClosed(CompletableFuture.supplyAsync(
+                                () -> api.answerWithoutCatchingUp(request, known(), rights), this::check)
+                        .thenCompose(known ->
+                                known.map(CompletableFuture::completedFuture).orElseGet(decided)))
+                .exceptionally(SchemaService::errorFor);
+    }
+
+    private CompletableFuture<Outcome> change(Function<SchemaTopic, Outcome> decide) {
+        return catchUps.begin()
+                .thenComposeAsync(
+                        reading -> {
+                            Outcome outcome = decide.apply(reading.topic());
+                            return outcome.records().isEmpty()
+                                    ? CompletableFuture.completedFuture(outcome)
+                                    : writer.write(reading.topic(), outcome, decide);
+                        },
+                        this::check);
+    }
+
+    private void check(Runnable task) {
+        checkers.execute(waiting -> task.run());
+    }
+
+    private static Response errorFor(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof Refusal refusal) {
+            return Response.error(refusal.reason(), refusal.getMessage());
+        }
+        if (cause instanceof StackOverflowError) {
+            return Response.error(Reason.TOO_LARGE, "The schema is nested too deeply.");
+        }
+        LOG.error("A request to the schema registry failed", cause);
+        return Response.error(Reason.STORE_FAILS, "The registry has failed. The broker's log says why.");
+    }
+
+    private <T> CompletableFuture<T> untilClosed(CompletableFuture<T> result) {
+        open.add(result);
+        if (isClosed) {
+            result.completeExceptionally(Deadline.stopping());
+        }
+        return result.whenComplete((value, failure) -> open.removeIf(CompletableFuture::isDone));
+    }
+
+    /** Called after each change of the broker's view of the cluster. */
+    public void clusterChanged() {
+        Leader now = node.leader();
+        if (!leader.getAndSet(now).equals(now)) {
+            connections.forEach(Brokers::abandon);
+            reader.announce();
+        }
+    }
+
+    /** The reason why the topic is of no use to this node, if that lasts. */
+    public Optional<String> trouble() {
+        return TopicRules.flaw(node.views().get())
+                .map(flaw -> "It takes no changes, since " + flaw)
+                .or(() -> reader.failure()
+                        .filter(failure -> node.steadyMs().getAsLong() - failure.sinceMs() > LASTING_FAILURE_MS)
+                        .map(failure -> "It cannot be read: " + failure.cause()));
+    }
+
+    /** A second call does nothing. */
+    public void close() throws InterruptedException {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        open.forEach(result -> result.completeExceptionally(Deadline.stopping()));
+        for (Pool pool : pools) {
+            pool.end();
+        }
+        connections.forEach(Brokers::close);
+    }
+}

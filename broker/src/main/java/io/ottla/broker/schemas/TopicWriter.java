@@ -1,0 +1,203 @@
+package io.ottla.broker.schemas;
+
+import io.ottla.broker.data.append.ConditionalAppend;
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.shard.Pool;
+import io.ottla.controller.CommandReply;
+import io.ottla.controller.decide.ApiError;
+import io.ottla.controller.decide.CreateTopics;
+import io.ottla.schemas.decide.Reason;
+import io.ottla.schemas.decide.Refusal;
+import io.ottla.schemas.rest.Outcome;
+import io.ottla.schemas.topic.SchemaTopic;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.ProduceRequest;
+import io.ottla.wire.message.ProduceResponse;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Writes this node's changes to the topic, one after the other. Any thread may use it. */
+final class TopicWriter {
+    private static final long QUEUE_PATIENCE_MS = 20_000;
+    private static final long PATIENCE_MS = 10_000;
+
+    /** The longest wait for the leader's answer. The log then tells if the batch has arrived. */
+    private static final long APPEND_PATIENCE_MS = 3_000;
+
+    private static final long PAUSE_MS = 50;
+    private static final int LOSSES_BEFORE_CLAIM = 3;
+
+    /** The time of a turn, besides that for deciding again. */
+    private static final int CLAIM_MS = 500;
+
+    private final SchemaEnvironment node;
+    private final Brokers brokers;
+    private final TopicReader reader;
+    private final Pool thread;
+
+    TopicWriter(SchemaEnvironment node, Brokers brokers, TopicReader reader, Pool thread) {
+        this.node = node;
+        this.brokers = brokers;
+        this.reader = reader;
+        this.thread = thread;
+    }
+
+    /**
+     * Completes when the outcome's records are committed and read, or fails with a {@link Refusal}.
+     *
+     * @param decide is asked again if the topic has changed since {@code basis}
+     */
+    CompletableFuture<Outcome> write(SchemaTopic basis, Outcome decided, Function<SchemaTopic, Outcome> decide) {
+        CompletableFuture<Outcome> result = new CompletableFuture<>();
+        long queuedMs = node.steadyMs().getAsLong();
+        thread.execute(waiting -> {
+            try {
+                if (node.steadyMs().getAsLong() - queuedMs > QUEUE_PATIENCE_MS) {
+                    throw new Refusal(Reason.TIMEOUT, "The change has waited too long behind others. Try again.");
+                }
+                result.complete(new Write(basis, decided, decide, node.deadline(PATIENCE_MS, waiting)).run());
+            } catch (RuntimeException | StackOverflowError failed) {
+                result.completeExceptionally(failed);
+            }
+        });
+        return result;
+    }
+
+    /** The attempts of one change. At most one of them can arrive, since each needs the log's end that it has read. */
+    private final class Write {
+        private final Function<SchemaTopic, Outcome> decide;
+        private final Deadline deadline;
+        private final long mark = Mark.draw(node.random());
+
+        private SchemaTopic basis;
+        private Outcome outcome;
+        private long decidingMs;
+        private int losses;
+        private boolean isAlone;
+        private boolean mayHaveArrived;
+
+        Write(SchemaTopic basis, Outcome outcome, Function<SchemaTopic, Outcome> decide, Deadline deadline) {
+            this.basis = basis;
+            this.outcome = outcome;
+            this.decide = decide;
+            this.deadline = deadline;
+        }
+
+        Outcome run() {
+            reader.watchFor(mark);
+            while (true) {
+                CompletableFuture<Void> news = reader.news();
+                try {
+                    attempt(reader.reading());
+                    return outcome;
+                } catch (UnavailableException unavailable) {
+                    deadline.within(PAUSE_MS).awaitEnd(news);
+                    if (deadline.isOver()) {
+                        throw new Refusal(
+                                Reason.TIMEOUT,
+                                "The topic " + SchemaTopic.NAME + " has not taken the change in time: "
+                                        + unavailable.getMessage()
+                                        + (mayHaveArrived ? ". The change may still take effect." : "."));
+                    }
+                }
+            }
+        }
+
+        private void attempt(Reading reading) throws UnavailableException {
+            if (reading.foundMark() == mark) {
+                return;
+            }
+            if (!reading.topic().equals(basis)) {
+                long beganMs = node.steadyMs().getAsLong();
+                basis = reading.topic();
+                outcome = decide.apply(basis);
+                decidingMs = node.steadyMs().getAsLong() - beganMs;
+            }
+            if (outcome.records().isEmpty()) {
+                return;
+            }
+            ClusterView view = node.views().get();
+            checkTopic(view);
+            if (!Leader.in(view).hasTopic()) {
+                create(view);
+            }
+            if (!reading.leader().hasTopic() || !reading.leader().equals(Leader.in(view))) {
+                throw new UnavailableException(
+                        reader.failure().map(TopicReader.Failure::cause).orElse("this broker is still reading it"));
+            }
+            append(reading);
+            reader.await(reading.leader(), reading.endOffset() + 1, deadline);
+        }
+
+        private void checkTopic(ClusterView view) throws UnavailableException {
+            Optional<String> flaw = TopicRules.flaw(view);
+            if (flaw.isPresent()) {
+                throw new Refusal(
+                        Reason.NOT_PERMITTED,
+                        "The topic " + SchemaTopic.NAME + " takes no changes, since " + flaw.get() + ".");
+            }
+            if (!isAlone) {
+                OtherRegistry.checkAbsence(view, brokers, deadline.within(APPEND_PATIENCE_MS));
+                isAlone = true;
+            }
+        }
+
+        private void create(ClusterView view) throws UnavailableException {
+            CompletableFuture<Optional<ApiError>> answer = new CompletableFuture<>();
+            node.network().controller().createTopics(TopicRules.creation(view), new CommandReply<>() {
+                @Override
+                public void done(List<CreateTopics.Outcome> outcomes) {
+                    answer.complete(
+                            outcomes.getFirst() instanceof CreateTopics.Failed failed
+                                    ? Optional.of(failed.error())
+                                    : Optional.empty());
+                }
+
+                @Override
+                public void refused(ApiError error) {
+                    answer.complete(Optional.of(error));
+                }
+            });
+            Optional<ApiError> error = deadline.await(answer, "no controller answers");
+            if (error.isPresent() && error.get().code() != ErrorCode.TOPIC_ALREADY_EXISTS) {
+                throw new UnavailableException("it cannot be created: " + error.get());
+            }
+        }
+
+        private void append(Reading reading) throws UnavailableException {
+            Leader leader = reading.leader();
+            int claimMs = losses < LOSSES_BEFORE_CLAIM ? 0 : CLAIM_MS + 2 * (int) decidingMs;
+            ProduceRequest request = new ConditionalAppend(leader.epoch(), reading.endOffset(), node.id(), claimMs)
+                    .requestFor(
+                            leader.partition(),
+                            Mark.batchOf(outcome.records(), mark, node.nowMs().getAsLong()));
+            mayHaveArrived = true;
+            short code = brokers.ask(leader.id(), request, ProduceResponse.class, deadline.within(APPEND_PATIENCE_MS))
+                    .responses()
+                    .getFirst()
+                    .partitionResponses()
+                    .getFirst()
+                    .errorCode();
+            ErrorCode error = ErrorCode.forCode(code);
+            if (error == ConditionalAppend.LOST) {
+                losses++;
+                throw new UnavailableException("its last records are not committed yet, or other writers are faster");
+            }
+            if (error == ErrorCode.MESSAGE_TOO_LARGE || error == ErrorCode.RECORD_LIST_TOO_LARGE) {
+                throw new Refusal(
+                        Reason.TOO_LARGE,
+                        "The change is larger than max.message.bytes or segment.bytes of the topic " + SchemaTopic.NAME
+                                + ".");
+            }
+            if (error == ErrorCode.INVALID_REQUIRED_ACKS) {
+                throw new Refusal(
+                        Reason.STORE_FAILS,
+                        "Broker " + leader.id() + " leads " + SchemaTopic.NAME
+                                + ", and is Kafka or an Ottla without a schema registry. Upgrade it.");
+            }
+            UnavailableException.ifError(leader.id(), code);
+        }
+    }
+}

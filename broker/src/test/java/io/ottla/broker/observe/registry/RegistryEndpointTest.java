@@ -1,0 +1,107 @@
+package io.ottla.broker.observe.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ottla.broker.Ottla;
+import io.ottla.broker.config.Settings;
+import io.ottla.broker.metrics.MetricName;
+import io.ottla.schemas.format.Limits;
+import io.ottla.schemas.rest.Response;
+import io.ottla.schemas.rest.RestApi;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The registry's HTTP, at one broker. */
+@Timeout(120)
+class RegistryEndpointTest {
+    private static Ottla broker;
+    private static RegistryClient registry;
+
+    @BeforeAll
+    static void start() {
+        broker = Ottla.start(settings(0));
+        registry = RegistryClient.of(broker);
+    }
+
+    private static Settings settings(int port) {
+        return Settings.builder()
+                .listen("localhost", 0)
+                .temporaryData()
+                .set("ottla.schemas.listener", ":" + port)
+                .build();
+    }
+
+    @AfterAll
+    static void stop() {
+        broker.close();
+    }
+
+    @Test
+    void aSchemaIsRegisteredReadAndDeleted() {
+        int id = registry.idOf("a%2Fb", "id name");
+
+        assertThat(registry.get("/schemas/ids/" + id + "/schema")).isEqualTo("200 id name");
+        assertThat(registry.get("/subjects")).contains("\"a/b\"");
+        assertThat(registry.register("a%2Fb", "id name age")).startsWith("409 ");
+        assertThat(registry.send("DELETE", "/subjects/a%2Fb", "")).isEqualTo("200 [1]");
+        assertThat(registry.get("/subjects/a%2Fb/versions")).startsWith("404 {\"error_code\":40401");
+    }
+
+    @Test
+    void theLongestSchemaFitsIntoTheTopic() {
+        String schema = "x".repeat(Limits.TEXT_LENGTH_MAX);
+
+        assertThat(registry.get("/schemas/ids/" + registry.idOf("long", schema) + "/schema"))
+                .hasSize(4 + schema.length());
+    }
+
+    @Test
+    void aBodyPastTheLimitGetsItsError() {
+        assertThat(registry.register("huge", "x".repeat(2 * RestApi.BODY_BYTES_MAX)))
+                .startsWith("422 {\"error_code\":42209");
+    }
+
+    @Test
+    void anUnknownRouteHasTheBodyOfAnError() {
+        assertThat(registry.get("/associations/resources/-/orders")).startsWith("404 {\"error_code\":404,");
+    }
+
+    @Test
+    void headHasNoBody() {
+        HttpResponse<String> response = registry.exchange("HEAD", "/subjects", "");
+
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body()).isEmpty();
+        assertThat(response.headers().firstValue("Content-Type")).hasValue(Response.MEDIA_TYPE);
+    }
+
+    @Test
+    void aPageOfAnotherSiteCannotRegister() {
+        assertThat(registry.with("Origin", "http://other.example").register("planted", "id"))
+                .startsWith("403 {\"error_code\":40301");
+        assertThat(registry.get("/subjects")).doesNotContain("planted");
+    }
+
+    @Test
+    void requestsAreCountedByTheirStatus() {
+        assertThat(registry.send("PATCH", "/subjects", "")).startsWith("405 ");
+
+        assertThat(broker.metrics()
+                        .counter(MetricName.of("schema_requests_total", "status", "405"))
+                        .sum())
+                .isOne();
+    }
+
+    @Test
+    void aTakenPortStopsTheStart() {
+        int port = URI.create(registry.url()).getPort();
+
+        assertThatThrownBy(() -> Ottla.start(settings(port)))
+                .hasMessageContaining("the schema registry cannot be served at localhost:" + port);
+    }
+}
