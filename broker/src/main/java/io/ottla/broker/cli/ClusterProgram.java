@@ -86,6 +86,9 @@ final class ClusterProgram extends Command {
         cluster.addOption(OptionSpec.builder(CONSOLE_WRITES)
                 .description("With --console: lets its users create topics, change settings and reset offsets.")
                 .build());
+        cluster.addOption(
+                SchemasOption.spec("Serves a schema registry at each node, from port 8081 or from this port on."
+                        + " Does not work with --secure."));
         cluster.addOption(option(
                 TEST,
                 "PORT",
@@ -135,7 +138,7 @@ final class ClusterProgram extends Command {
         }
         Optional<Integer> given = CommandLineModel.value(parsed, "--port", Integer.class);
         int port = given.isPresent() ? given.get() : LocalCluster.freePorts(PORT, count);
-        LocalCluster.checkPorts(port, count);
+        LocalCluster.checkPorts("--port", port, 2 * count);
         Path folder = CommandLineModel.value(parsed, "--data", Path.class).orElse(Path.of("cluster"));
         Map<String, Integer> firstPorts = new TreeMap<>();
         CommandLineModel.value(parsed, "--metrics", Integer.class)
@@ -143,10 +146,16 @@ final class ClusterProgram extends Command {
         CommandLineModel.value(parsed, "--console", Integer.class)
                 .ifPresent(first -> firstPorts.put(LocalCluster.CONSOLE, first));
         boolean isSecure = parsed.hasMatchedOption(SECURE);
-        if (isSecure && firstPorts.containsKey(LocalCluster.CONSOLE)) {
-            throw new SettingsException("--console does not work with " + SECURE
-                    + ", whose clients need a certificate; use one of the two options");
+        for (String option : List.of("--console", SchemasOption.NAME)) {
+            if (isSecure && parsed.hasMatchedOption(option)) {
+                throw new SettingsException(option + " does not work with " + SECURE
+                        + ", whose clients need a certificate; use one of the two options");
+            }
         }
+        CommandLineModel.value(parsed, SchemasOption.NAME, Integer.class).ifPresent(first -> {
+            LocalCluster.checkPorts(SchemasOption.NAME, first, count);
+            firstPorts.put(SchemasOption.KEY, first);
+        });
         if (isSecure && parsed.hasMatchedOption(TEST)) {
             throw new SettingsException(TEST + " would let in clients without the certificates of " + SECURE
                     + "; use one of the two options");
@@ -210,8 +219,10 @@ final class ClusterProgram extends Command {
         output.say("The cluster is ready after "
                 + Duration.between(since, Instant.now()).toMillis() + " ms. Clients reach it at "
                 + cluster.addresses());
+        cluster.schemaRegistryUrl().ifPresent(url -> output.say("Its schema registry is at " + url));
         output.json(() -> new JsonObject()
                 .put("bootstrapServer", cluster.addresses())
+                .put("schemaRegistryUrl", cluster.schemaRegistryUrl().orElse(null))
                 .put(
                         "commandConfig",
                         cluster.clientSettings().map(Object::toString).orElse(null))

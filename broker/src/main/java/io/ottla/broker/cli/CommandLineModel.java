@@ -80,6 +80,7 @@ final class CommandLineModel {
                 .type(Endpoint.class)
                 .converters(CommandLineModel::endpoint)
                 .build());
+        start.addOption(SchemasOption.spec("Serves a schema registry at http://localhost:8081, or at this port."));
         start.addOption(option(
                         "--set",
                         "KEY=VALUE",
@@ -137,6 +138,7 @@ final class CommandLineModel {
         if (set.keySet().stream().anyMatch(String::isBlank)) {
             return new Request.Wrong("--set needs a key, as in --set num.partitions=3; see 'ottla start --help'");
         }
+        value(parsed, SchemasOption.NAME, Integer.class).ifPresent(port -> SchemasOption.addTo(set, port));
         return new Request.Start(
                 new StartOptions(
                         value(parsed, "--config", Path.class),

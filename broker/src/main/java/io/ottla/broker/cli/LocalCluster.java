@@ -36,7 +36,7 @@ final class LocalCluster {
     private static final Duration VALID = Duration.ofDays(3650);
 
     private final List<LocalNode> nodes = new ArrayList<>();
-    /** For {@link #METRICS} and {@link #CONSOLE}, if they are wanted, the port of the first node. */
+    /** The port of the first node for each wanted HTTP listener, by its key. */
     private final Map<String, Integer> firstPorts;
 
     /** Empty if all connections are plain. */
@@ -55,7 +55,7 @@ final class LocalCluster {
      * @param folder holds a folder for each node, which may have data of an earlier start
      * @param firstPort the port of the first node. For example, three nodes from 9092 on serve clients at 9092 to 9094.
      *     Their controllers use 9095 to 9097
-     * @param firstPorts the first node's ports for {@link #METRICS} and {@link #CONSOLE}. The other nodes take the ports
+     * @param firstPorts the first node's ports for keys such as {@link #METRICS}. The other nodes take the ports
      *     after them. Without a port, the nodes do not serve that
      * @param isSecure whether all connections use TLS, with certificates in {@code folder}
      */
@@ -80,16 +80,20 @@ final class LocalCluster {
         throw new SettingsException("there are no " + 2 * count + " free ports in a row from " + from + " on");
     }
 
-    /** @throws SettingsException when a node could not use its ports */
-    static void checkPorts(int first, int count) {
-        if (first < 1 || first + 2 * count - 1 > PORT_MAX) {
-            throw new SettingsException(
-                    "--port " + first + " is wrong: ports go from 1 to " + PORT_MAX + ", and each node needs two");
+    /**
+     * Checks the {@code count} ports that an option names by the first one.
+     *
+     * @throws SettingsException when a node could not use its ports
+     */
+    static void checkPorts(String option, int first, int count) {
+        if (first < 1 || first > PORT_MAX - count + 1) {
+            throw new SettingsException(option + " " + first + " is wrong: ports go from 1 to " + PORT_MAX
+                    + ", and the nodes need " + count + " in a row");
         }
-        for (int port = first; port < first + 2 * count; port++) {
+        for (int port = first; port < first + count; port++) {
             if (!isFree(port)) {
                 throw new SettingsException("port " + port + " is in use, and the nodes need all ports from " + first
-                        + " to " + (first + 2 * count - 1) + "; choose another first port with --port");
+                        + " to " + (first + count - 1) + "; choose another first port with " + option);
             }
         }
     }
@@ -181,6 +185,14 @@ final class LocalCluster {
     /** The address of a node's console, for a browser; empty if the nodes serve none. */
     Optional<String> console(LocalNode node) {
         return Optional.ofNullable(firstPorts.get(CONSOLE)).map(first -> "http://" + addressAfter(first, node));
+    }
+
+    /** The value of {@code schema.registry.url} for clients; empty if the nodes serve no registry. */
+    Optional<String> schemaRegistryUrl() {
+        return Optional.ofNullable(firstPorts.get(SchemasOption.KEY))
+                .map(first -> nodes.stream()
+                        .map(node -> "http://" + addressAfter(first, node))
+                        .collect(Collectors.joining(",")));
     }
 
     /** The addresses for clients, as {@code bootstrap.servers} takes them. */

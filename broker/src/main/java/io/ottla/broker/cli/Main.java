@@ -63,6 +63,11 @@ public final class Main {
                 }
 
                 @Override
+                public Optional<String> schemaRegistryUrl() {
+                    return broker.schemaRegistryUrl();
+                }
+
+                @Override
                 public void close() {
                     broker.close();
                 }

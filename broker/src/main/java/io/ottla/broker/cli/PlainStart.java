@@ -17,6 +17,7 @@ final class PlainStart {
     private Path environment;
     private Path data;
     private Endpoint listen;
+    private boolean hasSchemas;
     private final Map<String, String> set = new LinkedHashMap<>();
 
     private PlainStart() {}
@@ -39,11 +40,16 @@ final class PlainStart {
     }
 
     private boolean understands(String... args) {
-        if (args.length % 2 == 0 || !args[0].equals("start")) {
+        if (args.length == 0 || !args[0].equals("start")) {
             return false;
         }
-        for (int i = 1; i < args.length; i += 2) {
-            if (!isPlain(args[i + 1]) || !take(args[i], args[i + 1])) {
+        int next = 1;
+        while (next < args.length) {
+            String option = args[next++];
+            if (option.equals(SchemasOption.NAME) && !hasSchemas) {
+                hasSchemas = true;
+                SchemasOption.addTo(set, SchemasOption.USUAL_PORT);
+            } else if (next == args.length || !isPlain(args[next]) || !take(option, args[next++])) {
                 return false;
             }
         }

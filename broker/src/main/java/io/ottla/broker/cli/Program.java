@@ -38,6 +38,10 @@ final class Program {
             return Optional.empty();
         }
 
+        default Optional<String> schemaRegistryUrl() {
+            return Optional.empty();
+        }
+
         @Override
         void close();
     }
@@ -123,7 +127,11 @@ final class Program {
         String data = settings.storage().logDirs().stream().map(Path::toString).collect(Collectors.joining(", "));
         long tookMs = Duration.between(since, Instant.now()).toMillis();
         String console = broker.console().isPresent() ? ", console at " + consoleAddress(broker, settings) : "";
-        return "Ottla " + Version.text() + " ready " + place + console + ", data in " + data + ", in " + tookMs + " ms";
+        String registry = broker.schemaRegistryUrl().isPresent()
+                ? ", schema registry at " + broker.schemaRegistryUrl().get()
+                : "";
+        return "Ottla " + Version.text() + " ready " + place + console + registry + ", data in " + data + ", in "
+                + tookMs + " ms";
     }
 
     private static JsonObject readyJson(Running broker, Settings settings) {
@@ -133,6 +141,7 @@ final class Program {
                         "addresses",
                         broker.endpoints().stream().map(Endpoint::toString).toList())
                 .put("console", broker.console().isPresent() ? consoleAddress(broker, settings) : null)
+                .put("schemaRegistryUrl", broker.schemaRegistryUrl().orElse(null))
                 .put("process", ProcessHandle.current().pid());
     }
 

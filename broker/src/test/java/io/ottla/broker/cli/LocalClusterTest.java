@@ -31,6 +31,7 @@ class LocalClusterTest {
     private static final int PORT = 29_092;
     private static final int METRICS_PORT = 29_404;
     private static final int CONSOLE_PORT = 29_414;
+    private static final int SCHEMAS_PORT = 28_081;
 
     @TempDir
     private Path temp;
@@ -40,8 +41,13 @@ class LocalClusterTest {
     }
 
     private LocalCluster cluster(int nodes, boolean isSecure) {
-        Map<String, Integer> firstPorts =
-                Map.of(LocalCluster.METRICS, METRICS_PORT, LocalCluster.CONSOLE, CONSOLE_PORT);
+        Map<String, Integer> firstPorts = Map.of(
+                LocalCluster.METRICS,
+                METRICS_PORT,
+                LocalCluster.CONSOLE,
+                CONSOLE_PORT,
+                SchemasOption.KEY,
+                SCHEMAS_PORT);
         return new LocalCluster(
                 nodes, PORT, firstPorts, temp.resolve("my cluster"), temp.resolve("launcher"), isSecure);
     }
@@ -72,10 +78,21 @@ class LocalClusterTest {
                 .containsEntry("default.replication.factor", "3")
                 .containsEntry("min.insync.replicas", "2")
                 .containsEntry("ottla.metrics.listener", "localhost:29405")
-                .containsEntry("ottla.console.listener", "localhost:29415");
+                .containsEntry("ottla.console.listener", "localhost:29415")
+                .containsEntry("ottla.schemas.listener", "localhost:28082");
+        assertThat(cluster.schemaRegistryUrl())
+                .contains("http://localhost:28081,http://localhost:28082,http://localhost:28083");
         assertThat(cluster.console(cluster.nodes().get(1))).contains("http://localhost:29415");
         assertThat(Path.of(second.values().get("log.dirs")))
                 .isEqualTo(temp.resolve("my cluster/node-2/data").toAbsolutePath());
+    }
+
+    @Test
+    void aPortInUseIsNamedWithItsOption() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThatThrownBy(() -> LocalCluster.checkPorts(SchemasOption.NAME, taken.getLocalPort(), 1))
+                    .hasMessageContainingAll("port " + taken.getLocalPort() + " is in use", "with --schemas");
+        }
     }
 
     @Test

@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the output and the exit codes of {@code bin/ottla}. */
 class ProgramTest {
@@ -65,13 +67,13 @@ class ProgramTest {
 
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .isEqualToIgnoringNewLines(
-                        "{\"node\":1,\"addresses\":[\"localhost:19092\",\"[::1]:19092\"],\"console\":null,\"process\":"
+                        "{\"node\":1,\"addresses\":[\"localhost:19092\",\"[::1]:19092\"],\"console\":null,\"schemaRegistryUrl\":null,\"process\":"
                                 + ProcessHandle.current().pid() + "}");
         assertThat(err.toString(StandardCharsets.UTF_8)).contains(" ready at ");
     }
 
     @Test
-    void theReadyLineNamesTheConsoleIfThereIsOne() {
+    void theReadyLineNamesTheConsoleAndTheSchemaRegistry() {
         Program.Running withConsole = new Program.Running() {
             @Override
             public List<Endpoint> endpoints() {
@@ -84,13 +86,19 @@ class ProgramTest {
             }
 
             @Override
+            public Optional<String> schemaRegistryUrl() {
+                return Optional.of("http://localhost:8081");
+            }
+
+            @Override
             public void close() {
                 // Nothing was opened.
             }
         };
         run(settings -> withConsole, "start");
         assertThat(out.toString(StandardCharsets.UTF_8))
-                .contains(" ready at localhost:19092, console at http://localhost:9405, data in ");
+                .contains(
+                        " ready at localhost:19092, console at http://localhost:9405, schema registry at http://localhost:8081, data in ");
         run(
                 settings -> withConsole,
                 "start",
@@ -100,7 +108,20 @@ class ProgramTest {
                 "ssl.keystore.location=keys.p12",
                 "--set",
                 "ottla.console.listener=:9405");
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains(", console at https://localhost:9405, data in ");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains(", console at https://localhost:9405, ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--schemas, localhost:8081",
+        "--schemas --listen 0.0.0.0:19092 --set advertised.listeners=PLAINTEXT://here:19092, localhost:8081",
+        "--schemas 18081, localhost:18081",
+        "--set ottla.schemas.listener=0.0.0.0:1 --schemas, 0.0.0.0:1"
+    })
+    void theSchemaRegistryServesThisMachineUnlessItsKeySaysMore(String options, String address) {
+        run(this::serve, ("start " + options).split(" ", -1));
+
+        assertThat(started.get().schemasListener()).isEqualTo(Endpoint.parse(address));
     }
 
     /** Scripts that start Kafka's images wait for the message "Transitioning from RECOVERY to RUNNING". */
