@@ -46,7 +46,7 @@ public interface OttlaControl {
     /**
      * Prepares the next test. Removes all faults, brings all brokers back, aborts open transactions, and deletes all
      * records, committed offsets and groups without members. Topics, their end offsets and the members of groups stay,
-     * so running clients go on.
+     * so running clients go on. A schema registry loses its subjects and settings, and never reuses their ids.
      */
     void reset();
 }

@@ -94,13 +94,15 @@ public final class Steering implements OttlaControl {
         Transactions transactions = new Transactions(brokers, patience);
         transactions.open().forEach(transactions::abort);
         transactions.awaitMarkers();
+        Subjects subjects = new Subjects(brokers, patience);
         // The records go first. Otherwise, a consumer without offsets could read them again.
         new Replicas(brokers, patience)
                 .deleteRecords(brokers.image().topics().all().stream()
-                        .filter(topic -> !InternalTopics.contains(topic.name()))
+                        .filter(topic -> !InternalTopics.contains(topic.name()) && !subjects.areStoredIn(topic.name()))
                         .flatMap(topic -> brokers.partitionsOf(topic.name()).stream())
                         .toList());
         patience.until(() -> SteeredGroup.clearAll(brokers));
+        subjects.clear();
     }
 
     /** Ends the control's threads. The brokers go on. */
