@@ -16,6 +16,12 @@
       <groupId>io.ottla</groupId>
       <artifactId>ottla-broker</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-schema-formats</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- The user's project provides these: JUnit 5.8 or newer, and any version of the Kafka client or none. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -2,6 +2,7 @@ package io.ottla.broker.cluster;
 
 import io.ottla.broker.Ottla;
 import io.ottla.broker.TestedBrokers;
+import io.ottla.broker.config.Endpoint;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.testing.bed.Testbed;
 import io.ottla.broker.testing.run.Member;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,13 +24,16 @@ final class ClusterMember implements Member {
 
     private final Testbed testbed;
     private final int id;
-    private final IntFunction<Settings> settings;
+    private final IntFunction<Settings.Builder> settings;
 
     /** The port for clients. 0 if the first start may choose any. */
     private int port;
 
     /** The port of the controller. 0 in a cluster of one broker, which needs none. */
     private final int controllerPort;
+
+    /** The port that was chosen for a schema registry with port 0. Until then, 0. */
+    private int schemasPort;
 
     private final List<HeldPort> held = new ArrayList<>();
     private volatile Ottla running;
@@ -40,7 +45,11 @@ final class ClusterMember implements Member {
      * @param settings makes the broker's settings, given its port for clients
      */
     ClusterMember(
-            Testbed testbed, int id, int port, Optional<HeldPort> controllerPort, IntFunction<Settings> settings) {
+            Testbed testbed,
+            int id,
+            int port,
+            Optional<HeldPort> controllerPort,
+            IntFunction<Settings.Builder> settings) {
         this.testbed = testbed;
         this.id = id;
         this.port = port;
@@ -65,12 +74,10 @@ final class ClusterMember implements Member {
             throw new IllegalStateException("broker " + id + " runs already");
         }
         if (port == 0 && HeldPort.CAN_BE_SERVED) {
-            HeldPort any = HeldPort.take(0);
-            held.add(any);
-            port = any.port();
+            port = holdAny();
         }
         // Wrong settings are refused here, while the ports are still reserved.
-        Settings checked = settings.apply(port);
+        Settings checked = withLastingRegistry(settings.apply(port));
         if (!HeldPort.CAN_BE_SERVED) {
             // On this system, a broker cannot listen at a reserved port.
             releasePorts();
@@ -80,6 +87,26 @@ final class ClusterMember implements Member {
         if (port == 0) {
             port = running.endpoints().getFirst().port();
         }
+    }
+
+    /** Replaces a schema registry's port 0 by one that stays the same over restarts. */
+    private Settings withLastingRegistry(Settings.Builder builder) {
+        Settings wanted = builder.build();
+        Optional<Endpoint> registry = wanted.schemasListener().filter(address -> address.port() == 0);
+        if (registry.isEmpty()) {
+            return wanted;
+        }
+        if (schemasPort == 0) {
+            schemasPort = holdAny();
+        }
+        return builder.set("ottla.schemas.listener", new Endpoint(registry.get().host(), schemasPort).toString())
+                .build();
+    }
+
+    private int holdAny() {
+        HeldPort any = HeldPort.take(0);
+        held.add(any);
+        return any.port();
     }
 
     /** Stops the broker, if it runs. Its data stays. */
@@ -95,10 +122,9 @@ final class ClusterMember implements Member {
     @Override
     public void suspend() {
         stop();
-        hold(port);
-        if (controllerPort != 0) {
-            hold(controllerPort);
-        }
+        IntStream.of(port, controllerPort, schemasPort)
+                .filter(used -> used != 0)
+                .forEach(this::hold);
     }
 
     private void hold(int wanted) {

@@ -45,6 +45,7 @@ public final class OttlaCluster implements AutoCloseable {
     private final Testbed testbed = new Testbed();
     private final List<ClusterMember> members = new ArrayList<>();
     private String bootstrapServers;
+    private Optional<String> schemaRegistryUrl;
 
     private OttlaCluster(Path folder) {
         this.folder = folder;
@@ -88,6 +89,9 @@ public final class OttlaCluster implements AutoCloseable {
             cluster.bootstrapServers = cluster.members.stream()
                     .map(member -> member.running().bootstrapServers())
                     .collect(Collectors.joining(","));
+            cluster.schemaRegistryUrl = cluster.members.stream()
+                    .flatMap(member -> member.running().schemaRegistryUrl().stream())
+                    .reduce((earlier, next) -> earlier + "," + next);
             cluster.testbed.open(cluster.members);
             return cluster;
         } catch (RuntimeException | Error e) {
@@ -112,7 +116,7 @@ public final class OttlaCluster implements AutoCloseable {
         members.add(new ClusterMember(testbed, 1, wantedPort, Optional.empty(), port -> {
             Settings.Builder builder = Settings.builder().listen("localhost", port);
             settings.accept(1, builder);
-            return builder.data(folder).build();
+            return builder.data(folder);
         }));
     }
 
@@ -138,8 +142,7 @@ public final class OttlaCluster implements AutoCloseable {
                         .set("listeners", "PLAINTEXT://localhost:" + port + ",CONTROLLER://localhost:" + controllerPort)
                         .set("controller.quorum.voters", voters)
                         .newClusterId(clusterId)
-                        .data(folder.resolve("broker-" + nodeId))
-                        .build();
+                        .data(folder.resolve("broker-" + nodeId));
             }));
         }
     }
@@ -149,9 +152,12 @@ public final class OttlaCluster implements AutoCloseable {
         return bootstrapServers;
     }
 
-    /** The URL of the schema registry of the first broker that runs. Empty unless {@code ottla.schemas.listener} is set. */
+    /**
+     * The value of {@code schema.registry.url} for clients: the URLs of all brokers, running or stopped. Empty unless
+     * {@code ottla.schemas.listener} is set.
+     */
     public Optional<String> schemaRegistryUrl() {
-        return anyBroker().schemaRegistryUrl();
+        return schemaRegistryUrl;
     }
 
     /** Causes faults in these brokers, looks into them, and resets them between tests. */

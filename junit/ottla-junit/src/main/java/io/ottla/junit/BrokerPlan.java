@@ -23,14 +23,22 @@ record BrokerPlan(int brokers, Map<String, String> properties, int port, List<To
             "share.coordinator.state.topic.num.partitions",
             "1");
 
+    private static final String SCHEMAS_KEY = "ottla.schemas.listener";
+
     static final BrokerPlan PLAIN = new BrokerPlan(1, Map.of(), 0, List.of());
 
     static BrokerPlan of(OttlaTest annotation) {
-        return new BrokerPlan(
+        BrokerPlan plan = new BrokerPlan(
                 annotation.brokers(),
                 KeysAndValues.parse(annotation.properties()),
                 annotation.port(),
                 Stream.of(annotation.topics()).map(TopicPlan::parse).toList());
+        return annotation.schemas() ? plan.withSchemas() : plan;
+    }
+
+    /** Adds a schema registry on any free port, unless the settings name its address. */
+    BrokerPlan withSchemas() {
+        return withProperty(SCHEMAS_KEY, properties.getOrDefault(SCHEMAS_KEY, "localhost:0"));
     }
 
     BrokerPlan withProperty(String key, String value) {

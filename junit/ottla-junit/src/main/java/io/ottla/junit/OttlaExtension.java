@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
@@ -37,6 +38,7 @@ public final class OttlaExtension
                 AfterAllCallback,
                 AfterTestExecutionCallback,
                 AfterEachCallback,
+                TestInstancePostProcessor,
                 ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(OttlaExtension.class);
     private static final String BROKER = "broker";
@@ -72,6 +74,12 @@ public final class OttlaExtension
         return this;
     }
 
+    /** Lets each broker serve a schema registry, on a free port. */
+    public OttlaExtension schemas() {
+        plan = plan.withSchemas();
+        return this;
+    }
+
     /** The broker; in a cluster, the first broker that runs. Call this only while the tests of the class run. */
     public Ottla broker() {
         return cluster().anyBroker();
@@ -96,12 +104,31 @@ public final class OttlaExtension
         return cluster().bootstrapServers();
     }
 
+    /** The value of {@code schema.registry.url} for clients. Call this only while the tests of the class run. */
+    public String schemaRegistryUrl() {
+        return RegistryUrls.of(cluster());
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) {
         Owned there = context.getStore(NAMESPACE).get(BROKER, Owned.class);
         if (there == null || !there.owner().equals(context.getUniqueId())) {
             start(context);
         }
+        RegistryUrls.setStaticFields(context.getRequiredTestClass(), () -> requiredCluster(context));
+    }
+
+    @Override
+    public void postProcessTestInstance(Object test, ExtensionContext context) {
+        RegistryUrls.setFields(test, () -> clusterForNewInstance(context));
+    }
+
+    private OttlaCluster clusterForNewInstance(ExtensionContext context) {
+        if (context.getTestInstanceLifecycle().equals(Optional.of(TestInstance.Lifecycle.PER_CLASS))) {
+            // With this lifecycle, JUnit makes the instance before it calls beforeAll.
+            beforeAll(context);
+        }
+        return requiredCluster(context);
     }
 
     private void start(ExtensionContext context) {
@@ -149,19 +176,15 @@ public final class OttlaExtension
                 || type == OttlaCluster.class
                 || type == OttlaControl.class
                 || (type == String.class && parameterContext.isAnnotated(BootstrapServers.class))
+                || (type == String.class && parameterContext.isAnnotated(SchemaRegistryUrl.class))
                 || ClientTypes.contain(type.getName());
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameterContext, ExtensionContext context) {
-        if (context.getTestInstanceLifecycle().equals(Optional.of(TestInstance.Lifecycle.PER_CLASS))
-                && parameterContext.getDeclaringExecutable() instanceof Constructor<?>) {
-            // With this lifecycle, JUnit calls the constructor before beforeAll.
-            beforeAll(context);
-        }
-        OttlaCluster cluster = clusterFor(context)
-                .orElseThrow(() -> new ParameterResolutionException("no broker runs yet; it is started before the first"
-                        + " test of a class, so a field with @RegisterExtension has to be static"));
+        OttlaCluster cluster = parameterContext.getDeclaringExecutable() instanceof Constructor<?>
+                ? clusterForNewInstance(context)
+                : requiredCluster(context);
         Parameter parameter = parameterContext.getParameter();
         if (parameter.getType() == Ottla.class) {
             return cluster.anyBroker();
@@ -173,16 +196,23 @@ public final class OttlaExtension
             return cluster.control();
         }
         if (parameter.getType() == String.class) {
-            return cluster.bootstrapServers();
+            return parameterContext.isAnnotated(SchemaRegistryUrl.class)
+                    ? RegistryUrls.of(cluster)
+                    : cluster.bootstrapServers();
         }
         String[] properties = parameterContext
                 .findAnnotation(ClientProperties.class)
                 .map(ClientProperties::value)
                 .orElseGet(() -> new String[0]);
-        AutoCloseable client =
-                StockClients.create(parameter, cluster.bootstrapServers(), KeysAndValues.parse(properties));
+        AutoCloseable client = StockClients.create(parameter, cluster, KeysAndValues.parse(properties));
         clients(context).add(client);
         return client;
+    }
+
+    private static OttlaCluster requiredCluster(ExtensionContext context) {
+        return clusterFor(context)
+                .orElseThrow(() -> new ParameterResolutionException("no broker runs yet; it is started before the first"
+                        + " test of a class, so a field with @RegisterExtension has to be static"));
     }
 
     private static Optional<OttlaCluster> clusterFor(ExtensionContext context) {

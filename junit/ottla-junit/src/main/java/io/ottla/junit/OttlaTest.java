@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <ul>
  *   <li>{@code @BootstrapServers String}: the broker's address.
+ *   <li>{@code @SchemaRegistryUrl String}: the address of the {@linkplain #schemas schema registry}.
  *   <li>{@code Producer<K, V>}, {@code Consumer<K, V>}, {@code ShareConsumer<K, V>}, {@code Admin}, or an
  *       implementation such as {@code KafkaProducer}: a client of Kafka's Java library. It is connected to the
  *       broker. Tests need not close it.
@@ -54,6 +55,12 @@ public @interface OttlaTest {
      * free port.
      */
     int port() default 0;
+
+    /**
+     * Whether each broker serves a schema registry, on a free port. Producers and consumers then get the setting {@code
+     * schema.registry.url}.
+     */
+    boolean schemas() default false;
 
     /** Topics to create before the first test, each as {@code name} or {@code name:partitions}. */
     String[] topics() default {};

@@ -1,5 +1,6 @@
 package io.ottla.junit;
 
+import io.ottla.broker.cluster.OttlaCluster;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -33,10 +34,13 @@ final class StockClients {
      *
      * @param given the client's settings, which override those of this class
      */
-    static AutoCloseable create(Parameter parameter, String bootstrapServers, Map<String, String> given) {
+    static AutoCloseable create(Parameter parameter, OttlaCluster cluster, Map<String, String> given) {
         Class<?> type = parameter.getType();
         Properties properties = new Properties();
-        properties.put("bootstrap.servers", bootstrapServers);
+        properties.put("bootstrap.servers", cluster.bootstrapServers());
+        if (!Admin.class.isAssignableFrom(type)) {
+            cluster.schemaRegistryUrl().ifPresent(url -> properties.put("schema.registry.url", url));
+        }
         if (Producer.class.isAssignableFrom(type)) {
             declareCodecs(properties, parameter, "serializer", "Serializer");
             properties.putAll(given);

@@ -30,6 +30,12 @@ public @interface EmbeddedOttla {
     /** The number of partitions of new topics. */
     int partitions() default 2;
 
+    /**
+     * Whether each broker serves a schema registry, on a free port. The system property {@code
+     * spring.kafka.properties.schema.registry.url} then has the URLs, and Spring Boot gives them to all clients.
+     */
+    boolean schemas() default false;
+
     /** Topics to create when the broker starts. */
     String[] topics() default {};
 

@@ -35,6 +35,9 @@ record EmbeddedOttlaContextCustomizer(EmbeddedOttla annotation) implements Conte
                 .adminTimeout(annotation.adminTimeout())
                 .brokerProperties(properties(context, placeholders))
                 .brokerListProperty(placeholders.apply(annotation.bootstrapServersProperty()));
+        if (annotation.schemas()) {
+            broker.schemas();
+        }
         broker.afterPropertiesSet();
         if (!(context.getBeanFactory() instanceof DefaultSingletonBeanRegistry beans)) {
             broker.destroy();

@@ -85,6 +85,15 @@ public final class OttlaEmbeddedKafkaBroker implements EmbeddedKafkaBroker {
     }
 
     /**
+     * Lets each broker serve a schema registry, on a free port. The system property {@code
+     * spring.kafka.properties.schema.registry.url} gets the URLs.
+     */
+    public OttlaEmbeddedKafkaBroker schemas() {
+        brokerProperties.putIfAbsent("ottla.schemas.listener", "localhost:0");
+        return this;
+    }
+
+    /**
      * Names the system property that is set to the brokers' addresses.
      *
      * @param name empty to set no property; null to take the name from the system property {@link
@@ -123,6 +132,8 @@ public final class OttlaEmbeddedKafkaBroker implements EmbeddedKafkaBroker {
 
     private void tellAddress() {
         addressProperties.set(SPRING_EMBEDDED_KAFKA_BROKERS, getBrokersAsString());
+        cluster.schemaRegistryUrl()
+                .ifPresent(url -> addressProperties.set("spring.kafka.properties.schema.registry.url", url));
         String name = brokerListProperty == null ? System.getProperty(BROKER_LIST_PROPERTY) : brokerListProperty;
         if (name != null && !name.isBlank()) {
             addressProperties.set(name, getBrokersAsString());

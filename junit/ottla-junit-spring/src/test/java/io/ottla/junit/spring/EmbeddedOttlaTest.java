@@ -2,6 +2,9 @@ package io.ottla.junit.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -34,6 +37,7 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 @SpringJUnitConfig
 @EmbeddedOttla(
         partitions = 3,
+        schemas = true,
         topics = {"orders", "${topic.of.the.test}"},
         brokerProperties = {"message.max.bytes=${limit.of.the.test}", "log.retention.hours=7"},
         brokerPropertiesLocation = "classpath:broker.properties")
@@ -53,6 +57,14 @@ class EmbeddedOttlaTest {
 
     @Value("${spring.embedded.kafka.brokers}")
     private String address;
+
+    @Test
+    void theApplicationGetsTheUrlOfTheSchemaRegistry(
+            @Value("${spring.kafka.properties.schema.registry.url}") String url) throws Exception {
+        try (InputStream types = URI.create(url + "/schemas/types").toURL().openStream()) {
+            assertThat(types).asString(StandardCharsets.UTF_8).contains("AVRO", "JSON", "PROTOBUF");
+        }
+    }
 
     @Test
     void theApplicationGetsTheAddress() {

@@ -1,0 +1,109 @@
+package io.ottla.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.broker.testing.OttlaControl;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.Serializer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The schema registry of {@link OttlaTest}, with the real formats. Under Maven, their libraries are relocated. */
+@OttlaTest(schemas = true)
+@Timeout(120)
+class SchemaRegistryTest {
+    @SchemaRegistryUrl
+    private static String ofClass;
+
+    @SchemaRegistryUrl
+    private String url;
+
+    /** A schema with a field "count", whose type stands at {@code TYPE}. */
+    enum Sample {
+        AVRO("{'type':'record','name':'Order','fields':[{'name':'count','type':'TYPE'}]}", "int"),
+        PROTOBUF("syntax = 'proto3'; message Order { TYPE count = 1; }", "int32"),
+        JSON("{'type':'object','properties':{'count':{'type':'TYPE'}}}", "integer");
+
+        private final String withNumber;
+        private final String withText;
+
+        Sample(String schema, String numberType) {
+            this.withNumber = schema.replace("TYPE", numberType);
+            this.withText = schema.replace("TYPE", "string");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFormatRegistersAndCompares(Sample sample) {
+        Registry registry = new Registry(url);
+        String format = sample.name();
+        assertThat(registry.register(format, format, sample.withNumber)).startsWith("200 ");
+        assertThat(registry.register(format, format, sample.withText))
+                .startsWith("409 ")
+                .contains("count");
+    }
+
+    @Test
+    void fieldsParametersAndClientsGetTheSameUrl(
+            @SchemaRegistryUrl String parameter,
+            @ClientProperties("value.serializer=io.ottla.junit.SchemaRegistryTest$WritesItsUrl")
+                    Producer<String, String> producer,
+            OttlaControl kafka)
+            throws Exception {
+        producer.send(new ProducerRecord<>("urls", "any")).get();
+
+        assertThat(url).matches("http://localhost:[0-9]+").isEqualTo(parameter).isEqualTo(ofClass);
+        assertThat(kafka.topic("urls").records().getFirst().valueText()).isEqualTo(url);
+    }
+
+    @Test
+    void aResetRemovesSubjectsAndSettingsAndKeepsTheIdsUsed(OttlaControl kafka) {
+        Registry registry = new Registry(url);
+        int before = registry.idOf("before", "AVRO", "'int'");
+        assertThat(registry.send("PUT", "/config", "{\"compatibility\":\"NONE\"}"))
+                .startsWith("200 ");
+        assertThat(registry.send("PUT", "/mode", "{\"mode\":\"READONLY\"}")).startsWith("200 ");
+
+        kafka.reset();
+
+        assertThat(registry.get("/subjects?deleted=true")).isEqualTo("200 []");
+        assertThat(registry.get("/config")).contains("BACKWARD");
+        assertThat(registry.idOf("after", "AVRO", "'long'")).isGreaterThan(before);
+    }
+
+    @Nested
+    @OttlaTest(schemas = true)
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    class WithABrokerOfItsOwn {
+        @SchemaRegistryUrl
+        private String own;
+
+        @Test
+        void eachFieldHasTheUrlOfItsClass(@SchemaRegistryUrl String parameter) {
+            assertThat(own).isEqualTo(parameter).isNotEqualTo(url);
+            assertThat(url).isEqualTo(ofClass);
+        }
+    }
+
+    public static final class WritesItsUrl implements Serializer<String> {
+        private String url;
+
+        @Override
+        public void configure(Map<String, ?> settings, boolean isKey) {
+            url = String.valueOf(settings.get("schema.registry.url"));
+        }
+
+        @Override
+        public byte[] serialize(String topic, String value) {
+            return url.getBytes(StandardCharsets.UTF_8);
+        }
+    }
+}
