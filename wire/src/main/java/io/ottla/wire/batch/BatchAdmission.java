@@ -21,7 +21,7 @@ import java.util.Optional;
  * <ul>
  *   <li>the topic requires it: records need keys, have a maximum age or size, or are stored with another compression;
  *   <li>the header is suspicious. For example, its largest timestamp is too far in the future;
- *   <li>the caller asks for it, by {@link BatchRules.Unpack}.
+ *   <li>the caller asks for it, by {@link BatchRules.Unpack} or with a {@link RecordCheck}.
  * </ul>
  *
  * <p>A batch with a plausible header and invalid records is refused only if it is unpacked.
@@ -43,12 +43,22 @@ public final class BatchAdmission {
      * @param nowMs the broker's time, in milliseconds since the epoch
      */
     public static Admission decide(ByteBuffer records, int produceVersion, BatchRules rules, long nowMs) {
+        return decide(records, produceVersion, rules, nowMs, null);
+    }
+
+    /**
+     * Checks a batch, and in the same pass the content of its records.
+     *
+     * @param content null if any content will do
+     */
+    public static Admission decide(
+            ByteBuffer records, int produceVersion, BatchRules rules, long nowMs, RecordCheck content) {
         RecordBatch batch = RecordBatch.at(records, records.position());
         Admission.Refused refused = checkFrame(records, produceVersion);
         if (refused == null) {
             refused = checkHeader(batch, rules);
         }
-        return refused == null ? decideOnRecords(batch, rules, nowMs) : refused;
+        return refused == null ? decideOnRecords(batch, rules, nowMs, content) : refused;
     }
 
     /**
@@ -110,15 +120,16 @@ public final class BatchAdmission {
         return null;
     }
 
-    private static Admission decideOnRecords(RecordBatch batch, BatchRules rules, long nowMs) {
+    private static Admission decideOnRecords(RecordBatch batch, BatchRules rules, long nowMs, RecordCheck content) {
         Compression source = Compression.forId(batch.compressionId()).orElseThrow();
         BatchRules.Packing packing = rules.packing().orElse(new BatchRules.Packing(source, source.defaultLevel()));
         boolean repack = packing.compression() != source;
         if (source == Compression.NONE
                 || repack
+                || content != null
                 || isAskedToUnpack(batch, source, rules)
                 || mustUnpack(batch, rules, nowMs)) {
-            return inspect(batch, source, packing, rules, nowMs);
+            return inspect(batch, source, packing, rules, new RecordInspection(batch, rules, nowMs, content));
         }
         if (cannotHoldItsRecords(batch)) {
             return refuse(
@@ -131,7 +142,11 @@ public final class BatchAdmission {
 
     /** Checks the records one by one. */
     private static Admission inspect(
-            RecordBatch batch, Compression source, BatchRules.Packing packing, BatchRules rules, long nowMs) {
+            RecordBatch batch,
+            Compression source,
+            BatchRules.Packing packing,
+            BatchRules rules,
+            RecordInspection inspection) {
         Optional<String> missingLibrary = source.missingLibrary().or(packing.compression()::missingLibrary);
         if (missingLibrary.isPresent()) {
             return refuse(UNSUPPORTED_COMPRESSION_TYPE, missingLibrary.get());
@@ -145,7 +160,6 @@ public final class BatchAdmission {
                     "a block of snappy unpacks to " + blockBytes + " bytes, but the broker has memory for "
                             + blockBytesMax + "; send smaller batches, or use another compression");
         }
-        RecordInspection inspection = new RecordInspection(batch, rules, nowMs);
         Admission.Refused refused = inspection.run();
         if (refused != null) {
             return refused;

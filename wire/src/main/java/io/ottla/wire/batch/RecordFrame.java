@@ -82,6 +82,27 @@ final class RecordFrame {
         return valueSize;
     }
 
+    /** The buffer that the positions refer to. */
+    ByteBuffer buffer() {
+        return buffer;
+    }
+
+    int keyAt() {
+        return keyAt;
+    }
+
+    int valueAt() {
+        return valueAt;
+    }
+
+    int headersAt() {
+        return headersAt;
+    }
+
+    int headerCount() {
+        return headerCount;
+    }
+
     /** The key as a slice, or null. */
     ByteBuffer key() {
         return slice(keyAt, keySize);

@@ -87,6 +87,19 @@ final class RecordInput implements AutoCloseable {
         next(frame, readRecordSize());
     }
 
+    /**
+     * Like {@link #next}, with a limit for the memory that a compressed record takes.
+     *
+     * @throws UnpackedSizeException when the record is larger than {@code keptBytesMax}
+     */
+    void nextWithin(RecordFrame frame, int keptBytesMax) throws UnpackException {
+        int size = readRecordSize();
+        if (packed != null && size > keptBytesMax) {
+            throw new UnpackedSizeException(keptBytesMax);
+        }
+        next(frame, size);
+    }
+
     /** Reads the size with which a record begins. */
     int readRecordSize() throws UnpackException {
         int size = readVarint();

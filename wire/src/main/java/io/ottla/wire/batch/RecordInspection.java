@@ -14,16 +14,20 @@ final class RecordInspection {
     private final RecordBatch batch;
     private final BatchRules rules;
     private final long nowMs;
+    /** Null if any content will do. */
+    private final RecordCheck content;
+
     private final List<RecordFault> faults = new ArrayList<>(0);
     private boolean timestampFault;
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
     private boolean offsetsInOrder = true;
     private int unpackedBytes;
 
-    RecordInspection(RecordBatch batch, BatchRules rules, long nowMs) {
+    RecordInspection(RecordBatch batch, BatchRules rules, long nowMs, RecordCheck content) {
         this.batch = batch;
         this.rules = rules;
         this.nowMs = nowMs;
+        this.content = content;
     }
 
     /** Checks all records. Returns the reason for refusing the batch, or null. */
@@ -60,11 +64,16 @@ final class RecordInspection {
 
     private void inspectAll(RecordInput bytes) throws UnpackException {
         RecordFrame frame = new RecordFrame();
+        RecordView view = content == null ? null : new RecordView(frame);
         boolean stampedByBroker = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
         long baseTimestamp = batch.baseTimestamp();
         int recordCount = batch.recordCount();
         for (int index = 0; index < recordCount; index++) {
-            bytes.nextWithoutValue(frame, 0);
+            if (view == null) {
+                bytes.nextWithoutValue(frame, 0);
+            } else {
+                bytes.nextWithin(frame, rules.unpacking().repackedBytesMax());
+            }
             long timestamp = stampedByBroker ? batch.maxTimestamp() : baseTimestamp + frame.timestampDelta();
             maxTimestamp = Math.max(maxTimestamp, timestamp);
             offsetsInOrder &= frame.offsetDelta() == index;
@@ -72,6 +81,9 @@ final class RecordInspection {
                 addFault(index, "has no key, which a compacted topic needs");
             } else {
                 inspectTimestamp(index, timestamp, stampedByBroker);
+            }
+            if (view != null) {
+                inspectContent(index, view.moved());
             }
         }
         if (!bytes.isAtEnd()) {
@@ -94,6 +106,14 @@ final class RecordInspection {
         } else if (!claimsTime && stampedByBroker) {
             timestampFault = true;
             addFault(index, "has a LogAppendTime timestamp, which only a broker may set");
+        }
+    }
+
+    /** A record gets only one fault, since clients keep one for each index. */
+    private void inspectContent(int index, RecordView record) {
+        String fault = faults.isEmpty() || faults.getLast().index() != index ? content.faultOf(record) : null;
+        if (fault != null) {
+            addFault(index, fault);
         }
     }
 
