@@ -24,12 +24,21 @@ public record Framed(Pointer pointer, ByteBuffer payload) {
     public sealed interface Pointer {
         /** Finds the version with this schema, if possible under the given subject. */
         Optional<Version> resolve(Catalog catalog, SubjectName subject);
+
+        /** Tells if a key, value or header names the same schema in the same way. It allocates nothing. */
+        boolean isAtStartOf(ByteBuffer bytes);
     }
 
     public record Id(int id) implements Pointer {
         @Override
         public Optional<Version> resolve(Catalog catalog, SubjectName subject) {
             return catalog.resolve(id, subject);
+        }
+
+        @Override
+        public boolean isAtStartOf(ByteBuffer bytes) {
+            int at = bytes.position();
+            return bytes.remaining() > Integer.BYTES && bytes.get(at) == WITH_ID && bytes.getInt(at + 1) == id;
         }
 
         @Override
@@ -41,10 +50,24 @@ public record Framed(Pointer pointer, ByteBuffer payload) {
     public record Guid(UUID guid) implements Pointer {
         @Override
         public Optional<Version> resolve(Catalog catalog, SubjectName subject) {
-            return catalog.withGuid(guid)
-                    .filter(version -> version.subject().name().equals(subject.name()))
+            // The subject's own versions come first, since thousands of subjects may share a schema.
+            return catalog.subject(subject)
+                    .newestFirst()
+                    .filter(version -> version.guid().equals(guid))
                     .findFirst()
+                    .or(() -> catalog.withGuid(guid)
+                            .filter(version -> version.subject().name().equals(subject.name()))
+                            .findFirst())
                     .or(() -> catalog.withGuid(guid).findFirst());
+        }
+
+        @Override
+        public boolean isAtStartOf(ByteBuffer bytes) {
+            int at = bytes.position();
+            return bytes.remaining() > 2 * Long.BYTES
+                    && bytes.get(at) == WITH_GUID
+                    && bytes.getLong(at + 1) == guid.getMostSignificantBits()
+                    && bytes.getLong(at + 1 + Long.BYTES) == guid.getLeastSignificantBits();
         }
 
         @Override
@@ -74,7 +97,7 @@ public record Framed(Pointer pointer, ByteBuffer payload) {
                         : bytes.slice()));
     }
 
-    private static Optional<Pointer> takePointer(ByteBuffer bytes) {
+    static Optional<Pointer> takePointer(ByteBuffer bytes) {
         int magic = bytes.hasRemaining() ? bytes.get() : -1;
         if (magic == WITH_ID && bytes.remaining() >= Integer.BYTES) {
             return Optional.of(new Id(bytes.getInt()));
