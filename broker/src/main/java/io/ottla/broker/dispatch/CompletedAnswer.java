@@ -1,5 +1,6 @@
 package io.ottla.broker.dispatch;
 
+import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
 /**
@@ -14,6 +15,11 @@ public record CompletedAnswer<R>(Responder<R> client, Access access, UnaryOperat
     @Override
     public void offload(Runnable work) {
         client.offload(work);
+    }
+
+    @Override
+    public void offloadAfter(CompletionStage<?> ready, Runnable work) {
+        client.offloadAfter(ready, work);
     }
 
     @Override

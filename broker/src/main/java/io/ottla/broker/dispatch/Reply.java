@@ -5,6 +5,7 @@ import io.ottla.broker.net.Exchange;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.ThrottledResponse;
+import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,13 +40,20 @@ final class Reply<Q extends ApiMessage, R extends ApiMessage> implements Respond
 
     @Override
     public void offload(Runnable work) {
-        exchange.offload(() -> {
-            try {
-                work.run();
-            } catch (RuntimeException e) {
-                fail(e);
-            }
-        });
+        exchange.offload(() -> runOrFail(work));
+    }
+
+    @Override
+    public void offloadAfter(CompletionStage<?> ready, Runnable work) {
+        exchange.offloadAfter(ready, () -> runOrFail(work));
+    }
+
+    private void runOrFail(Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException e) {
+            fail(e);
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.ottla.broker.dispatch;
 
 import io.ottla.wire.io.ThrottledResponse;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Answers one request. The request's handler must call a method that sends, closes or fails. It can do so later, and on
@@ -19,6 +20,14 @@ public interface Responder<R> {
      */
     default void offload(Runnable work) {
         work.run();
+    }
+
+    /**
+     * Like {@link #offload}, but {@code work} begins when {@code ready} has succeeded or failed. No thread waits
+     * meanwhile. Only {@link ApiHandler#handle} and offloaded work may call this method.
+     */
+    default void offloadAfter(CompletionStage<?> ready, Runnable work) {
+        CompletionStage<?> unused = ready.whenComplete((result, failure) -> offload(work));
     }
 
     /**

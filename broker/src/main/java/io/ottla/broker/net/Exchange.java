@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import io.ottla.broker.net.session.Session;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -118,6 +119,22 @@ public final class Exchange {
             LateTasks.offer(connection.eventLoop(), () -> offload(work));
         } else {
             work.run();
+        }
+    }
+
+    /**
+     * Runs {@code work} outside the I/O loop once {@code ready} has succeeded or failed. The connection's next request is
+     * handled after the work. Called while the request is handled.
+     */
+    public void offloadAfter(CompletionStage<?> ready, Runnable work) {
+        if (connection.eventLoop().inEventLoop()) {
+            connection.offload(this, work, task -> {
+                CompletionStage<?> unused =
+                        ready.whenCompleteAsync((result, failure) -> task.run(), connection.slowRequests());
+            });
+        } else {
+            // The loop runs this task before it reads the next request.
+            LateTasks.offer(connection.eventLoop(), () -> offloadAfter(ready, work));
         }
     }
 

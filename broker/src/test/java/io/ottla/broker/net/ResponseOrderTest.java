@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,33 @@ class ResponseOrderTest {
                     () -> slow.answer(RawResponse.of(Thread.currentThread().getName()))));
 
             assertThat(client.readText()).startsWith("ottla-slow-request");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRequestThatWaitsForAnEventHoldsOnlyItsOwnConnection(boolean succeeds) throws Exception {
+        try (TestServer server = new TestServer();
+                FrameClient client = server.connect();
+                FrameClient other = server.connect()) {
+            client.send("waits");
+            Exchange waits = server.next();
+            CompletableFuture<Void> event = new CompletableFuture<>();
+            Runnable work =
+                    () -> waits.answer(RawResponse.of(Thread.currentThread().getName()));
+            waits.connectionLoop().submit(() -> waits.offloadAfter(event, work)).get();
+
+            client.send("later");
+            other.send("echo other");
+            assertThat(other.readText()).isEqualTo("echo other");
+            other.send("sooner");
+            server.next().answer(RawResponse.of("second"));
+            assertThat(other.readText()).isEqualTo("second");
+
+            boolean unused = succeeds ? event.complete(null) : event.cancel(false);
+            assertThat(client.readText()).startsWith("ottla-slow-request");
+            server.next().answer(RawResponse.of("third"));
+            assertThat(client.readText()).isEqualTo("third");
         }
     }
 

@@ -11,6 +11,7 @@ import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.io.Encoder;
 import io.ottla.wire.message.EnvelopeResponse;
 import java.nio.ByteBuffer;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Answers a client's request that a broker has forwarded to this node in an Envelope. The answer, with its header, goes
@@ -31,6 +32,11 @@ final class EnvelopedAnswer<R extends ApiMessage> implements Responder<R> {
     @Override
     public void offload(Runnable work) {
         envelope.offload(work);
+    }
+
+    @Override
+    public void offloadAfter(CompletionStage<?> ready, Runnable work) {
+        envelope.offloadAfter(ready, work);
     }
 
     @Override

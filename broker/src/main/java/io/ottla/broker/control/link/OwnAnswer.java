@@ -3,6 +3,7 @@ package io.ottla.broker.control.link;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.Responder;
 import io.ottla.wire.io.ApiMessage;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Passes the answer of this node's own controller to the client. The client does not get the answer NOT_CONTROLLER.
@@ -14,6 +15,11 @@ record OwnAnswer<R extends ApiMessage>(ApiHandler<?, R> handler, Responder<R> cl
     @Override
     public void offload(Runnable work) {
         client.offload(work);
+    }
+
+    @Override
+    public void offloadAfter(CompletionStage<?> ready, Runnable work) {
+        client.offloadAfter(ready, work);
     }
 
     @Override

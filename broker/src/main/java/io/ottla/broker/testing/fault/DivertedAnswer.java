@@ -1,6 +1,7 @@
 package io.ottla.broker.testing.fault;
 
 import io.ottla.broker.dispatch.Responder;
+import java.util.concurrent.CompletionStage;
 import java.util.function.ObjIntConsumer;
 
 /** Gives a response and its throttle time to {@code diversion}, instead of the client. */
@@ -26,6 +27,11 @@ public record DivertedAnswer<R>(Responder<R> client, ObjIntConsumer<R> diversion
     @Override
     public void offload(Runnable work) {
         client.offload(work);
+    }
+
+    @Override
+    public void offloadAfter(CompletionStage<?> ready, Runnable work) {
+        client.offloadAfter(ready, work);
     }
 
     @Override
