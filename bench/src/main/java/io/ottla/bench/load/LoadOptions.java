@@ -66,6 +66,9 @@ public final class LoadOptions {
     @Option(names = "--record-size", description = "bytes of a record's value", defaultValue = "1000")
     int recordBytes;
 
+    @Option(names = "--value-file", description = "a file with the value of each record; a batch has --records of them")
+    Path valueFile;
+
     @Option(names = "--compression", description = "none, gzip, snappy, lz4 or zstd", defaultValue = "none")
     String compression;
 
@@ -153,6 +156,7 @@ public final class LoadOptions {
         fill.batchBytes = batchBytes;
         fill.records = records;
         fill.recordBytes = recordBytes;
+        fill.valueFile = valueFile;
         fill.compression = compression;
         fill.topicConfigs = topicConfigs;
         return fill;
@@ -171,6 +175,9 @@ public final class LoadOptions {
         Compression packing = Compression.forName(compression)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "unknown compression '" + compression + "'; use none, gzip, snappy, lz4 or zstd"));
+        if (valueFile != null) {
+            return Payload.ofFile(Math.max(1, records), valueFile, packing);
+        }
         return records > 0
                 ? Payload.ofRecords(records, recordBytes, packing)
                 : Payload.ofSize(batchBytes, recordBytes, packing);

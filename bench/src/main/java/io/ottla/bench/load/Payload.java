@@ -2,8 +2,12 @@ package io.ottla.bench.load;
 
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -40,6 +44,22 @@ public final class Payload {
         long now = System.currentTimeMillis();
         for (int i = 0; i < records; i++) {
             builder.append(now, null, text(random, words, recordBytes));
+        }
+        return new Batch(builder.build(), records);
+    }
+
+    /** A batch of {@code records} records, each with the content of a file as its value. */
+    static Batch ofFile(int records, Path valueFile, Compression compression) {
+        byte[] value;
+        try {
+            value = Files.readAllBytes(valueFile);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + valueFile, e);
+        }
+        BatchBuilder builder = new BatchBuilder().compression(compression);
+        long now = System.currentTimeMillis();
+        for (int i = 0; i < records; i++) {
+            builder.append(now, null, value);
         }
         return new Batch(builder.build(), records);
     }

@@ -3,11 +3,11 @@ package io.ottla.bench.startup;
 import java.util.List;
 
 /** Computes medians. */
-final class Medians {
+public final class Medians {
     private Medians() {}
 
     /** The median. For an even number of values, the mean of the two middle ones. */
-    static double of(List<Double> values) {
+    public static double of(List<Double> values) {
         if (values.isEmpty()) {
             throw new IllegalArgumentException("no values");
         }
