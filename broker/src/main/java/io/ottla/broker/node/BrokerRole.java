@@ -70,7 +70,7 @@ final class BrokerRole {
         var transactions =
                 new TransactionWiring(node, network.shards(), service, groups, replication.others(), membership::epoch);
         schemas = new SchemaWiring(node, network, service, replication);
-        traffic = new TrafficWiring(node, network.shards(), service, transactions.guards());
+        traffic = new TrafficWiring(node, network.shards(), service, transactions.guards(), schemas);
         tierReads = new TierReadWiring(node, tier, service);
         var deadLetters = new DeadLetterWiring(node, service, replication);
         tier.exportThrough(deadLetters, service);

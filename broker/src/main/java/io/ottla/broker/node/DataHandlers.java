@@ -3,6 +3,7 @@ package io.ottla.broker.node;
 import io.ottla.broker.api.fetch.FetchHandler;
 import io.ottla.broker.api.log.LogHandlers;
 import io.ottla.broker.api.produce.ProduceHandler;
+import io.ottla.broker.api.produce.SchemaSource;
 import io.ottla.broker.config.BrokerSettings;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
@@ -18,26 +19,18 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** The handlers of the APIs that work on this broker's copies of partitions. */
-final class DataHandlers {
-    private DataHandlers() {}
-
+record DataHandlers(PartitionService service, TransactionGuards guards, ClientQuotas quotas, SchemaSource schemas) {
     /**
      * Creates the handlers.
      *
      * @param random draws the ids of fetch sessions; must be safe for use by several threads
      */
-    static List<ApiHandler<?, ?>> of(
-            PartitionService service,
-            TransactionGuards guards,
-            ClientQuotas quotas,
-            Settings settings,
-            RandomGenerator random,
-            StateBudget budget) {
+    List<ApiHandler<?, ?>> create(Settings settings, RandomGenerator random, StateBudget budget) {
         Partitions partitions = service.partitions();
         ClusterViews views = service.views();
         BrokerSettings broker = settings.broker();
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(LogHandlers.of(service));
-        handlers.add(new ProduceHandler(partitions, views, guards, quotas, settings.compressionCheck()));
+        handlers.add(new ProduceHandler(partitions, views, guards, quotas, settings.compressionCheck(), schemas));
         handlers.add(new FetchHandler(
                 partitions,
                 views,

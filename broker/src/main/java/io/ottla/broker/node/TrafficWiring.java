@@ -1,5 +1,6 @@
 package io.ottla.broker.node;
 
+import io.ottla.broker.api.produce.SchemaSource;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.ApiHandler;
@@ -14,13 +15,15 @@ final class TrafficWiring implements BrokerPart {
     private final PartitionService service;
     private final TransactionGuards guards;
     private final ClientQuotas quotas;
+    private final SchemaSource schemas;
 
-    TrafficWiring(Node node, Shards shards, PartitionService service, TransactionGuards guards) {
+    TrafficWiring(Node node, Shards shards, PartitionService service, TransactionGuards guards, SchemaWiring registry) {
         this.node = node;
         this.service = service;
         this.guards = guards;
         this.quotas = new ClientQuotas(
                 shards.all(), QuotaWindow.of(node.settings().configs().values()), node.budget());
+        this.schemas = new SchemaSource(registry.lazy(), node.metrics());
         service.register(node.metrics());
         if (node.settings().metricsListener().isPresent()) {
             service.partitions().countTraffic();
@@ -38,6 +41,6 @@ final class TrafficWiring implements BrokerPart {
 
     @Override
     public List<ApiHandler<?, ?>> handlers(ControllerAccess cluster) {
-        return DataHandlers.of(service, guards, quotas, node.settings(), node.random(), node.budget());
+        return new DataHandlers(service, guards, quotas, schemas).create(node.settings(), node.random(), node.budget());
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.broker.api;
 
 import io.ottla.broker.api.fetch.FetchHandler;
 import io.ottla.broker.api.produce.ProduceHandler;
+import io.ottla.broker.api.produce.SchemaSource;
 import io.ottla.broker.coordinator.guard.LostMarkers;
 import io.ottla.broker.coordinator.guard.ScriptedTransactions;
 import io.ottla.broker.coordinator.guard.TransactionGuards;
@@ -31,6 +32,13 @@ public final class Requests {
     /** The last version of Fetch with topic names. Later versions have topic ids. */
     public static final int FETCH = 12;
 
+    /** For brokers whose topics have no validation, and so must not need the registry. */
+    public static final SchemaSource NO_SCHEMAS = new SchemaSource(
+            () -> {
+                throw new AssertionError("Produce has asked for the schema registry");
+            },
+            new MetricsRegistry());
+
     public final SimulatedBroker broker;
     public final ScriptedTransactions transactions;
     public final TransactionGuards guards;
@@ -43,6 +51,10 @@ public final class Requests {
     }
 
     public Requests(SimulatedBroker broker, CompressionCheck check) {
+        this(broker, check, NO_SCHEMAS);
+    }
+
+    public Requests(SimulatedBroker broker, CompressionCheck check, SchemaSource schemas) {
         this.broker = broker;
         this.transactions = new ScriptedTransactions();
         this.guards = new TransactionGuards(
@@ -53,7 +65,8 @@ public final class Requests {
                 new MetricsRegistry());
         this.quotas = new ClientQuotas(broker.shards.all(), new QuotaWindow(11, 1_000), StateBudget.unlimited());
         broker.follow((image, delta) -> quotas.onImage(image, image, delta));
-        this.produce = new ProduceHandler(broker.service.partitions(), broker.service.views(), guards, quotas, check);
+        this.produce =
+                new ProduceHandler(broker.service.partitions(), broker.service.views(), guards, quotas, check, schemas);
         this.fetch = new FetchHandler(
                 broker.service.partitions(),
                 broker.service.views(),

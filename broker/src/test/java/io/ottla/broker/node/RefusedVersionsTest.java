@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.ottla.broker.api.DecidingController;
+import io.ottla.broker.api.Requests;
 import io.ottla.broker.api.discovery.DiscoveryHandlers;
 import io.ottla.broker.api.discovery.NodeAddresses;
 import io.ottla.broker.api.group.GroupHandlers;
@@ -82,7 +83,8 @@ class RefusedVersionsTest {
         GroupRequests groups = new GroupRequests(null);
         handlers.add(DiscoveryHandlers.ofCluster(
                 controller::image, new NodeAddresses(1, Set.of()), List::of, new HangNotices(() -> 0)));
-        handlers.add(DataHandlers.of(broker.service, null, quotas, settings, new Random(1), StateBudget.unlimited()));
+        handlers.add(new DataHandlers(broker.service, null, quotas, Requests.NO_SCHEMAS)
+                .create(settings, new Random(1), StateBudget.unlimited()));
         handlers.add(ShareGroupHandlers.of(groups, () -> null, null, controller::image));
         handlers.add(ShareHandlers.of(() -> null, quotas, 1));
         handlers.add(GroupHandlers.of(groups, settings.configs(), controller::image));

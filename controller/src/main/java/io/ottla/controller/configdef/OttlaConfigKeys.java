@@ -1,9 +1,19 @@
 package io.ottla.controller.configdef;
 
+import java.util.List;
+
 /** The keys of topics and groups that Kafka lacks. They are internal, so DescribeConfigs shows them only where they are set. */
 public final class OttlaConfigKeys {
     /** Of a topic, a long: how long consumers have to wait for a record after it was appended. */
     public static final String DELIVERY_DELAY_MS = "ottla.delivery.delay.ms";
+
+    /** Of a topic, {@code none}, {@code id} or {@code full}: how far keys are checked against the schema registry. */
+    public static final String KEY_VALIDATION = "ottla.key.schema.validation";
+
+    /** The same for values. */
+    public static final String VALUE_VALIDATION = "ottla.value.schema.validation";
+
+    private static final String NO_VALIDATION = "none";
 
     /** Of a share group, an int: the pause before a record's second delivery. It doubles with each further one. */
     public static final String RETRY_BACKOFF_MS = "ottla.share.retry.backoff.ms";
@@ -13,8 +23,16 @@ public final class OttlaConfigKeys {
 
     private OttlaConfigKeys() {}
 
+    /** Tells if a topic with these values checks its keys or values against the schema registry. */
+    public static boolean validates(ConfigValues topic) {
+        return !topic.text(KEY_VALIDATION).equals(NO_VALIDATION)
+                || !topic.text(VALUE_VALIDATION).equals(NO_VALIDATION);
+    }
+
     static ConfigKey[] ofTopic() {
-        return new ConfigKey[] {duration(DELIVERY_DELAY_MS, ConfigType.LONG, 0L)};
+        return new ConfigKey[] {
+            duration(DELIVERY_DELAY_MS, ConfigType.LONG, 0L), validation(KEY_VALIDATION), validation(VALUE_VALIDATION)
+        };
     }
 
     static ConfigKey[] ofGroup() {
@@ -24,14 +42,14 @@ public final class OttlaConfigKeys {
     }
 
     private static ConfigKey duration(String name, ConfigType type, Object defaultMs) {
-        return new ConfigKey(
-                name,
-                type,
-                false,
-                defaultMs,
-                new ConfigRule.Range(0, null),
-                Importance.MEDIUM,
-                UpdateMode.CLUSTER_WIDE,
-                true);
+        return key(name, type, defaultMs, new ConfigRule.Range(0, null));
+    }
+
+    private static ConfigKey validation(String name) {
+        return key(name, ConfigType.STRING, NO_VALIDATION, new ConfigRule.OneOf(List.of(NO_VALIDATION, "id", "full")));
+    }
+
+    private static ConfigKey key(String name, ConfigType type, Object defaultValue, ConfigRule rule) {
+        return new ConfigKey(name, type, false, defaultValue, rule, Importance.MEDIUM, UpdateMode.CLUSTER_WIDE, true);
     }
 }

@@ -7,6 +7,8 @@ import java.util.Map;
 public final class TopicConfigCheck {
 
     private static final String REMOTE = "remote.storage.enable";
+    private static final String DEAD_LETTERS = "errors.deadletterqueue.group.enable";
+    private static final String SCHEMAS_TOPIC = "_schemas";
 
     private TopicConfigCheck() {}
 
@@ -49,6 +51,22 @@ public final class TopicConfigCheck {
             throw new InvalidConfigException(
                     delay + " needs the broker's timestamps. Delete the topic's message.timestamp.type,"
                             + " or set it to LogAppendTime.");
+        }
+    }
+
+    /** Keeps validation from the topics that brokers write to themselves. Their records have no schemas. */
+    static void checkValidation(String topic, ConfigValues values) {
+        if (!OttlaConfigKeys.validates(values)) {
+            return;
+        }
+        String keys = OttlaConfigKeys.KEY_VALIDATION + " and " + OttlaConfigKeys.VALUE_VALIDATION;
+        if (topic.startsWith("__") || topic.equals(SCHEMAS_TOPIC)) {
+            throw new InvalidConfigException(keys + " must be none for " + SCHEMAS_TOPIC
+                    + ", and for internal topics, whose names start with '__'.");
+        }
+        if (values.booleanValue(DEAD_LETTERS)) {
+            throw new InvalidConfigException(keys + " must be none for a topic with " + DEAD_LETTERS
+                    + "=true, which has to take the records of any topic.");
         }
     }
 

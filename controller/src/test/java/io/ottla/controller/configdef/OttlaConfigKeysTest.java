@@ -6,6 +6,8 @@ import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.image.ConfigResource;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ottla's own keys of topics and groups are checked, and described only where they are set. */
 class OttlaConfigKeysTest {
@@ -31,6 +33,19 @@ class OttlaConfigKeysTest {
                 .map(ConfigDescription::name)
                 .contains(OttlaConfigKeys.RETRY_BACKOFF_MS)
                 .doesNotContain(OttlaConfigKeys.RETRY_BACKOFF_MAX_MS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OttlaConfigKeys.KEY_VALIDATION, OttlaConfigKeys.VALUE_VALIDATION})
+    void validationIsRefusedWhereBrokersWrite(String key) {
+        assertThat(descriptions.ofTopic(Map.of())).map(ConfigDescription::name).doesNotContain(key);
+        assertThat(refusal("t", Map.of(key, "full"))).isEmpty();
+        assertThat(refusal("t", Map.of(key, "true"))).contains("none, id, full");
+        assertThat(refusal("_schemas", Map.of(key, "none"))).isEmpty();
+        assertThat(refusal("_schemas", Map.of(key, "id"))).contains("must be none");
+        assertThat(refusal("__consumer_offsets", Map.of(key, "id"))).contains("internal topics");
+        assertThat(refusal("dlq.t", Map.of(key, "id", "errors.deadletterqueue.group.enable", "true")))
+                .contains("errors.deadletterqueue.group.enable");
     }
 
     @Test

@@ -55,8 +55,10 @@ final class BatchSample {
     }
 
     private void countRefusal(IncomingBatch batch, Admission.Refused refused, ConnectionInfo connection) {
-        // Sound producers send batches that are too large, and then split them.
-        if (!hasSeenFault && refused.error() != ErrorCode.MESSAGE_TOO_LARGE) {
+        // Sound producers send batches that are too large, and then split them. An undecided batch may be sound too.
+        if (!hasSeenFault
+                && refused.error() != ErrorCode.MESSAGE_TOO_LARGE
+                && refused.error() != ErrorCode.NOT_ENOUGH_REPLICAS) {
             hasSeenFault = true;
             LOG.warn(
                     "refused a batch for {} from {}: {}. All further batches of this connection are checked in full",

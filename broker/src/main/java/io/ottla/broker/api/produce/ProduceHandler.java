@@ -32,6 +32,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
@@ -42,6 +43,8 @@ import java.util.stream.Collectors;
  * <p>Before a transaction's first batch in a partition, the broker asks the transaction's coordinator (KIP-890). Since
  * version 12, the coordinator adds the partition to the transaction. For older versions, it only checks that the
  * transaction includes the partition. This check can be turned off.
+ *
+ * <p>A topic may have its records checked against the schema registry: see {@link SchemaValidation}.
  *
  * <p>A client over its quota is answered, and then throttled (KIP-219).
  */
@@ -65,6 +68,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     private final ClientQuotas quotas;
     private final CompressionCheck check;
     private final Lazy<SchemaAppends> schemaAppends;
+    private final SchemaSource schemas;
     private final BlockHeap blocks = new BlockHeap(Unpacking.REBUILD_FACTOR * TopicSettings.REPACKED_BYTES_MAX);
 
     public ProduceHandler(
@@ -72,13 +76,15 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             ClusterViews views,
             TransactionGuards guards,
             ClientQuotas quotas,
-            CompressionCheck check) {
+            CompressionCheck check,
+            SchemaSource schemas) {
         this.partitions = partitions;
         this.views = views;
         this.guards = guards;
         this.quotas = quotas;
         this.check = check;
         this.schemaAppends = new Lazy<>(() -> new SchemaAppends(partitions, views));
+        this.schemas = schemas;
     }
 
     @Override
@@ -113,15 +119,35 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                 ? Unpack.ALWAYS
                 : BatchSample.of(context.connection()).next();
         long trustedMs = partitions.clock().nowMs(context.receivedAtMs());
-        var call = new ProduceRequestSorter.Call(context, request, views.current(), unpack, trustedMs);
+        var call = new ProduceRequestSorter.Call(context, request, views.current(), unpack, trustedMs, schemas);
         Optional<ProduceRequestSorter.Sorted> sorted = ProduceRequestSorter.sortQuickly(call, QUICK_BYTES);
         if (sorted.isPresent()) {
-            append(context, request, sorted.get(), responder);
+            appendWhenDecided(call, sorted.get(), responder);
         } else {
             ProduceRequestSorter.askAhead(call);
-            responder.offload(() -> append(
-                    context, request, blocks.withRoomFor(request, () -> ProduceRequestSorter.sort(call)), responder));
+            responder.offload(() -> appendWhenDecided(call, sortSlowly(call, null), responder));
         }
+    }
+
+    private ProduceRequestSorter.Sorted sortSlowly(ProduceRequestSorter.Call call, SchemaValidation validation) {
+        return blocks.withRoomFor(call.request(), () -> ProduceRequestSorter.sort(call, validation));
+    }
+
+    /** Waits for the schema registry if a record has an unknown schema. The connection's later requests wait too. */
+    private void appendWhenDecided(
+            ProduceRequestSorter.Call call, ProduceRequestSorter.Sorted sorted, Responder<ProduceResponse> responder) {
+        if (sorted.validation() == null || !sorted.validation().hasUndecided()) {
+            append(call.context(), call.request(), sorted, responder);
+            return;
+        }
+        CompletableFuture<SchemaValidation> caughtUp = sorted.validation().catchUp();
+        responder.offloadAfter(
+                caughtUp,
+                () -> append(
+                        call.context(),
+                        call.request(),
+                        caughtUp.isCompletedExceptionally() ? sorted : sortSlowly(call, caughtUp.join()),
+                        responder));
     }
 
     private void append(
@@ -133,7 +159,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             finish(context, request, sorted.replies(), responder);
             return;
         }
-        List<IncomingBatch> batches = sorted.toAppend();
+        List<IncomingBatch> batches = sorted.validation() == null
+                ? sorted.toAppend()
+                : sorted.validation().conclude(sorted.toAppend(), context.connection());
         BatchSample.of(context.connection()).count(batches, context.connection());
         FollowersWait wait = mayWait(request)
                 ? new FollowersWait(request.timeoutMs(), batches.size(), responder::awaitFollowers)

@@ -6,6 +6,7 @@ import io.ottla.broker.coordinator.transaction.TransactionalProducer;
 import io.ottla.broker.data.partition.AppendReply;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.InternalTopics;
+import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.RequestContext;
 import io.ottla.controller.access.Operation;
@@ -47,8 +48,9 @@ final class ProduceRequestSorter {
      * The replies to batches that were refused at once, and the other batches.
      *
      * @param replies one for each partition of the request, in order; null for those in {@code toAppend}
+     * @param validation null unless a topic of the request validates its records
      */
-    record Sorted(List<AppendReply> replies, List<IncomingBatch> toAppend) {}
+    record Sorted(List<AppendReply> replies, List<IncomingBatch> toAppend, SchemaValidation validation) {}
 
     /**
      * @param unpack says if the request's compressed batches are unpacked
@@ -59,7 +61,8 @@ final class ProduceRequestSorter {
             ProduceRequest request,
             ClusterView view,
             BatchRules.Unpack unpack,
-            long trustedMs) {
+            long trustedMs,
+            SchemaSource schemas) {
         /** A producer's own timestamps are compared with the later time: the machine may just have woken from sleep. */
         long nowMs(BatchRules rules) {
             return rules.timestamps().type() == TimestampType.LOG_APPEND_TIME
@@ -80,22 +83,28 @@ final class ProduceRequestSorter {
         }
     }
 
-    /** Sorts a request, however long it takes. */
-    static Sorted sort(Call call) {
-        return sort(call, NO_LIMIT).orElseThrow();
+    /**
+     * Sorts a request, however long it takes.
+     *
+     * @param validation null for the schemas that the node knows
+     */
+    static Sorted sort(Call call, SchemaValidation validation) {
+        return sort(call, NO_LIMIT, validation).orElseThrow();
     }
 
     /**
      * Sorts a request, unless that takes too long for the calling thread.
      *
      * @param repackedBytesMax the most bytes to unpack or repack for this request, measured uncompressed
-     * @return empty when a batch exceeds its share of {@code repackedBytesMax}. Each partition has the same share
+     * @return empty when a batch exceeds its share of {@code repackedBytesMax}, or its validation is slow. Each
+     *     partition has the same share
      */
     static Optional<Sorted> sortQuickly(Call call, int repackedBytesMax) {
-        return sort(call, repackedBytesMax / Math.max(1, partitions(call.request())));
+        return sort(call, repackedBytesMax / Math.max(1, partitions(call.request())), null);
     }
 
-    private static Optional<Sorted> sort(Call call, int repackedBytesMax) {
+    private static Optional<Sorted> sort(Call call, int repackedBytesMax, SchemaValidation given) {
+        SchemaValidation validation = given;
         RequestContext context = call.context();
         ProduceRequest request = call.request();
         ClusterView view = call.view();
@@ -122,8 +131,15 @@ final class ProduceRequestSorter {
                 }
                 TopicPartition target = new TopicPartition(known.name(), partition.index());
                 Incoming incoming = new Incoming(call, target, partition);
-                BatchRules rules = view.settingsOf(known.name()).batches();
-                Optional<Admission> admission = decide(incoming, rules, repackedBytesMax);
+                TopicSettings settings = view.settingsOf(known.name());
+                if (settings.schemas().isPresent()) {
+                    if (repackedBytesMax != NO_LIMIT
+                            && !call.schemas().isQuickFor(settings.schemas().get())) {
+                        return Optional.empty();
+                    }
+                    validation = validation == null ? SchemaValidation.withKnownSchemas(call.schemas()) : validation;
+                }
+                Optional<Admission> admission = decide(incoming, settings, repackedBytesMax, validation);
                 if (admission.isEmpty()) {
                     return Optional.empty();
                 }
@@ -137,7 +153,7 @@ final class ProduceRequestSorter {
                 replies.add(null);
             }
         }
-        return Optional.of(new Sorted(replies, toAppend));
+        return Optional.of(new Sorted(replies, toAppend, validation));
     }
 
     private static String nameOf(TopicImage topic) {
@@ -160,7 +176,9 @@ final class ProduceRequestSorter {
     private record Incoming(Call call, TopicPartition target, ProduceRequest.PartitionProduceData partition) {}
 
     /** Checks one batch. Returns empty when it has to unpack or repack more than {@code repackedBytesMax}. */
-    private static Optional<Admission> decide(Incoming incoming, BatchRules rules, int repackedBytesMax) {
+    private static Optional<Admission> decide(
+            Incoming incoming, TopicSettings topic, int repackedBytesMax, SchemaValidation validation) {
+        BatchRules rules = topic.batches();
         ByteBuffer bytes = bytes(incoming.partition());
         boolean packed = isCompressed(bytes);
         if (!packed && bytes.remaining() > repackedBytesMax && isStoredCompressed(rules)) {
@@ -168,11 +186,16 @@ final class ProduceRequestSorter {
         }
         boolean limited = packed && repackedBytesMax < rules.unpacking().bytesMax();
         BatchRules asked = packed ? rules.unpacking(incoming.call().unpack()) : rules;
-        Admission admission = BatchAdmission.decide(
-                bytes,
-                incoming.call().context().apiVersion(),
-                limited ? asked.unpackingAtMost(repackedBytesMax) : asked,
-                incoming.call().nowMs(rules));
+        BatchRules allowed = limited ? asked.unpackingAtMost(repackedBytesMax) : asked;
+        int version = incoming.call().context().apiVersion();
+        long nowMs = incoming.call().nowMs(rules);
+        Admission admission = topic.schemas().isEmpty()
+                ? BatchAdmission.decide(bytes, version, allowed, nowMs)
+                : validation.decide(
+                        incoming.target(),
+                        topic,
+                        bytes,
+                        content -> BatchAdmission.decide(bytes, version, allowed, nowMs, content));
         boolean cutShort = limited
                 && admission instanceof Admission.Refused refused
                 && refused.error() == ErrorCode.MESSAGE_TOO_LARGE;

@@ -48,7 +48,9 @@ public sealed interface AppendReply {
 
         /** Adds the faulty records. The reply has a reason in words only if there are some. */
         Refused withFaultsOf(Admission.Refused batch) {
-            return batch.faults().isEmpty() ? this : new Refused(error, logStartOffset, batch.reason(), batch.faults());
+            // Kafka gives a reason only with faults. It never refuses a batch for a schema that it cannot look up.
+            boolean hasMessage = !batch.faults().isEmpty() || batch.error() == ErrorCode.NOT_ENOUGH_REPLICAS;
+            return hasMessage ? new Refused(error, logStartOffset, batch.reason(), batch.faults()) : this;
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Set;
  * @param acceptsLoss {@code unclean.leader.election.enable}
  * @param deliveryDelayMs {@code ottla.delivery.delay.ms}; 0 for a topic that delivers at once
  * @param throttledLeaders {@code leader.replication.throttled.replicas}: each is {@code partition:broker} or {@code *}
+ * @param schemas empty for a topic that takes records without schemas
  */
 public record TopicSettings(
         LogConfig log,
@@ -32,7 +33,8 @@ public record TopicSettings(
         int minInSyncReplicas,
         boolean acceptsLoss,
         long deliveryDelayMs,
-        Set<String> throttledLeaders) {
+        Set<String> throttledLeaders,
+        Optional<SchemaRules> schemas) {
     /** The reason why a broker {@linkplain ClusterView#canServe cannot serve} a replica, and the remedy. For its log. */
     public static final String WHY_TIERED_IS_OFFLINE =
             "its topic has remote.storage.enable=true, but tiered storage is off on this broker."
@@ -56,7 +58,8 @@ public record TopicSettings(
                 values.intValue("min.insync.replicas"),
                 values.booleanValue("unclean.leader.election.enable"),
                 values.longValue(OttlaConfigKeys.DELIVERY_DELAY_MS),
-                Set.copyOf(values.list("leader.replication.throttled.replicas")));
+                Set.copyOf(values.list("leader.replication.throttled.replicas")),
+                OttlaConfigKeys.validates(values) ? Optional.of(SchemaRules.of(values)) : Optional.empty());
     }
 
     /** {@code remote.storage.enable}. */

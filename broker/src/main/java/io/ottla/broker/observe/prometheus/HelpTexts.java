@@ -27,6 +27,9 @@ final class HelpTexts {
             entry(
                     "connections_broken_frames_total",
                     "Connections that were closed because their client sent something other than requests"),
+            entry(
+                    "schema_refusals_total",
+                    "Batches that a topic's validation has refused: as invalid, or for now as undecided"),
             entry("logins_accepted_total", "Logins of clients that succeeded, repeated ones included"),
             entry("logins_refused_total", "Logins of clients that failed"),
             entry("network_received_bytes_total", "Bytes of received requests, over all listeners"),
