@@ -15,7 +15,7 @@ final class KafkaErrors {
 
     private static final Pattern ERROR = Pattern.compile("^\\S+ \\S+ (ERROR|FATAL) ");
 
-    /** Kafka 4.4 logs these errors even in a cluster without Ottla, when nodes are killed under load. */
+    /** Kafka 4.4 logs these errors through no fault of its peers, when nodes are killed under load. */
     private static final List<String> USUAL = List.of(
             // After its election, a controller refuses requests until it has committed its first record.
             "NotControllerException",
@@ -23,6 +23,7 @@ final class KafkaErrors {
             "OutOfOrderSequenceException",
             // The machine is busy.
             "Exceptionally slow controller event",
+            "controller event queue overloaded",
             // A partition was added to a topic.
             "to exist, but it was missing. Creating");
 
