@@ -22,7 +22,7 @@ public final class Limits {
     /** The steps of {@link Effort} for one request. */
     public static final long COMPARISON_STEPS_MAX = 5_000_000;
 
-    /** The characters of one record as JSON. */
+    /** The characters of one record as JSON, and of a list of schemas. */
     public static final int JSON_LENGTH_MAX = 16 << 20;
 
     private Limits() {}

@@ -100,7 +100,7 @@ public record Schema(String type, String text, List<Reference> references, Contr
     }
 
     /** The characters of all its texts. */
-    long length() {
+    public long length() {
         return text.length()
                 + contract.text().length()
                 + references.stream()

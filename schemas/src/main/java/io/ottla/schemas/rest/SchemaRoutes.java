@@ -2,6 +2,7 @@ package io.ottla.schemas.rest;
 
 import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
+import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.image.Version;
 import java.util.Comparator;
@@ -37,16 +38,19 @@ final class SchemaRoutes {
 
     private static Object schemas(Call call) {
         Address address = call.address();
-        return address
-                .page(call.catalog().subjects().entrySet().stream()
-                        .filter(subject -> address.selects(subject.getKey()) && call.mayRead(subject.getKey()))
-                        .map(Map.Entry::getValue)
-                        .flatMap(subject -> address.flag("latestOnly")
-                                ? subject.newestFirst().filter(address::shows).limit(1)
-                                : subject.oldestFirst().filter(address::shows)))
-                .stream()
-                .map(call::describe)
-                .toList();
+        List<Version> versions = address.page(call.catalog().subjects().entrySet().stream()
+                .filter(subject -> address.selects(subject.getKey()) && call.mayRead(subject.getKey()))
+                .map(Map.Entry::getValue)
+                .flatMap(subject -> address.flag("latestOnly")
+                        ? subject.newestFirst().filter(address::shows).limit(1)
+                        : subject.oldestFirst().filter(address::shows)));
+        if (versions.stream().mapToLong(version -> version.schema().length()).sum() > Limits.JSON_LENGTH_MAX) {
+            throw new Refusal(
+                    Reason.TOO_LARGE,
+                    "The schemas have more than " + Limits.JSON_LENGTH_MAX
+                            + " characters. Ask for a part of them, with offset and limit or with subjectPrefix.");
+        }
+        return versions.stream().map(call::describe).toList();
     }
 
     private static Object schemaWithId(Call call) {

@@ -84,6 +84,16 @@ class AddressesTest {
     }
 
     @Test
+    void aListPastItsLimitHasToBeAskedForInParts() {
+        for (int i = 0; i <= Limits.JSON_LENGTH_MAX / Limits.TEXT_LENGTH_MAX; i++) {
+            registry.register("s" + i, "a".repeat(Limits.TEXT_LENGTH_MAX));
+        }
+
+        assertThat(registry.send("GET /schemas", "").status()).isEqualTo(422);
+        assertThat(registry.send("GET /schemas?offset=16", "").status()).isEqualTo(200);
+    }
+
+    @Test
     void textsPastTheirLimitsAreRefused() {
         assertThat(registry.register("s", "a".repeat(Limits.TEXT_LENGTH_MAX + 1)))
                 .isEqualTo("42209");
