@@ -53,7 +53,7 @@ final class JsonSchema implements ParsedSchema {
         }
         String text = Printing.compact(json);
         checkLength(text, "schema");
-        return new JsonSchema(text, Linker.link(json, imports, strictness, source.length()));
+        return new JsonSchema(text, Linker.link(json, imports, strictness));
     }
 
     private static JsonNode read(String text, String subject) throws InvalidSchemaException {

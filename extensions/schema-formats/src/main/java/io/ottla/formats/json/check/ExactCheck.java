@@ -1,11 +1,9 @@
 package io.ottla.formats.json.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.formats.json.pattern.Regex;
 import io.ottla.formats.json.text.Printing;
-import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -39,7 +37,7 @@ record ExactCheck(BiPredicate<JsonNode, LongConsumer> passes, String complaint) 
     static ExactCheck of(Rule.Bound bound) {
         return new ExactCheck(
                 (value, meter) -> !value.isNumber() || bound.allows(value.decimalValue()),
-                "is past the " + bound.keyword() + " of " + shown(bound.limit()));
+                "is past the " + bound.keyword() + " of " + Printing.excerpt(bound.limit()));
     }
 
     static ExactCheck of(Rule.MultipleOf multiple) {
@@ -48,7 +46,7 @@ record ExactCheck(BiPredicate<JsonNode, LongConsumer> passes, String complaint) 
                     meter.accept(multiple.weight());
                     return !value.isNumber() || multiple.allows(value.decimalValue());
                 },
-                "must be a multiple of " + shown(multiple.divisor()));
+                "must be a multiple of " + Printing.excerpt(multiple.divisor()));
     }
 
     static ExactCheck of(Regex regex) {
@@ -70,9 +68,5 @@ record ExactCheck(BiPredicate<JsonNode, LongConsumer> passes, String complaint) 
         String text = Printing.canonical(value);
         meter.accept(1 + text.length() / CHARACTERS_A_STEP);
         return text;
-    }
-
-    private static String shown(BigDecimal number) {
-        return Printing.excerpt(Printing.canonical(DecimalNode.valueOf(number)));
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.LongConsumer;
 
 /** Checks values against nodes, which it prepares at their first use. Any thread may use it. */
 public final class Validator {
-    /** Enough for four subschemas on each level of a record, and little enough for a small stack. */
+    /** Enough for four subschemas on each level of a record, and little enough for the usual stack of 1 MiB. */
     private static final int DEPTH_MAX = 400;
 
     private static final int MEMBERS_A_STEP = 8;
@@ -100,6 +100,9 @@ public final class Validator {
             return entrances
                     .computeIfAbsent(node, root -> registry.getSchema(gateTo(root)))
                     .validate(value);
+        } catch (StackOverflowError overflow) {
+            // Only on a thread with an unusually small stack. A check changes nothing but the caches.
+            throw new TooCostlyException("needs too much stack");
         } finally {
             METER.remove();
         }

@@ -47,17 +47,17 @@ final class Branches {
 
     /** One branch must accept the whole case. In {@code oneOf}, the others must refuse all of it. */
     List<Incompatibility> ofUnion(Case writer, Rule.Union union) {
-        comparison.effort.spend(union.branches().size());
-        if (!union.isExclusive() && union.branches().stream().anyMatch(node -> isIn(writer.facts.passed(), node))) {
+        List<Node> candidates = comparison.sameness.branchesOf(union).stream()
+                .filter(branch -> !isIn(writer.facts.failed(), branch)
+                        && writer.mayBe(cases.of(List.of(branch)).kinds()))
+                .toList();
+        if (!union.isExclusive() && candidates.stream().anyMatch(branch -> isIn(writer.facts.passed(), branch))) {
             return Problems.NONE;
         }
         List<Node> overlapping = new ArrayList<>();
         List<Node> apart = new ArrayList<>();
-        for (Node branch : union.branches()) {
-            if (!isIn(writer.facts.failed(), branch)
-                    && writer.mayBe(cases.of(List.of(branch)).kinds())) {
-                (excludes(cases.widened(writer), branch) ? apart : overlapping).add(branch);
-            }
+        for (Node branch : candidates) {
+            (candidates.size() > 1 && excludes(cases.widened(writer), branch) ? apart : overlapping).add(branch);
         }
         // A branch that is apart can still do, by the default of a required property.
         for (Node branch : Stream.concat(overlapping.stream(), apart.stream()).toList()) {
@@ -67,12 +67,11 @@ final class Branches {
             }
         }
         // The branch with the fewest problems is probably the one that has been changed.
-        return (overlapping.isEmpty() && apart.size() == 1 ? apart : overlapping)
-                .stream()
-                        .map(branch -> inclusion.of(writer, branch))
-                        .filter(found -> !found.isEmpty())
-                        .min(Comparator.comparingInt(List::size))
-                        .orElseGet(() -> comparison.wording.noBranch(union, writer));
+        return overlapping.stream()
+                .map(branch -> inclusion.of(writer, branch))
+                .filter(found -> !found.isEmpty())
+                .min(Comparator.comparingInt(List::size))
+                .orElseGet(() -> comparison.wording.noBranch(union, writer));
     }
 
     private List<Incompatibility> ofRivals(Case writer, List<Node> rivals, Rule.Union union) {

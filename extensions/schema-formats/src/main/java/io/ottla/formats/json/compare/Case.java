@@ -21,8 +21,9 @@ final class Case {
      * @param passed the nodes that accept the value
      * @param failed the nodes that refuse it
      * @param decided the numbers of the choices that have been split already
+     * @param maySplit false for a quick side proof
      */
-    record Facts(Set<Node> passed, Set<Node> failed, Set<Integer> decided, Set<Kind> kinds) {}
+    record Facts(Set<Node> passed, Set<Node> failed, Set<Integer> decided, Set<Kind> kinds, boolean maySplit) {}
 
     final Facts facts;
 

@@ -32,7 +32,7 @@ final class Cases {
     private static final Set<Kind> LITERAL_KINDS = Set.of(Kind.NULL, Kind.BOOLEAN);
 
     private final Comparison comparison;
-    private final Case unknown = new Case(new Case.Facts(Set.of(), Set.of(), Set.of(), Kind.ALL), Map.of(), 1);
+    private final Case unknown = new Case(new Case.Facts(Set.of(), Set.of(), Set.of(), Kind.ALL, true), Map.of(), 1);
     private final Map<Case.Facts, Case> made = new HashMap<>();
     private final Map<List<Node>, Case> ofNodes = new HashMap<>();
     private final Map<Case, Case> widened = new HashMap<>();
@@ -61,12 +61,9 @@ final class Cases {
         return new Builder(base).fail(node).build();
     }
 
-    /** Forgets which nodes refuse the value. */
+    /** Returns a case for quick side proofs. It forgets which nodes refuse the value, and is never split. */
     Case widened(Case base) {
-        return base.facts.failed().isEmpty()
-                ? base
-                : widened.computeIfAbsent(
-                        base, unused -> new Builder(base).forgetFailed().build());
+        return widened.computeIfAbsent(base, unused -> new Builder(base).widen().build());
     }
 
     /** Returns all values of a case, if they can be listed. */
@@ -79,10 +76,9 @@ final class Cases {
     }
 
     private boolean has(Case one, JsonNode value) {
-        comparison.effort.spend(1);
-        return one.kinds().contains(Kind.of(value))
-                && one.facts.passed().stream().allMatch(node -> comparison.accepts(node, value))
-                && one.facts.failed().stream().noneMatch(node -> comparison.accepts(node, value));
+        return one.facts.passed().stream().allMatch(node -> comparison.accepts(node, value))
+                && one.facts.failed().stream().noneMatch(node -> comparison.accepts(node, value))
+                && one.kinds().contains(Kind.of(value));
     }
 
     /** Returns cases that together cover this one, by the choice that promises most; none if no choice is left. */
@@ -105,6 +101,7 @@ final class Cases {
 
     private Stream<Rule.Choice> openChoices(Case base) {
         return base.rules(Rule.Choice.class).stream()
+                .filter(choice -> base.facts.maySplit())
                 .filter(choice -> !base.facts.decided().contains(comparison.sameness.numberOf(choice)));
     }
 
@@ -138,15 +135,16 @@ final class Cases {
                                 .fail(conditional.test())
                                 .pass(conditional.otherwise())
                                 .build());
-            case Rule.Union union ->
-                IntStream.range(0, union.branches().size())
-                        .mapToObj(index -> branch(base, union, index))
+            case Rule.Union union -> {
+                List<Node> branches = comparison.sameness.branchesOf(union);
+                yield IntStream.range(0, branches.size())
+                        .mapToObj(index -> branch(base, union, branches, index))
                         .toList();
+            }
         };
     }
 
-    private Case branch(Case base, Rule.Union union, int index) {
-        List<Node> branches = union.branches();
+    private Case branch(Case base, Rule.Union union, List<Node> branches, int index) {
         Builder builder = new Builder(base).decide(union, branches.size()).pass(branches.get(index));
         // Listed values are checked against the whole union anyway.
         if (union.isExclusive()
@@ -163,6 +161,7 @@ final class Cases {
         private final Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         private final Map<Integer, Rule> rules;
         private long ways;
+        private boolean maySplit;
 
         Builder(Case base) {
             passed = new LinkedHashSet<>(base.facts.passed());
@@ -171,6 +170,7 @@ final class Cases {
             kinds.addAll(base.kinds());
             rules = new LinkedHashMap<>(base.rules);
             ways = base.ways;
+            maySplit = base.facts.maySplit();
         }
 
         Builder pass(Node given) {
@@ -220,7 +220,8 @@ final class Cases {
             return this;
         }
 
-        Builder forgetFailed() {
+        Builder widen() {
+            maySplit = false;
             failed.clear();
             return this;
         }
@@ -232,7 +233,7 @@ final class Cases {
                 kinds.clear();
             }
             return made.computeIfAbsent(
-                    new Case.Facts(passed, failed, decided, kinds), facts -> new Case(facts, rules, ways));
+                    new Case.Facts(passed, failed, decided, kinds, maySplit), facts -> new Case(facts, rules, ways));
         }
     }
 }

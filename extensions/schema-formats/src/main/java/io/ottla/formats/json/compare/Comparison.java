@@ -26,10 +26,10 @@ public final class Comparison {
 
     private final Validator validator = new Validator();
 
-    private Comparison(Direction direction, Effort effort) {
+    private Comparison(Sameness sameness, Direction direction, Effort effort) {
         this.effort = effort;
         wording = new Wording(direction);
-        sameness = new Sameness(effort);
+        this.sameness = sameness;
         leftovers = new Leftovers(effort);
         cases = new Cases(this);
         proofs = new Proofs(effort);
@@ -38,7 +38,7 @@ public final class Comparison {
 
     /** @throws TooLargeException if {@code effort} runs out */
     public static List<Incompatibility> problems(Node newer, Node earlier, Direction direction, Effort effort) {
-        Comparison comparison = new Comparison(direction, effort);
+        Comparison comparison = new Comparison(new Sameness(earlier, newer, effort), direction, effort);
         try {
             return switch (direction) {
                 case BACKWARD -> comparison.between(earlier, newer);
@@ -51,9 +51,7 @@ public final class Comparison {
     }
 
     private List<Incompatibility> between(Node writer, Node reader) {
-        if (sameness.areSame(writer, reader)) {
-            return List.of();
-        }
+
         Inclusion inclusion = new Inclusion(this, Conventions.CONFLUENT);
         return proofs.settle(() -> inclusion.ofPart(List.of(writer), reader)).stream()
                 .map(Problems::fromTop)

@@ -21,7 +21,7 @@ import java.util.Set;
  */
 final class Proofs {
     private static final int DEPTH_OF_DEFERRAL = 60;
-    private static final int DEPTH_MAX = 400;
+    private static final int DEPTH_MAX = 300;
     private static final int STEPS_OF_GOAL = 4;
 
     enum Question {

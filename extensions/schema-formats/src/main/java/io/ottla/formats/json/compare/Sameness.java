@@ -3,51 +3,54 @@ package io.ottla.formats.json.compare;
 import io.ottla.formats.json.model.Node;
 import io.ottla.formats.json.model.Rule;
 import io.ottla.schemas.format.Effort;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 
-/** Finds the nodes and rules that are written alike, apart from annotations, order and references. They need no proof. */
+/**
+ * Finds the nodes and rules that are written alike, apart from annotations, order and references. They need no proof.
+ *
+ * <p>Nodes start in one class for each shape. A class is divided until all its nodes have their children in the same
+ * classes, as when an automaton is minimised. That also works for recursive schemas.
+ */
 final class Sameness {
-    private static final int FINGERPRINT_DEPTH = 4;
-
-    private record Pair(Node left, Node right) {}
-
     private record Written(int shape, List<Node> children) {}
 
     private final Effort effort;
-    private final Map<Pair, Boolean> verdicts = new HashMap<>();
-    private final Map<List<Object>, Integer> shapeNumbers = new HashMap<>();
-    private final IdentityHashMap<Rule, Integer> shapes = new IdentityHashMap<>();
-    private final Map<Node, long[]> fingerprints = new HashMap<>();
-    private final Map<Long, List<Node>> representativesByFingerprint = new HashMap<>();
-    private final Map<Node, Node> representatives = new HashMap<>();
+    private final Map<Node, List<Node>> parents = new HashMap<>();
+    private final Map<Node, Integer> classes = new HashMap<>();
+    private final Map<Integer, Integer> classSizes = new HashMap<>();
+    private final Map<Integer, Node> representatives = new HashMap<>();
+    private final Map<Shape, Integer> shapeNumbers = new HashMap<>();
     private final Map<Written, Integer> ruleNumbers = new HashMap<>();
     private final IdentityHashMap<Rule, Integer> rules = new IdentityHashMap<>();
 
-    Sameness(Effort effort) {
+    Sameness(Node one, Node other, Effort effort) {
         this.effort = effort;
+        List<Node> nodes = reachableFrom(List.of(Node.NEVER, one.resolved(), other.resolved()));
+        grouped(nodes, node -> node.rules().stream().mapToInt(this::shapeOf).toArray())
+                .forEach(this::moveToNewClass);
+        Collection<Node> unsettled = nodes;
+        while (!unsettled.isEmpty()) {
+            unsettled = divide(unsettled);
+        }
+        nodes.forEach(node -> representatives.putIfAbsent(classes.get(node), node));
     }
 
-    /** Returns one node for all that are the same. */
+    /** Returns one node for all that are the same. A node that neither schema has stands for itself. */
     Node representative(Node node) {
-        return representatives.computeIfAbsent(node, unknown -> {
-            Node own = node.resolved();
-            List<Node> similar = representativesByFingerprint.computeIfAbsent(
-                    fingerprint(own, FINGERPRINT_DEPTH), unused -> new ArrayList<>());
-            for (Node other : similar) {
-                if (areSame(own, other)) {
-                    return other;
-                }
-            }
-            similar.add(own);
-            return own;
-        });
+        Node own = node.resolved();
+        return representatives.getOrDefault(classes.get(own), own);
     }
 
     /** Returns one number for all rules that are the same. */
@@ -59,99 +62,95 @@ final class Sameness {
         });
     }
 
-    /** Walks both graphs in step. A pair differs if it leads to a pair with other shapes; all others are the same. */
-    boolean areSame(Node left, Node right) {
-        Pair start = new Pair(left.resolved(), right.resolved());
-        Map<Pair, List<Pair>> parents = new HashMap<>(Map.of(start, new ArrayList<>()));
-        Deque<Pair> unseen = new ArrayDeque<>(List.of(start));
-        Deque<Pair> different = new ArrayDeque<>();
-        while (!unseen.isEmpty()) {
-            Pair pair = unseen.remove();
-            effort.spend(1);
-            if (!verdicts.containsKey(pair) && pair.left != pair.right) {
-                boolean isAlike = shapesOf(pair.left).equals(shapesOf(pair.right));
-                verdicts.put(pair, isAlike);
-                for (Pair child : isAlike ? childrenOf(pair) : List.<Pair>of()) {
-                    if (parents.putIfAbsent(child, new ArrayList<>()) == null) {
-                        unseen.add(child);
-                    }
-                    parents.get(child).add(pair);
-                }
-            }
-            if (!verdicts.getOrDefault(pair, true)) {
-                different.add(pair);
-            }
-        }
-        while (!different.isEmpty()) {
-            for (Pair parent : parents.get(different.remove())) {
-                if (verdicts.replace(parent, true, false)) {
-                    different.add(parent);
-                }
-            }
-        }
-        return verdicts.getOrDefault(start, true);
+    /** Returns the branches that count. A repeated one means nothing in {@code anyOf}. */
+    List<Node> branchesOf(Rule.Union union) {
+        effort.spend(union.branches().size());
+        Set<Node> seen = new HashSet<>();
+        return union.branches().stream()
+                .filter(node -> seen.add(representative(node)) || union.isExclusive())
+                .toList();
     }
 
-    private List<Pair> childrenOf(Pair pair) {
-        List<Node> left = childrenOf(pair.left);
-        List<Node> right = childrenOf(pair.right);
-        return IntStream.range(0, left.size())
-                .mapToObj(i -> new Pair(left.get(i), right.get(i)))
-                .toList();
+    private List<Node> reachableFrom(List<Node> roots) {
+        List<Node> nodes = new ArrayList<>(new LinkedHashSet<>(roots));
+        nodes.forEach(root -> parents.put(root, new ArrayList<>()));
+        for (int i = 0; i < nodes.size(); i++) {
+            for (Node child : childrenOf(nodes.get(i))) {
+                if (parents.putIfAbsent(child, new ArrayList<>()) == null) {
+                    nodes.add(child);
+                }
+                parents.get(child).add(nodes.get(i));
+            }
+        }
+        return nodes;
+    }
+
+    /** Takes the nodes of which a child has changed its class, and returns those for the next round. */
+    private Set<Node> divide(Collection<Node> unsettled) {
+        List<List<Node>> leaving = new ArrayList<>();
+        for (List<Node> members : grouped(unsettled, node -> new int[] {classes.get(node)})) {
+            List<List<Node>> parts = grouped(
+                    members,
+                    node -> childrenOf(node).stream().mapToInt(classes::get).toArray());
+            parts.sort(Comparator.comparingInt(List::size));
+            // The settled members keep the class. Without any, the largest part keeps it.
+            boolean hasSettled = members.size() < classSizes.get(classes.get(members.getFirst()));
+            leaving.addAll(hasSettled ? parts : parts.subList(0, parts.size() - 1));
+        }
+        Set<Node> next = new LinkedHashSet<>();
+        for (List<Node> part : leaving) {
+            moveToNewClass(part);
+            part.forEach(node -> next.addAll(parents.get(node)));
+        }
+        return next;
+    }
+
+    private void moveToNewClass(List<Node> nodes) {
+        int number = classSizes.size();
+        classSizes.put(number, nodes.size());
+        for (Node node : nodes) {
+            classSizes.computeIfPresent(classes.put(node, number), (former, size) -> size - 1);
+        }
+    }
+
+    private static List<List<Node>> grouped(Collection<Node> nodes, Function<Node, int[]> key) {
+        Map<int[], List<Node>> groups = new TreeMap<>(Arrays::compare);
+        nodes.forEach(node -> groups.computeIfAbsent(key.apply(node), unused -> new ArrayList<>())
+                .add(node));
+        return new ArrayList<>(groups.values());
     }
 
     private List<Node> childrenOf(Node node) {
         List<Node> children = new ArrayList<>();
         node.rules().forEach(rule -> rule.children().forEach(child -> children.add(child.resolved())));
-        effort.spend(children.size() / 2);
+        effort.spend(1 + children.size() / 2);
         return children;
     }
 
-    private List<Integer> shapesOf(Node node) {
-        return node.rules().stream().map(this::shapeOf).toList();
-    }
-
     private int shapeOf(Rule rule) {
-        return shapes.computeIfAbsent(rule, unknown -> {
-            int weight = rule.weight();
-            effort.spend(weight / 4);
-            Object shape = new Metered(rule.shape(), weight);
-            return shapeNumbers.computeIfAbsent(List.of(rule.getClass(), shape), unused -> shapeNumbers.size());
-        });
+        return shapeNumbers.computeIfAbsent(new Shape(rule), unused -> shapeNumbers.size());
     }
 
-    /** A shape that pays for each comparison, since a schema can have many with one hash code. */
-    private final class Metered {
-        private final Object shape;
-        private final int weight;
+    /** A key that pays for each comparison, since a schema can have many shapes with one hash code. */
+    private final class Shape {
+        private final List<Object> parts;
+        private final int steps;
 
-        Metered(Object shape, int weight) {
-            this.shape = shape;
-            this.weight = weight;
+        Shape(Rule rule) {
+            parts = List.of(rule.getClass(), rule.shape());
+            steps = 1 + rule.weight() / 4;
+            effort.spend(steps);
         }
 
         @Override
         public boolean equals(Object other) {
-            effort.spend(1 + weight / 4);
-            return other instanceof Metered metered && shape.equals(metered.shape);
+            effort.spend(steps);
+            return other instanceof Shape shape && parts.equals(shape.parts);
         }
 
         @Override
         public int hashCode() {
-            return shape.hashCode();
+            return parts.hashCode();
         }
-    }
-
-    /** Hashes the first levels of a node. The result is odd, so that 0 can mean unknown. */
-    private long fingerprint(Node node, int depth) {
-        long[] known = fingerprints.computeIfAbsent(node, unused -> new long[FINGERPRINT_DEPTH + 1]);
-        if (known[depth] == 0) {
-            long hash = shapesOf(node).hashCode();
-            for (Node child : depth == 0 ? List.<Node>of() : childrenOf(node)) {
-                hash = Long.rotateLeft(hash * 0x9E3779B97F4A7C15L, 29) + fingerprint(child, depth - 1);
-            }
-            known[depth] = hash * 2 + 1;
-        }
-        return known[depth];
     }
 }

@@ -1,6 +1,5 @@
 package io.ottla.formats.json.compare;
 
-import com.fasterxml.jackson.databind.node.DecimalNode;
 import io.ottla.formats.json.model.Kind;
 import io.ottla.formats.json.model.Measure;
 import io.ottla.formats.json.model.Node;
@@ -9,19 +8,19 @@ import io.ottla.formats.json.pattern.Regex;
 import io.ottla.formats.json.text.Printing;
 import io.ottla.schemas.format.Direction;
 import io.ottla.schemas.format.Incompatibility;
-import java.math.BigDecimal;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Words the problems. Only the new schema can still change, so a remedy depends on whether it reads or writes. */
 final class Wording {
     private static final String NEW = "the new schema";
     private static final String EARLIER = "the earlier schema";
     private static final String CLOSED = "\"additionalProperties\": false";
+    private static final int TAG_CANDIDATES_MAX = 50;
 
     private final boolean newReads;
     private final String reader;
@@ -119,7 +118,7 @@ final class Wording {
     }
 
     List<Incompatibility> multiple(Rule.MultipleOf read) {
-        String divisor = shown(read.divisor());
+        String divisor = Printing.excerpt(read.divisor());
         return one(
                 reader + " allows only multiples of " + divisor + ", but " + writer + " allows other numbers",
                 "Remove 'multipleOf', or use a divisor of the earlier one.",
@@ -154,18 +153,21 @@ final class Wording {
 
     /** Names the constant by which a union tells this object from others. */
     private static String tagOf(Case object) {
-        for (Rule.Properties rule : object.rules(Rule.Properties.class)) {
-            for (Map.Entry<String, Node> property : rule.named().entrySet()) {
-                for (Rule inner : property.getValue().resolved().rules()) {
-                    if (inner instanceof Rule.Values values && values.byText().size() == 1) {
-                        return " with " + Printing.quoted(property.getKey()) + " = "
-                                + Printing.excerpt(
-                                        values.byText().keySet().iterator().next());
-                    }
-                }
-            }
-        }
-        return "";
+        return object.rules(Rule.Properties.class).stream()
+                .flatMap(rule -> rule.named().entrySet().stream().limit(TAG_CANDIDATES_MAX))
+                .limit(TAG_CANDIDATES_MAX)
+                .flatMap(property -> constantOf(property.getValue())
+                        .map(constant -> " with " + Printing.quoted(property.getKey()) + " = " + constant))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static Stream<String> constantOf(Node node) {
+        return node.resolved().rules().stream()
+                .flatMap(rule ->
+                        rule instanceof Rule.Values values && values.byText().size() == 1
+                                ? values.byText().keySet().stream().map(Printing::excerpt)
+                                : Stream.empty());
     }
 
     List<Incompatibility> overlap(int number) {
@@ -201,10 +203,6 @@ final class Wording {
     }
 
     private static String shown(Rule.Bound bound) {
-        return bound.keyword() + " " + shown(bound.limit());
-    }
-
-    private static String shown(BigDecimal number) {
-        return Printing.excerpt(Printing.canonical(DecimalNode.valueOf(number)));
+        return bound.keyword() + " " + Printing.excerpt(bound.limit());
     }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Resolves addresses as RFC 3986 does. Unlike {@code URI}, it takes any characters, such as those of a subject's name. */
 final class Addresses {
-    private static final int LENGTH_MAX = 2_000;
+    private static final int LENGTH_MAX = 1_000;
 
     /** The scheme, the authority, the path and the query. Each text matches. */
     private static final Pattern PARTS = Pattern.compile("([a-zA-Z][\\w+.-]*:|)(//[^/?]*|)([^?]*)(.*)", Pattern.DOTALL);

@@ -13,16 +13,20 @@ import io.ottla.schemas.format.TooLargeException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Builds the graph of a schema. The target of a {@code $dynamicRef} depends on the way to it, so a place becomes one
  * node for each {@link Scope} that it is reached in. Without dynamic anchors there is one scope.
  */
 public final class Linker {
-    private static final int WORK_MIN = 100_000;
+    /** A node needs about as much memory as this many characters of a schema. */
+    private static final int CHARACTERS_OF_NODE = 50;
+
+    private static final int CHARACTERS_OF_ANCHOR = 10;
     private static final int VISITING = -1;
 
     /** The outermost dynamic anchor of each name on a way through the schema. Scopes are compared by identity. */
@@ -39,30 +43,32 @@ public final class Linker {
     private final Map<Visit, Node> nodes = new LinkedHashMap<>();
     private final Deque<Visit> undefined = new ArrayDeque<>();
     private final Map<Node, Integer> chainLengths = new HashMap<>();
-    private long workLeft;
+    private final Set<Place> read = new HashSet<>();
 
-    private Linker(Places places, Strictness strictness, long sourceLength) {
+    /** The characters that may still be read once more, for another scope. */
+    private long repeatsLeft = Limits.SOURCE_LENGTH_MAX;
+
+    private Linker(Places places, Strictness strictness) {
         this.places = places;
         this.strictness = strictness;
-        workLeft = WORK_MIN + sourceLength;
     }
 
-    public static Node link(JsonNode schema, Map<String, JsonNode> imports, Strictness strictness, long sourceLength)
+    public static Node link(JsonNode schema, Map<String, JsonNode> imports, Strictness strictness)
             throws InvalidSchemaException {
         if (!schema.isObject() && !schema.isBoolean()) {
             throw new InvalidSchemaException("the schema must be an object, true or false");
         }
-        return new Linker(new Places(schema, imports), strictness, sourceLength).link(schema);
+        return new Linker(new Places(schema, imports), strictness).link(schema);
     }
 
     private Node link(JsonNode schema) throws InvalidSchemaException {
         Node root = nodeOf(schema, new Scope());
         while (!undefined.isEmpty()) {
             Visit visit = undefined.remove();
-            List<Rule> rules = new RuleReader(new Keywords(this, visit)).read();
-            spend(visit.place().json.size()
-                    + rules.stream().mapToLong(Rule::weight).sum());
-            nodes.get(visit).define(rules);
+            if (!read.add(visit.place())) {
+                spend(CHARACTERS_OF_NODE + Printing.compact(visit.place().json).length());
+            }
+            nodes.get(visit).define(new RuleReader(new Keywords(this, visit)).read());
         }
         for (Node node : nodes.values()) {
             chainLength(node, 0);
@@ -81,7 +87,6 @@ public final class Linker {
 
     /** Returns the node of an object or a boolean. It may be defined later. */
     Node nodeOf(JsonNode schema, Scope scope) {
-        spend(1);
         if (schema.isBoolean()) {
             return schema.booleanValue() ? Node.ANY : Node.NEVER;
         }
@@ -93,7 +98,6 @@ public final class Linker {
     }
 
     Node targetOf(Visit from, String keyword, String reference) throws InvalidSchemaException {
-        spend(reference.length() / 2);
         JsonNode target = places.find(from.place().resource, reference)
                 .orElseThrow(
                         () -> new InvalidSchemaException(
@@ -116,14 +120,14 @@ public final class Linker {
             Scope inner = new Scope();
             inner.anchors.putAll(resource.dynamicAnchors);
             inner.anchors.putAll(outer.anchors);
-            spend(inner.anchors.size());
+            spend(CHARACTERS_OF_ANCHOR * inner.anchors.size());
             return inner.anchors.size() == outer.anchors.size() ? outer : inner;
         });
     }
 
-    private void spend(long work) {
-        workLeft -= work;
-        if (workLeft < 0) {
+    private void spend(int characters) {
+        repeatsLeft -= characters;
+        if (repeatsLeft < 0) {
             throw new TooLargeException("The schema's dynamic anchors can be combined in too many ways.");
         }
     }

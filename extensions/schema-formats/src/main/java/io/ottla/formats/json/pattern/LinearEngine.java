@@ -6,14 +6,15 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /** Searches with RE2/J. Its worst case is the text's length times the program's size, and is paid in advance. */
-record LinearEngine(Pattern pattern) implements Engine {
+record LinearEngine(Pattern pattern, boolean matchesEmpty) implements Engine {
     /** High, since most searches run only a few instructions for each character. */
     private static final int INSTRUCTIONS_A_STEP = 64;
 
     /** Returns empty if RE2/J cannot take the pattern. */
-    static Optional<Engine> of(String source) {
+    static Optional<LinearEngine> of(String source) {
         try {
-            return Optional.of(new LinearEngine(Pattern.compile(source)));
+            Pattern pattern = Pattern.compile(source);
+            return Optional.of(new LinearEngine(pattern, pattern.matches("")));
         } catch (PatternSyntaxException | StackOverflowError refused) {
             return Optional.empty();
         }

@@ -29,9 +29,9 @@ public final class Regexes {
         Translation translation = new Translation(source);
         if (translation.isRegular() && translation.size() <= Math.min(PROGRAM_SIZE_MAX, sizeLeft)) {
             sizeLeft -= translation.size();
-            Optional<Engine> linear = LinearEngine.of(translation.forRe2());
+            Optional<LinearEngine> linear = LinearEngine.of(translation.forRe2());
             if (linear.isPresent()) {
-                boolean matchesAll = !translation.looksAhead() && linear.get().finds("", steps -> {});
+                boolean matchesAll = !translation.looksAhead() && linear.get().matchesEmpty();
                 return new Regex(source, linear.get(), matchesAll);
             }
         }

@@ -2,6 +2,7 @@ package io.ottla.formats.json.text;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -35,6 +36,10 @@ public final class Printing {
     /** Returns the start of a user's text, for a message. */
     public static String excerpt(String text) {
         return printable(text.length() > EXCERPT_LENGTH_MAX ? text.substring(0, EXCERPT_LENGTH_MAX) + "..." : text);
+    }
+
+    public static String excerpt(BigDecimal number) {
+        return excerpt(canonical(DecimalNode.valueOf(number)));
     }
 
     public static String quoted(String text) {
