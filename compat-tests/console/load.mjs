@@ -10,7 +10,8 @@ import kafkajs from 'kafkajs'
 
 const { Kafka, logLevel } = kafkajs
 const OTTLA = process.env.OTTLA ?? fileURLToPath(new URL('../../bin/ottla', import.meta.url))
-const READY = / ready at (\S+), console at (\S+), data in /
+const READY = / ready at (\S+), console at (\S+), .*data in /
+const REGISTRY = /The schema registry is at (\S+)/
 const INTERVAL_MS = 100
 // A group that is behind by this time is named on the start page.
 const OLD_MS = 120_000
@@ -34,8 +35,8 @@ export const UGLY = {
 const NO_DATE_MS = '9000000000000000'
 
 // Starts a broker on data of its own. It can be stopped, and started again at the same addresses.
-// Only the first start switches all changes on.
-export async function startBroker () {
+// Only the first start switches all changes on, and has the further options.
+export async function startBroker (options = []) {
   const data = await mkdtemp(join(tmpdir(), 'ottla-console-'))
   const broker = { bootstrap: 'localhost:0', console: 'http://localhost:0' }
   let ended
@@ -45,8 +46,8 @@ export async function startBroker () {
     const child = spawn(OTTLA, ['start', ...settings, ...more])
     ended = new Promise(resolve => child.once('exit', resolve))
     broker.pid = child.pid
-    const [, bootstrap, console] = await readyLine(child)
-    Object.assign(broker, { bootstrap, console })
+    const { 1: bootstrap, 2: console, input } = await readyLine(child)
+    Object.assign(broker, { bootstrap, console, registry: REGISTRY.exec(input)?.[1] })
   }
   broker.pause = async () => {
     process.kill(broker.pid, 'SIGTERM')
@@ -56,7 +57,7 @@ export async function startBroker () {
     await broker.pause()
     await rm(data, { recursive: true, force: true })
   }
-  await broker.start(['--set', 'ottla.console.writes=all'])
+  await broker.start(['--set', 'ottla.console.writes=all', ...options])
   return broker
 }
 

@@ -11,6 +11,7 @@ import { chromium } from 'playwright-core'
 import { actionCases } from './actions.mjs'
 import { contentCases } from './content.mjs'
 import { rejectParcel, startBroker, startLoad } from './load.mjs'
+import { schemaCases } from './schemas.mjs'
 
 const { ConfigResourceTypes } = kafkajs
 const PICTURES = process.argv.includes('--pictures') ? fileURLToPath(new URL('../target/console/', import.meta.url)) : null
@@ -20,7 +21,7 @@ const QUIET_TOPICS = 150
 const WIDTHS = [360, 800, 1280]
 const PAGES = { now: '#/', topics: '#/topics', topic: '#/topics/orders', ugly: '#/topics/ugly', groups: '#/groups', group: '#/groups/shipping', cluster: '#/cluster' }
 
-const broker = await startBroker()
+const broker = await startBroker(['--set', 'ottla.schemas.listener=:0'])
 const load = await startLoad(broker.bootstrap, QUIET_TOPICS)
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: ['--no-sandbox'] })
 let failures = 0
@@ -280,7 +281,7 @@ for (const [name, hash] of Object.entries(PAGES)) {
 
 await Promise.all(waiting)
 // These cases add groups and traffic, which would change what the others see.
-await Promise.all(Object.entries(contentCases(load, onPage, fits)).map(([name, run]) => check(name, run)))
+await Promise.all(Object.entries({ ...contentCases(load, onPage, fits), ...schemaCases(broker, onPage, fits) }).map(([name, run]) => check(name, run)))
 await load.stop()
 await check('an open page recovers when the broker has started again, and offers no changes that are off', async () => {
   const page = await open('#/topics')
@@ -291,6 +292,7 @@ await check('an open page recovers when the broker has started again, and offers
   await page.getByRole('link', { name: 'orders' }).waitFor()
   await page.getByText('ottla.console.writes=all').waitFor()
   strictEqual(await page.getByRole('button', { name: 'New topic' }).count(), 0)
+  strictEqual(await page.getByRole('link', { name: 'Subjects' }).count(), 0)
   await page.context().close()
 })
 

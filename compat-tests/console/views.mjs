@@ -1,13 +1,13 @@
-// Tries the readers of binary keys and values, without a browser. Prints a line for each case: PASS or FAIL, its name and
-// the reason.
+// Tries the readers of binary keys and values, and the comparison of texts, without a browser. Prints a line for each
+// case: PASS or FAIL, its name and the reason.
 
 import { match, ok, strictEqual } from 'node:assert'
 import { createContext, runInContext } from 'node:vm'
 import { runScripts } from './sources.mjs'
 
 const context = createContext({ TextDecoder, TextEncoder, atob })
-runScripts(context, ['binary.js', 'protobuf.js'])
-const { dataOf, hexDump, numberText, protobufText } = runInContext('({ dataOf, hexDump, numberText, protobufText })', context)
+runScripts(context, ['binary.js', 'protobuf.js', 'differences.js'])
+const { dataOf, differences, hexDump, numberText, protobufText } = runInContext('({ dataOf, differences, hexDump, numberText, protobufText })', context)
 
 const hex = text => Buffer.from(text.replaceAll(' ', ''), 'hex')
 const protobuf = (data, size = data.length) => protobufText(data, size)
@@ -85,6 +85,20 @@ check('no change of a byte makes the reader of Protobuf fail', () => {
   for (let at = 0; at < whole.length; at++) {
     for (let byte = 0; byte < 256; byte++) ok(protobuf(whole.with(at, byte)) !== undefined)
   }
+})
+
+const changes = (before, after) => differences(before.join('\n'), after.join('\n')).map(row => row.skipped ?? row.sign + row.text).join('|')
+
+check('differences have the fewest changes, with the lines near them', () => {
+  strictEqual(changes([...'abcdefghijklmn'], [...'abcdeXghijklmnY']), '2| c| d| e|-f|+X| g| h| i|2| l| m| n|+Y')
+  strictEqual(changes([...'xaby'], [...'abzab']), '-x| a| b|-y|+z|+a|+b')
+  strictEqual(changes(['a'], ['a,', 'a']), ' a,|+a')
+  strictEqual(changes([...'ab'], [...'ab']), '')
+})
+
+check('long texts that differ everywhere are compared with bounded work', () => {
+  const lines = mark => Array.from({ length: 50_000 }, (_, index) => (index % 2 === 0 ? mark : 'same'))
+  strictEqual(changes(lines('a'), lines('b')).split('|').length, 2 * 49_999 + 1)
 })
 
 process.exit(failures === 0 ? 0 : 1)

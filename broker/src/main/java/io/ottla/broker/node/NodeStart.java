@@ -15,6 +15,8 @@ import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.node.machine.RealMachine;
 import io.ottla.broker.node.machine.Threads;
 import io.ottla.broker.observe.console.ConsoleEndpoint;
+import io.ottla.broker.observe.console.OwnFacts;
+import io.ottla.broker.observe.console.schema.OwnRegistry;
 import io.ottla.broker.observe.health.BudgetMetrics;
 import io.ottla.broker.observe.health.ClusterEvents;
 import io.ottla.broker.observe.health.ClusterHealth;
@@ -178,7 +180,7 @@ public final class NodeStart {
         Optional<Endpoint> consoleEndpoint = Optional.empty();
         // A lambda here would load the console's classes at each start.
         if (console.isPresent() && broker.isPresent()) {
-            consoleEndpoint = Optional.of(serve(console.get(), broker.get(), controller));
+            consoleEndpoint = Optional.of(serve(console.get(), broker.get(), controller, registry));
         }
         return new RunningBroker(
                 network.map(NetworkWiring::endpoints).orElse(List.of()),
@@ -260,7 +262,6 @@ public final class NodeStart {
         ConsoleEndpoint opened = ConsoleEndpoint.open(
                 new InetSocketAddress(wanted.host(), wanted.port()),
                 settings.network().hostNames(wanted),
-                node.metrics(),
                 node.clockMs(),
                 tls.isPresent() ? tls.get().of(source.name()) : Optional.empty(),
                 source.security() instanceof Security.Sasl sasl ? Optional.of(sasl.logins()) : Optional.empty());
@@ -272,13 +273,15 @@ public final class NodeStart {
         return settings.schemasListener().isPresent() ? Optional.of(new RegistryListener(node, tls)) : Optional.empty();
     }
 
-    private Endpoint serve(ConsoleEndpoint console, BrokerRole broker, Controller controller) {
+    private Endpoint serve(
+            ConsoleEndpoint console, BrokerRole broker, Controller controller, Optional<RegistryListener> registry) {
+        Optional<OwnRegistry> schemas =
+                registry.isPresent() ? Optional.of(registry.get().forConsole(broker)) : Optional.empty();
         console.serve(
                 node.id(),
                 broker.network().ownAddress(settings.consoleSource().name()),
                 () -> controller.image().security(),
-                broker.findings(),
-                new OwnQueues(broker.shares()::partitions),
+                new OwnFacts(node.metrics(), broker.findings(), new OwnQueues(broker.shares()::partitions), schemas),
                 settings.consoleWrites());
         InetSocketAddress bound = console.address();
         String host = bound.getAddress().isAnyLocalAddress()

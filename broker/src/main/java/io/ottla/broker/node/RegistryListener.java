@@ -5,6 +5,7 @@ import io.ottla.broker.config.Listener;
 import io.ottla.broker.config.Security;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsSockets;
+import io.ottla.broker.observe.console.schema.OwnRegistry;
 import io.ottla.broker.observe.registry.Gate;
 import io.ottla.broker.observe.registry.RegistryEndpoint;
 import io.ottla.broker.observe.web.secure.PasswordLogins;
@@ -46,6 +47,14 @@ final class RegistryListener {
             throw new IOException("the schema registry cannot be served at " + wanted + ": " + e.getMessage(), e);
         }
         node.parts().add("The port of the schema registry", endpoint::close);
+    }
+
+    OwnRegistry forConsole(BrokerRole broker) {
+        return new OwnRegistry(
+                broker.schemas().service(),
+                broker.network().authorizer(),
+                node.settings().consoleSource().name(),
+                node.clockMs());
     }
 
     /** Returns the registry's URL. */

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
@@ -110,7 +111,7 @@ class JsonResultsTest {
 
     @Test
     void theReportOfHotPartitions() throws Exception {
-        var key = new HotReport.Key("\"whale\"", new Share(0.5, 0.25), new Share(0.4, 0.2));
+        var key = new HotReport.Key("\"whale\"", Optional.empty(), new Share(0.5, 0.25), new Share(0.4, 0.2));
         var client = new HotReport.Client("app", "ann", new Share(1, 1));
         var partition = new HotReport.Partition(3, 2, true, new Share(0.8, 0.9), 50, List.of(key), List.of(client));
         var topic = new HotReport.Topic("orders", 6, 5_000, 100, 900, List.of(partition), List.of("Salt it."));

@@ -1,15 +1,19 @@
 package io.ottla.broker.observe.console;
 
-import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.observe.console.action.Actions;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Body;
 import io.ottla.broker.observe.console.request.Query;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Route;
+import io.ottla.broker.observe.console.schema.OwnRegistry;
+import io.ottla.broker.observe.console.schema.RecordDecoder;
+import io.ottla.broker.observe.console.schema.SchemaSight;
+import io.ottla.broker.observe.console.schema.SubjectPages;
 import io.ottla.broker.observe.console.setting.Configured;
 import io.ottla.broker.observe.hot.HotFinder;
 import io.ottla.broker.observe.hot.HotJson;
+import io.ottla.broker.observe.hot.HotReport;
 import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.RefusedLoginException;
@@ -17,6 +21,7 @@ import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
@@ -37,6 +42,9 @@ import java.util.function.LongSupplier;
  *   GET  /api/groups/NAME
  *   GET  /api/groups/NAME/settings      changeable
  *   GET  /api/brokers/ID/settings       changeable
+ *   GET  /api/subjects                  find, limit, deleted
+ *   GET  /api/subjects/NAME             limit
+ *   GET  /api/subjects/NAME/schema      version
  *   GET  /api/cluster
  *   GET  /api/hot
  *   POST, all others                    apply; see {@link Actions}
@@ -48,10 +56,13 @@ final class Api {
 
     private static final int LEADER_TIMEOUT_MS = 2_000;
 
+    private static final int HOT_KEY_LENGTH_MAX = 256;
+
     private final ClusterClient.Home home;
     private final LongSupplier clockMs;
     private final Findings.Source findings;
     private final OwnQueues queues;
+    private final Optional<OwnRegistry> registry;
     private final Writes writes;
     private final Watch watch;
     private final Checkups checkups;
@@ -62,14 +73,13 @@ final class Api {
      */
     private final SharedAnswers clusterPage;
 
-    /** The facts that the console reads from its own broker directly, and not as a client. */
-    record OwnFacts(Metrics metrics, Findings.Source findings, OwnQueues queues) {}
-
     /** @param threads runs the {@link Watch}, which looks at the cluster each second while the console is in use */
     Api(ClusterClient.Home home, OwnFacts own, Writes writes, Executor threads, LongSupplier clockMs) {
+
         this.home = home;
         this.findings = own.findings();
         this.queues = own.queues();
+        this.registry = own.registry();
         this.writes = writes;
         this.clockMs = clockMs;
         this.watch = new Watch(home, own.metrics(), threads, clockMs);
@@ -88,7 +98,9 @@ final class Api {
      */
     byte[] get(String path, String rawQuery) throws Exception {
         try {
-            return page(path, rawQuery);
+            return registry.isPresent()
+                    ? registry.get().render(home, sight -> page(path, rawQuery, Optional.of(sight)))
+                    : page(path, rawQuery, Optional.empty());
         } finally {
             // After a refused login, both a page and an exception would tell of brokers that do not answer.
             checkLogin();
@@ -106,7 +118,7 @@ final class Api {
         }
     }
 
-    private byte[] page(String path, String rawQuery) throws Exception {
+    private byte[] page(String path, String rawQuery, Optional<SchemaSight> schemas) throws Exception {
         Query query = Query.parse(rawQuery);
         Route route = Route.of(path, query);
         String address = path + "?" + rawQuery;
@@ -117,22 +129,22 @@ final class Api {
             case "topics/NAME" -> {
                 View view = watch.viewWith(name);
                 checkSight(view.snapshot().topics().containsKey(name), client -> Fetches.topic(client, name));
-                yield seen(view, address, seen -> topic(seen, name));
+                yield seen(view, address, seen -> topic(seen, name, schemas));
             }
             case "topics/NAME/settings" -> settings(address, Configured.topic(name), query);
             case "topics/NAME/messages" -> {
                 MessageWindow window = MessageWindow.of(query);
-                yield asked(address, client -> new MessageReader(client, window).read(name));
+                yield asked(address, client -> new MessageReader(client, name, window, () -> decoder(schemas)).read());
             }
             case "topics/NAME/hot" ->
                 asClient(
                                 HotFinder.ANSWER_TIMEOUT_MS,
-                                client -> HotJson.of(new HotFinder(client).inTopic(Fetches.topic(client, name))))
+                                client -> hot(schemas, new HotFinder(client).inTopic(Fetches.topic(client, name))))
                         .toBytes();
             case "hot" ->
                 asClient(
                                 HotFinder.ANSWER_TIMEOUT_MS,
-                                client -> HotJson.of(new HotFinder(client).inCluster(Topics.all(client))))
+                                client -> hot(schemas, new HotFinder(client).inCluster(Topics.all(client))))
                         .toBytes();
             case "groups" -> seen(watch.view(), address, view -> Pages.groups(view, query));
             case "groups/NAME" -> {
@@ -146,9 +158,32 @@ final class Api {
                 writes.require(Writes.ALL);
                 yield settings(address, Configured.broker(name), query);
             }
+            case "subjects" -> shared.get(address, () -> subjects(schemas).subjects(query));
+            case "subjects/NAME" -> shared.get(address, () -> subjects(schemas).subject(name, query));
+            case "subjects/NAME/schema" -> subjects(schemas).schema(name, query).toBytes();
             case "cluster" -> cluster(address);
             default -> throw Refusal.notFound("there is no such page");
         };
+    }
+
+    private static SubjectPages subjects(Optional<SchemaSight> schemas) throws Refusal {
+        if (schemas.isEmpty()) {
+            throw Refusal.notFound("this broker has no schema registry: set ottla.schemas.listener");
+        }
+        return new SubjectPages(schemas.get());
+    }
+
+    private Optional<RecordDecoder> decoder(Optional<SchemaSight> schemas) {
+        return schemas.isPresent() ? Optional.of(new RecordDecoder(schemas.get(), clockMs)) : Optional.empty();
+    }
+
+    private JsonObject hot(Optional<SchemaSight> schemas, HotReport report) {
+        Optional<RecordDecoder> decoder = decoder(schemas);
+        return HotJson.of(report, (topic, key, json) -> {
+            if (decoder.isPresent()) {
+                decoder.get().describe(new RecordDecoder.Part(topic, true, key, List.of()), json, HOT_KEY_LENGTH_MAX);
+            }
+        });
     }
 
     private byte[] cluster(String address) throws Exception {
@@ -169,8 +204,11 @@ final class Api {
         return asked(address, query.flag("changeable") ? owner::changeable : owner::changed);
     }
 
-    private JsonObject topic(View view, String name) throws Refusal {
+    private JsonObject topic(View view, String name, Optional<SchemaSight> schemas) throws Refusal {
         JsonObject page = Pages.topic(view, name);
+        if (schemas.isPresent()) {
+            page.putTexts("subjects", subjects(schemas).ofTopic(name));
+        }
         if (!findings.isTiered(name)) {
             return page;
         }

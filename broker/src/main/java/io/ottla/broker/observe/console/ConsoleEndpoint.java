@@ -3,13 +3,11 @@ package io.ottla.broker.observe.console;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.ottla.broker.metrics.Metrics;
 import io.ottla.broker.net.tls.TlsEndpoint;
 import io.ottla.broker.net.tls.TlsSockets;
 import io.ottla.broker.observe.console.action.Writes;
 import io.ottla.broker.observe.console.request.Refusal;
 import io.ottla.broker.observe.console.request.Weight;
-import io.ottla.broker.observe.lag.OwnQueues;
 import io.ottla.broker.observe.web.secure.HttpsListener;
 import io.ottla.broker.observe.web.secure.PasswordLogins;
 import io.ottla.broker.observe.web.secure.Users;
@@ -71,7 +69,6 @@ public final class ConsoleEndpoint implements AutoCloseable {
 
     private final HttpServer server;
     private final Guard guard;
-    private final Metrics metrics;
     private final LongSupplier clockMs;
     private final Optional<TlsSockets> tls;
     private final Optional<SaslSettings> logins;
@@ -86,7 +83,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private final AtomicReference<Api> api = new AtomicReference<>();
 
     /** @param users the APIs of the users of a broker with logins */
-    private record Serving(ClusterClient.Home home, Api.OwnFacts own, Writes writes, Optional<Users<Api>> users) {}
+    private record Serving(ClusterClient.Home home, OwnFacts own, Writes writes, Optional<Users<Api>> users) {}
 
     private record Answer(int status, String type, byte[] body) {
         static Answer json(int status, byte[] json) {
@@ -101,13 +98,11 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private ConsoleEndpoint(
             InetSocketAddress address,
             Set<String> names,
-            Metrics metrics,
             LongSupplier clockMs,
             Optional<TlsEndpoint> tls,
             Optional<SaslSettings> logins)
             throws IOException {
         this.guard = new Guard(names);
-        this.metrics = metrics;
         this.clockMs = clockMs;
         this.logins = logins;
         this.live = new LiveAnswers(weights, clockMs);
@@ -136,14 +131,13 @@ public final class ConsoleEndpoint implements AutoCloseable {
     public static ConsoleEndpoint open(
             InetSocketAddress address,
             Set<String> names,
-            Metrics metrics,
             LongSupplier clockMs,
             Optional<TlsEndpoint> tls,
             Optional<SaslSettings> logins)
             throws IOException {
         ConsoleEndpoint endpoint;
         try {
-            endpoint = new ConsoleEndpoint(address, names, metrics, clockMs, tls, logins);
+            endpoint = new ConsoleEndpoint(address, names, clockMs, tls, logins);
         } catch (IOException e) {
             throw new IOException(
                     "the console cannot be served at " + address.getHostString() + ":" + address.getPort() + ": "
@@ -176,12 +170,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
      * @param security returns the cluster's current users
      */
     public void serve(
-            int brokerId,
-            InetSocketAddress listener,
-            Supplier<SecurityImage> security,
-            Findings.Source found,
-            OwnQueues led,
-            Writes allowed) {
+            int brokerId, InetSocketAddress listener, Supplier<SecurityImage> security, OwnFacts own, Writes allowed) {
         if (allowed == Writes.ALL && logins.isEmpty() && !address().getAddress().isLoopbackAddress()) {
             LOG.warn(
                     "Anyone who reaches the console can change settings and offsets. Use a listener with logins, or let"
@@ -190,7 +179,7 @@ public final class ConsoleEndpoint implements AutoCloseable {
         ClusterClient.Home known = new ClusterClient.Home(brokerId, listener, new LongAdder(), tls);
         Optional<Users<Api>> users = logins.map(
                 sasl -> new Users<>(new PasswordLogins(sasl, security), new UserApis(known), clockMs, USERS_MAX));
-        serving.set(new Serving(known, new Api.OwnFacts(metrics, found, led), allowed, users));
+        serving.set(new Serving(known, own, allowed, users));
     }
 
     /** Logs in to the broker, and makes the APIs of users. */
@@ -246,9 +235,12 @@ public final class ConsoleEndpoint implements AutoCloseable {
     private void send(HttpExchange exchange, Answer answer) throws IOException {
         Headers headers = exchange.getResponseHeaders();
         RULES.forEach(headers::set);
-        // The page offers only the changes that are switched on.
+        // The page offers only the changes and pages that are switched on.
         Serving now = serving.get();
         headers.set("X-Ottla-Writes", (now == null ? Writes.NONE : now.writes()).value());
+        if (now != null && now.own().registry().isPresent()) {
+            headers.set("X-Ottla-Schemas", "true");
+        }
         headers.set("Content-Type", answer.type());
         if (answer.status() == Refusal.UNAUTHORIZED) {
             // The browser then asks the user for a name and a password.

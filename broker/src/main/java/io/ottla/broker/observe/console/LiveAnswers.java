@@ -49,7 +49,7 @@ final class LiveAnswers {
     static byte[] first(HttpExchange exchange, Callable<Api> api) throws Exception {
         if (Weight.of("GET", exchange.getRequestURI().getRawPath()) != Weight.PAGE) {
             throw new Refusal(
-                    400, "hot keys and messages are not sent live: ask for them under " + ConsoleEndpoint.API);
+                    400, "hot keys, messages and schemas are not sent live: ask for them under " + ConsoleEndpoint.API);
         }
         return get(exchange, api);
     }

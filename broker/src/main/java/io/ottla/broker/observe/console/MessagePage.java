@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.observe.console.schema.RecordDecoder;
 import io.ottla.storage.json.JsonObject;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.RecordHeader;
@@ -9,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Collects the messages that a request has read from the partitions of a topic, and shows the newest first. Made for
@@ -25,6 +28,7 @@ final class MessagePage {
     private static final int LONG_KEY_BYTES_MAX = 64 * 1024;
     private static final int MANY_HEADERS_MAX = 200;
 
+    private final String topic;
     private final MessageWindow window;
     private final byte[] wanted;
     private final List<Message> found = new ArrayList<>();
@@ -36,11 +40,20 @@ final class MessagePage {
      */
     private final Map<Integer, Long> older = new TreeMap<>();
 
+    /** The search and the shown messages have a decoder each, so that a long search leaves time for what it finds. */
+    private final Optional<RecordDecoder> searching;
+
+    private final Supplier<Optional<RecordDecoder>> decoders;
+
     private long searched;
 
     private record Message(int partition, BatchRecord record) {}
 
-    MessagePage(MessageWindow window) {
+    /** @param decoders makes a decoder; none on a node without a registry */
+    MessagePage(String topic, MessageWindow window, Supplier<Optional<RecordDecoder>> decoders) {
+        this.topic = topic;
+        this.decoders = decoders;
+        this.searching = decoders.get();
         this.window = window;
         this.wanted = window.find().getBytes(StandardCharsets.UTF_8);
     }
@@ -52,11 +65,24 @@ final class MessagePage {
         for (BatchRecord record : records) {
             if (contains(record.key(), wanted)
                     || contains(record.value(), wanted)
-                    || record.headers().stream().anyMatch(header -> contains(header.value(), wanted))) {
+                    || record.headers().stream().anyMatch(header -> contains(header.value(), wanted))
+                    || (searching.isPresent() && isInJson(record, searching.get()))) {
                 found.add(new Message(partition, record));
             }
         }
         return found.size() - before;
+    }
+
+    private boolean isInJson(BatchRecord record, RecordDecoder decoder) {
+        return decoder.contains(part(record, true), window.find())
+                || decoder.contains(part(record, false), window.find());
+    }
+
+    /** A dead letter has the key and the value of another topic's record. */
+    private RecordDecoder.Part part(BatchRecord record, boolean isKey) {
+        String writtenTo =
+                DeadLetter.in(record).map(letter -> letter.source().topic()).orElse(topic);
+        return new RecordDecoder.Part(writtenTo, isKey, isKey ? record.key() : record.value(), record.headers());
     }
 
     /** Notes that the partition has messages before {@code offset}. */
@@ -91,8 +117,13 @@ final class MessagePage {
 
     JsonObject json() {
         List<Message> shown = shown();
+        if (searching.isPresent() && searching.get().leftOut() > 0) {
+            problems.add(searching.get().leftOut()
+                    + " keys and values were searched only as bytes, to limit the work: choose a partition");
+        }
+        Optional<RecordDecoder> decoder = decoders.get();
         return new JsonObject()
-                .put("messages", shown, this::json)
+                .put("messages", shown, message -> json(message, decoder))
                 .put("searched", searched)
                 .put(
                         "older",
@@ -125,20 +156,35 @@ final class MessagePage {
         return found.subList(from, from + count).reversed();
     }
 
-    private JsonObject json(Message message) {
+    private JsonObject json(Message message, Optional<RecordDecoder> decoder) {
         BatchRecord record = message.record();
         JsonObject json = new JsonObject()
                 .put("partition", message.partition())
                 .put("offset", record.offset())
                 .put("time", record.timestamp());
-        int keyBytesMax = window.isSingle() ? LONG_KEY_BYTES_MAX : KEY_BYTES_MAX;
-        Payload.put(json, "key", record.key(), keyBytesMax);
-        Payload.put(json, "value", record.value(), window.valueBytesMax());
+        putPart(json, record, true, decoder);
+        putPart(json, record, false, decoder);
         DeadLetter.in(record).ifPresent(letter -> json.put("deadLetterOf", letter.toJson()));
         List<RecordHeader> headers = record.headers();
         int shown = Math.min(headers.size(), window.isSingle() ? MANY_HEADERS_MAX : HEADERS_MAX);
         return json.put("headers", headers.subList(0, shown), MessagePage::json)
                 .put("moreHeaders", headers.size() - shown);
+    }
+
+    private void putPart(JsonObject json, BatchRecord record, boolean isKey, Optional<RecordDecoder> decoder) {
+        String name = isKey ? "key" : "value";
+        ByteBuffer bytes = isKey ? record.key() : record.value();
+        if (bytes == null) {
+            json.putNull(name);
+            return;
+        }
+        int keyBytesMax = window.isSingle() ? LONG_KEY_BYTES_MAX : KEY_BYTES_MAX;
+        int bytesMax = isKey ? keyBytesMax : window.valueBytesMax();
+        JsonObject described = Payload.describe(bytes, bytesMax);
+        if (decoder.isPresent()) {
+            decoder.get().describe(part(record, isKey), described, bytesMax);
+        }
+        json.put(name, described);
     }
 
     private static JsonObject json(RecordHeader header) {

@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.console;
 
 import io.ottla.broker.observe.console.request.Refusal;
+import io.ottla.broker.observe.console.schema.RecordDecoder;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
@@ -13,7 +14,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Reads the messages that the console shows for a topic. These include messages of open and aborted transactions, but
@@ -30,6 +33,7 @@ final class MessageReader {
     private static final int SPAN_DIVISOR = 4;
 
     private final ClusterClient client;
+    private final String topicName;
     private final MessageWindow window;
     private final MessagePage page;
     private long bytesRead;
@@ -41,13 +45,15 @@ final class MessageReader {
     /** The places, as {@code partition:offset}, where the limits stopped a forward read that could have found more. */
     private final List<String> stops = new ArrayList<>();
 
-    MessageReader(ClusterClient client, MessageWindow window) {
+    MessageReader(
+            ClusterClient client, String topicName, MessageWindow window, Supplier<Optional<RecordDecoder>> decoders) {
+        this.topicName = topicName;
         this.client = client;
         this.window = window;
-        this.page = new MessagePage(window);
+        this.page = new MessagePage(topicName, window, decoders);
     }
 
-    JsonObject read(String topicName) throws IOException, Refusal {
+    JsonObject read() throws IOException, Refusal {
         MetadataResponse.MetadataResponseTopic topic = Fetches.topic(client, topicName);
         if (window.partition().orElse(0) >= topic.partitions().size()) {
             throw Refusal.notFound(

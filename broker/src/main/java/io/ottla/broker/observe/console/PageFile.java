@@ -25,6 +25,8 @@ record PageFile(String type, byte[] content) {
             Map.entry("/protobuf.js", SCRIPT),
             Map.entry("/payload.js", SCRIPT),
             Map.entry("/sending.js", SCRIPT),
+            Map.entry("/differences.js", SCRIPT),
+            Map.entry("/subjects.js", SCRIPT),
             Map.entry("/topic.js", SCRIPT),
             Map.entry("/group.js", SCRIPT),
             Map.entry("/console.js", SCRIPT));

@@ -23,6 +23,10 @@ final class Payload {
             json.putNull(name);
             return;
         }
+        json.put(name, describe(bytes, bytesMax));
+    }
+
+    static JsonObject describe(ByteBuffer bytes, int bytesMax) {
         int size = bytes.remaining();
         ByteBuffer shown = bytes.slice(bytes.position(), Math.min(size, bytesMax));
         JsonObject described = new JsonObject().put("bytes", size);
@@ -37,7 +41,7 @@ final class Payload {
         if (shown.remaining() < size) {
             described.put("cut", true);
         }
-        json.put(name, described);
+        return described;
     }
 
     /**

@@ -15,7 +15,7 @@
  *                                   MessageSender ───┘
  * </pre>
  *
- * <p><b>Threads.</b> The console reads only the metrics, {@code Findings} and {@code Deliveries} directly.
+ * <p><b>Threads.</b> The console reads only the metrics, {@code Findings}, {@code Deliveries} and the schemas directly.
  * For all other facts, it connects to the
  * brokers' listeners like any client. So the limits and quotas of clients apply to the console. Answers are decoded on
  * the console's own threads: one virtual thread for each HTTP request, and one for {@code Watch}.
@@ -24,7 +24,7 @@
  * as the user who asks the console. So the brokers decide what the user may see, and the console has no rules of its
  * own. Only the traffic and the errors come from this broker's metrics. They are shown to users who may describe the
  * cluster. {@code Findings} and {@code Deliveries} are shown for the topics and groups that the brokers name to the user.
- * Each user has an {@code Api}, so that no kept answer reaches another user.
+ * The package {@code schema} asks the authorizer itself. Each user has an {@code Api}, so that no kept answer reaches another user.
  *
  * <p><b>Cost.</b> {@code Watch} takes a snapshot once a second, and all viewers with the same {@code Api} share it.
  * {@code Census} asks the brokers for offsets, sizes and groups. The interval between two censuses is 400 times the

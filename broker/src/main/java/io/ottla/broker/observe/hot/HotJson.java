@@ -1,6 +1,7 @@
 package io.ottla.broker.observe.hot;
 
 import io.ottla.storage.json.JsonObject;
+import java.nio.ByteBuffer;
 
 /**
  * Writes a report as JSON, for {@code ottla hot} and the console. Shares go from 0 to 1, and are of the whole topic
@@ -9,29 +10,47 @@ import io.ottla.storage.json.JsonObject;
 public final class HotJson {
     private HotJson() {}
 
-    public static JsonObject of(HotReport report) {
-        return new JsonObject().put("topics", report.topics(), HotJson::topic).putTexts("notes", report.notes());
+    /** Adds fields to the object of a key that was kept whole. */
+    @FunctionalInterface
+    public interface KeyFields {
+        void add(String topic, ByteBuffer key, JsonObject json);
     }
 
-    private static JsonObject topic(HotReport.Topic topic) {
+    public static JsonObject of(HotReport report) {
+        return of(report, (topic, key, json) -> {});
+    }
+
+    public static JsonObject of(HotReport report, KeyFields more) {
+        return new JsonObject()
+                .put("topics", report.topics(), topic -> topic(topic, more))
+                .putTexts("notes", report.notes());
+    }
+
+    private static JsonObject topic(HotReport.Topic topic, KeyFields more) {
         return new JsonObject()
                 .put("name", topic.name())
                 .put("partitionCount", topic.partitionCount())
                 .put("spanMs", topic.spanMs())
                 .put("records", topic.records())
                 .put("bytes", topic.bytes())
-                .put("busiest", topic.busiest(), HotJson::partition)
+                .put("busiest", topic.busiest(), partition -> partition(topic.name(), partition, more))
                 .putTexts("advice", topic.advice());
     }
 
-    private static JsonObject partition(HotReport.Partition partition) {
+    private static JsonObject partition(String topic, HotReport.Partition partition, KeyFields more) {
         return share(partition.ofTopic())
                 .put("partition", partition.index())
                 .put("leader", partition.leader())
                 .put("hot", partition.isHot())
                 .put("sampledRecords", partition.sampledRecords())
-                .put("keys", partition.keys(), key -> share(key.ofTopic()).put("key", key.text()))
+                .put("keys", partition.keys(), key -> key(topic, key, more))
                 .put("clients", partition.clients(), client -> client(client, partition.ofTopic()));
+    }
+
+    private static JsonObject key(String topic, HotReport.Key key, KeyFields more) {
+        JsonObject json = share(key.ofTopic()).put("key", key.text());
+        key.bytes().ifPresent(bytes -> more.add(topic, bytes, json));
+        return json;
     }
 
     /** A client's bytes are counted as sent, and a topic's unpacked. So they give no share of the topic. */

@@ -1,6 +1,8 @@
 package io.ottla.broker.observe.hot;
 
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The busiest topics and partitions. It holds keys, so it is only for the user who asked, and never for a log. Keys and
@@ -44,8 +46,11 @@ public record HotReport(List<Topic> topics, List<String> notes) {
             List<Key> keys,
             List<Client> clients) {}
 
-    /** @param text ready to be shown: {@code "text"} in quotes, {@code 0x00ff}, or {@code (no key)} */
-    public record Key(String text, Share ofPartition, Share ofTopic) {}
+    /**
+     * @param text ready to be shown: {@code "text"} in quotes, {@code 0x00ff}, or {@code (no key)}
+     * @param bytes empty unless the key is short enough to be kept whole
+     */
+    public record Key(String text, Optional<ByteBuffer> bytes, Share ofPartition, Share ofTopic) {}
 
     /** @param ofPartition its bytes are those of the batches as they were sent, which may be compressed */
     public record Client(String clientId, String user, Share ofPartition) {}

@@ -6,6 +6,7 @@ import io.ottla.broker.text.LogText;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
@@ -33,6 +34,10 @@ record SampledKey(ByteBuffer head, int size, long checksum) {
         CRC32C checksum = new CRC32C();
         checksum.update(key.duplicate());
         return new SampledKey(ByteBuffer.wrap(head), size, checksum.getValue());
+    }
+
+    Optional<ByteBuffer> whole() {
+        return head.remaining() == size ? Optional.of(head.asReadOnlyBuffer()) : Optional.empty();
     }
 
     /** The key in quotes if it is text, and otherwise in hexadecimal digits. Safe to print. */

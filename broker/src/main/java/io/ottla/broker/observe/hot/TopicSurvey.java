@@ -150,7 +150,10 @@ final class TopicSurvey {
         Volume read = sample.keys().total();
         List<HotReport.Key> keys = Share.largest(sample.keys().sums(), read)
                 .map(key -> new HotReport.Key(
-                        key.getKey().text(), key.getValue(), key.getValue().times(ofTopic)))
+                        key.getKey().text(),
+                        key.getKey().whole(),
+                        key.getValue(),
+                        key.getValue().times(ofTopic)))
                 .toList();
         return new HotReport.Partition(
                 source.partition().partition(),

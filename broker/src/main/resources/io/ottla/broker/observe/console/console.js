@@ -9,7 +9,8 @@ const REFUSED_INTERVAL_MS = 10000
 
 const ROUTES = [[/^#?\/?$/, now], [/^#\/topics$/, topics],
   [/^#\/topics\/(.+)\/(\d+):(\d+)$/, (name, partition, offset) => new Message(name, partition, offset)], [/^#\/topics\/(.+)$/, name => new Topic(name)],
-  [/^#\/groups$/, groups], [/^#\/groups\/(.*)$/, group], [/^#\/cluster$/, cluster]]
+  [/^#\/groups$/, groups], [/^#\/groups\/(.*)$/, group], [/^#\/cluster$/, cluster], [/^#\/subjects$/, subjects],
+  [/^#\/subjects\/([^/]+)\/(\d+)$/, (name, version) => new Subject(name, Number(version))], [/^#\/subjects\/(.+)$/, name => new Subject(name)]]
 
 const main = document.getElementById('main')
 let [page, following, timer] = [null, new AbortController(), 0]
@@ -23,6 +24,7 @@ function show (answer) {
   // A row that moves to another place loses the focus.
   focused?.isConnected && focused.focus({ preventScroll: true })
   document.getElementById('locked').hidden = writes === 'all'
+  document.getElementById('subjects').hidden = !hasSchemas
   say('')
 }
 

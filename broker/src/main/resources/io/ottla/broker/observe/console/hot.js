@@ -11,7 +11,7 @@ function sourcesIn (partition) {
   return [
     { ...partition, words: h('span', null, h('strong', { class: partition.hot && 'warning' }, `Partition ${partition.partition}`, partition.hot && ' is hot'),
       quiet(` on broker ${partition.leader}`, hasSmallKeys && ', with many small keys')) },
-    ...partition.keys.map(one => ({ ...one, words: source('key', foreign(one.key)) })),
+    ...partition.keys.map(one => ({ ...one, words: source('key', foreign(one.decoded?.text ?? one.key)) })),
     ...partition.clients.map(one => ({ ...one, byteShare: 0, words: source('client', foreign(one.client),
       quiet(' of ', plain(one.user), h('br'), percent(one.sentShareOfPartition), " of the partition's bytes as sent")) }))
   ]

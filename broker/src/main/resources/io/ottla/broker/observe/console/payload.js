@@ -79,8 +79,19 @@ function viewed (it, view) {
   return shownValues.get(it)
 }
 
+/** The JSON of each key or value that the broker has decoded, in the form of a text message. */
+const decodings = new WeakMap()
+
+/** The automatic view shows the JSON in place of the bytes. */
+function inView (it, view) {
+  if (view !== 'auto' || !it?.decoded) return it
+  if (!decodings.has(it)) decodings.set(it, { ...it.decoded, bytes: it.decoded.text.length })
+  return decodings.get(it)
+}
+
 /** A key or value in a list of messages. */
-function payloadLine (it, view) {
+function payloadLine (stored, view) {
+  const it = inView(stored, view)
   if (it === null || it.bytes === 0) return payload(it)
   if (VIEWS[view].line) return VIEWS[view].line(it)
   const { fits, pieces } = viewed(it, view)
@@ -88,7 +99,8 @@ function payloadLine (it, view) {
 }
 
 /** A key or value in full. The browser lays out only the pieces that are in sight. */
-function fullPayload (it, view) {
+function fullPayload (stored, view) {
+  const it = inView(stored, view)
   const box = (...content) => h('pre', { class: `foreign as-${view}`, tabindex: 0 }, content)
   if (it === null || it.bytes === 0) return box(payload(it))
   const { fits, pieces } = viewed(it, view)

@@ -9,6 +9,9 @@ const part = encodeURIComponent
 /** The changes that the broker allows: none, messages or all. Each answer for a page tells it. */
 let writes = 'none'
 
+/** True if the broker has a schema registry. Each answer for a page tells this, too. */
+let hasSchemas = false
+
 /** Marks a failure of the network. Any other failure is the page's own. */
 const overNetwork = promise => promise.catch(cause => { throw Object.assign(new Error(cause.message, { cause }), { isSilence: true }) })
 
@@ -46,6 +49,7 @@ const unlessForbidden = (asked, otherwise) => asked.catch(failure => {
 async function * follow (path, signal) {
   const answer = await request(`live/${path}`, { signal: AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]) })
   writes = answer.headers.get('X-Ottla-Writes')
+  hasSchemas = answer.headers.get('X-Ottla-Schemas') === 'true'
   const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader()
   for (let text = ''; ;) {
     const { value, done } = await overNetwork(reader.read())

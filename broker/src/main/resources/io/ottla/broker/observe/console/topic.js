@@ -147,14 +147,15 @@ class Topic {
 
   showMessage (message, open = false) {
     const { Keys, Values, Headers } = this.views
-    const isPart = message.moreHeaders > 0 || message.key?.cut || message.value?.cut
+    const isPart = message.moreHeaders > 0 || inView(message.key, Keys)?.cut || inView(message.value, Values)?.cut
     const hasMore = isPart && !this.complete.has(placeOf(message))
+    const showsKey = message.key !== null && (Keys !== 'auto' || namesSchema(message.key))
     return h('details', { class: 'message', open, 'data-key': `message ${this.id} ${placeOf(message)}` },
       h('summary', null,
         h('time', null, time(message.time)), h('span', { class: 'place' }, `${message.partition}:${message.offset}`),
         h('span', { class: 'key foreign' }, message.key === null ? null : payloadLine(message.key, Keys)),
         h('span', { class: 'value foreign' }, preview(message, Values))),
-      h('div', null, Keys !== 'auto' && message.key !== null && [quiet('Key'), fullPayload(message.key, Keys), quiet('Value')]),
+      h('div', null, showsKey && [quiet('Key'), schemaNote(message.key), fullPayload(message.key, Keys), quiet('Value')], schemaNote(message.value)),
       fullPayload(message.value, Values),
       message.headers.length === 0 ? null : table([['Header', header => [plain(header.name), cutMark(header)]],
         ['Value', header => headerValue(header.value, Headers)]],
@@ -221,7 +222,8 @@ class Topic {
     return [
       head(this.title, this.search.button(), offer('Change a setting', () => settingChange(this.address, this.title)),
         !it.internal && offer('Delete topic', () => topicDeletion(it))),
-      figures(['Records in', perS(it.recordsPerS)], [it.tiers ? 'Local size' : 'Size', known(it.sizeBytes, bytes)], ['Read by', readers(it, it)]),
+      figures(['Records in', perS(it.recordsPerS)], [it.tiers ? 'Local size' : 'Size', known(it.sizeBytes, bytes)], ['Read by', readers(it, it)],
+        ...(it.subjects?.length > 0 ? [['Subjects', h('ul', null, it.subjects.map(name => h('li', null, subjectLink(name))))]] : [])),
       groupsMissing(it),
       this.search.show(),
       this.showPartitions(it),

@@ -6,6 +6,7 @@ import io.ottla.broker.Ottla;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.net.LogLines;
 import io.ottla.broker.observe.console.action.Actions;
+import io.ottla.broker.observe.registry.RegistryClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -77,6 +78,7 @@ class LoginTest {
                 .set("super.users", "User:admin")
                 .set("ottla.console.listener", ":0")
                 .set("ottla.console.writes", "all")
+                .set("ottla.schemas.listener", ":0")
                 .build());
         admin = ConsoleUser.of(broker, "admin", "of-admin");
         alice = ConsoleUser.of(broker, "alice", "of-alice");
@@ -103,6 +105,22 @@ class LoginTest {
         }
         assertThat(admin.post("/api/topics/bills/messages", "a bill").statusCode())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void subjectsAndTheirSchemasNeedTheRightToDescribeTheirTopic() throws Exception {
+        RegistryClient registry = RegistryClient.of(broker).as("admin", "of-admin");
+        char open = (char) registry.idOf("orders-value", "id");
+        char hidden = (char) registry.idOf("bills-value", "amount?");
+        alice.post("/api/topics/orders/messages", "\0\0\0\0" + open + "id");
+        alice.post("/api/topics/orders/messages", "\0\0\0\0" + hidden + "id");
+
+        assertThat(alice.get("/api/subjects").body()).contains("orders-value").doesNotContain("bills");
+        assertThat(bob.get("/api/subjects").body()).contains("bills-value").doesNotContain("orders");
+        assertThat(bob.get("/api/subjects/orders-value").statusCode()).isEqualTo(403);
+        assertThat(alice.get("/api/topics/orders/messages?find=id").body())
+                .contains("\"subject\":\"orders-value\"", "needs the right DESCRIBE")
+                .doesNotContain("bills-value");
     }
 
     @Test

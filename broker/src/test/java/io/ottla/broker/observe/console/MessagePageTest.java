@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class MessagePageTest {
     }
 
     private static MessagePage page(String query) throws Refusal {
-        MessagePage page = new MessagePage(MessageWindow.of(Query.parse(query)));
+        MessagePage page = new MessagePage("colours", MessageWindow.of(Query.parse(query)), Optional::empty);
         page.add(0, List.of(message(10, 100, "red"), message(11, 300, "green")));
         page.add(1, List.of(message(70, 200, "blue"), message(71, 400, "red")));
         return page;

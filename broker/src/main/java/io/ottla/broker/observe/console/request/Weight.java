@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 public enum Weight {
     PAGE(1),
 
-    /** Messages, and the bodies of POSTs, may take some tens of megabytes. */
+    /** Messages, the texts of schemas and the bodies of POSTs, may take some tens of megabytes. */
     LARGE(10),
 
     /** More than half of the total, so that one search for hot keys runs at a time. */
@@ -17,6 +17,8 @@ public enum Weight {
 
     /** The whole path has to match, since a topic or group can have the name "messages", too. */
     private static final Pattern MESSAGES = Pattern.compile("/[a-z]+/topics/[^/]+/messages");
+
+    private static final Pattern SCHEMA = Pattern.compile("/[a-z]+/subjects/[^/]+/schema");
 
     private static final Pattern HOT = Pattern.compile("/[a-z]+/(topics/[^/]*/)?hot");
 
@@ -31,7 +33,11 @@ public enum Weight {
         if (HOT.matcher(path).matches()) {
             return SEARCH;
         }
-        return method.equals("POST") || isOfMessages(path) ? LARGE : PAGE;
+        return method.equals("POST")
+                        || isOfMessages(path)
+                        || SCHEMA.matcher(path).matches()
+                ? LARGE
+                : PAGE;
     }
 
     static boolean isOfMessages(String path) {

@@ -1,0 +1,13 @@
+package io.ottla.broker.observe.console;
+
+import io.ottla.broker.metrics.Metrics;
+import io.ottla.broker.observe.console.schema.OwnRegistry;
+import io.ottla.broker.observe.lag.OwnQueues;
+import java.util.Optional;
+
+/**
+ * The facts that the console reads from its own broker directly, and not as a client.
+ *
+ * @param registry empty without {@code ottla.schemas.listener}
+ */
+public record OwnFacts(Metrics metrics, Findings.Source findings, OwnQueues queues, Optional<OwnRegistry> registry) {}

@@ -1,0 +1,55 @@
+// The case of pages.mjs with the schema registry.
+
+import { deepStrictEqual, match, strictEqual } from 'node:assert'
+
+const MARKUP = '<img src=x onerror="window.harmed = true">'
+const ODD_SUBJECT = `a/1?${MARKUP}`
+
+const parcel = (...fields) => JSON.stringify({ type: 'record', name: 'Parcel', fields: [{ name: 'weight', type: 'int' }, ...fields] })
+
+async function post (url, headers, body) {
+  const answer = await fetch(url, { method: 'POST', headers, body })
+  strictEqual(answer.status, 200, url)
+  return answer.json()
+}
+
+export function schemaCases (broker, onPage, fits) {
+  const register = (subject, schema) =>
+    post(`${broker.registry}/subjects/${encodeURIComponent(subject)}/versions`, { 'Content-Type': 'application/json' }, JSON.stringify({ schema }))
+  const send = bytes => post(`${broker.console}/api/topics/quiet-31/messages`, { 'X-Ottla-Console': '1' }, Buffer.from(bytes))
+
+  async function readMessages (page) {
+    await page.getByRole('searchbox').fill('"weight":21')
+    await page.keyboard.press('Enter')
+    await page.waitForFunction(() => document.querySelectorAll('.message').length === 1)
+    await page.locator('.message summary').click()
+    deepStrictEqual(JSON.parse(await page.locator('.message pre').textContent()), { weight: 21, note: MARKUP })
+    await fits(page, 'decoded')
+  }
+
+  return {
+    'a record is shown and found as JSON, and leads to its schema and the differences': onPage('#/topics/quiet-31', async page => {
+      await register('quiet-31-value', parcel())
+      const { id } = await register('quiet-31-value', parcel({ name: 'note', type: 'string', default: MARKUP }))
+      await register(ODD_SUBJECT, parcel())
+      await send([0, 0, 0, 0, id, 42, 2 * MARKUP.length, ...Buffer.from(MARKUP)])
+      await send([0, 0, 0, 1, 0, 42])
+      await page.getByText('Not decoded: the registry has no schema with the id 256').waitFor({ state: 'attached' })
+      await page.getByRole('link', { name: 'quiet-31-value', exact: true }).waitFor()
+      await readMessages(page)
+
+      await page.getByRole('link', { name: 'quiet-31-value, version 2' }).click()
+      await page.getByText('Differences from version 1 to 2').waitFor()
+      match((await page.locator('ins').allTextContents()).join(), /"name": "note".*<img/)
+      strictEqual(await page.locator('del').count(), 0)
+      await fits(page, 'subject')
+
+      await page.getByRole('link', { name: 'Subjects' }).click()
+      await page.getByRole('link', { name: ODD_SUBJECT }).waitFor()
+      await fits(page, 'subjects')
+      await page.getByRole('link', { name: ODD_SUBJECT }).click()
+      await page.getByRole('heading', { name: ODD_SUBJECT }).waitFor()
+      strictEqual(await page.evaluate(() => window.harmed), undefined)
+    })
+  }
+}
