@@ -1,0 +1,82 @@
+package io.ottla.compat.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.compat.Installation;
+import io.ottla.compat.process.Target;
+import io.ottla.compat.process.TargetKind;
+import io.ottla.compat.process.TargetSettings;
+import io.ottla.compat.tool.ToolProcess;
+import io.ottla.compat.tool.ToolResult;
+import io.ottla.testkit.FreePorts;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code ottla consume --decode} with the distribution's own jars. The module of the tools tests its rules. */
+class DecodeTest {
+    private static final Duration AT_MOST = Duration.ofMinutes(2);
+
+    @TempDir
+    private Path folder;
+
+    private ToolResult ottla(String line, Path input) {
+        List<String> command = new ArrayList<>(
+                List.of("env", "OTTLA_JAVA_HOME=" + System.getProperty("java.home"), "XDG_CONFIG_HOME=" + folder));
+        command.addAll(
+                List.of("sh", Installation.ottlaHome().resolve("bin/ottla").toString()));
+        command.addAll(List.of(line.split(" ", -1)));
+        return ToolProcess.run(command, input, AT_MOST);
+    }
+
+    private static void register(String url, String body) throws IOException, InterruptedException {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                    .build();
+            assertThat(client.send(request, HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .contains("\"id\"");
+        }
+    }
+
+    @Test
+    void aProfileLeadsToTheRegistryAndRecordsBecomeJson() throws IOException, InterruptedException {
+        String registry = "localhost:" + FreePorts.pick();
+        try (Target broker =
+                TargetKind.OTTLA.create(TargetSettings.in(folder).with("ottla.schemas.listener", registry))) {
+            broker.start();
+            register("http://" + registry + "/subjects/weights-value/versions", "{'schema':'\\'int\\''}");
+            Path profiles = Files.createDirectory(folder.resolve("ottla"));
+            Files.writeString(profiles.resolve("own.properties"), "schema.registry.url=http://" + registry);
+            Files.write(
+                    profiles.resolve("profiles"),
+                    List.of("[own]", "bootstrap-server = " + broker.bootstrap(), "command-config = own.properties"));
+            Path records = Files.writeString(folder.resolve("records"), "\0\0\0\0\1*\n\0\0\0\0\2*\n");
+            assertThat(ottla("produce --profile own --topic weights", records).exitCode())
+                    .isZero();
+
+            ToolResult result = ottla(
+                    "consume --profile own --decode --topic weights --partition 0 --offset 0 --max-messages 2"
+                            + " --property print.key=true",
+                    null);
+
+            assertThat(result.exitCode()).as(result.errors()).isZero();
+            assertThat(result.lines())
+                    .satisfiesExactly(
+                            first -> assertThat(first).contains("\"value\":21,\"valueSchemaId\":1,"),
+                            second -> assertThat(second).contains("\"valueBase64\":\"AAAAAAIq\""));
+            assertThat(result.errors()).contains("the value at offset 1 of weights-0 is not decoded");
+        }
+    }
+}
