@@ -14,10 +14,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,7 +52,7 @@ public final class Comparison {
     }
 
     private List<Incompatibility> run() {
-        declared(readerFile::findMessageTypeByName, writerFile.getMessageTypes());
+        declared(readerFile.getMessageTypes(), writerFile.getMessageTypes(), writerFile.getExtensions());
         while (!waiting.isEmpty() && findings.all().size() < FINDINGS_MAX) {
             Pair pair = waiting.remove();
             fields(pair.reader, pair.writer);
@@ -62,27 +61,31 @@ public final class Comparison {
         return findings.all().stream().limit(FINDINGS_MAX).toList();
     }
 
-    /** The message of a map or a group comes and goes with its field. */
-    private void declared(Function<String, Descriptor> readers, List<Descriptor> writers) {
+    /**
+     * Pairs the messages of one scope. The message of a map or a group comes and goes with its field.
+     *
+     * @param writerFields the fields of that scope
+     */
+    private void declared(List<Descriptor> readers, List<Descriptor> writers, List<FieldDescriptor> writerFields) {
+        effort.spend((long) readers.size() + writers.size());
+        Map<String, Descriptor> byName = new HashMap<>();
+        readers.forEach(reader -> byName.put(reader.getName(), reader));
+        Set<Descriptor> groups = writerFields.stream()
+                .filter(Fields::isGroup)
+                .map(FieldDescriptor::getMessageType)
+                .collect(Collectors.toSet());
         for (Descriptor writer : writers) {
-            effort.spend(1);
-            if (!Maps.isEntry(writer) && !isGroup(writer)) {
-                Descriptor reader = readers.apply(writer.getName());
-                if (reader == null) {
-                    findings.missingMessage(writer);
-                } else {
-                    enqueue(reader, writer);
-                    declared(reader::findNestedTypeByName, writer.getNestedTypes());
-                }
+            Descriptor reader = byName.get(writer.getName());
+            if (Maps.isEntry(writer) || groups.contains(writer)) {
+                continue;
+            }
+            if (reader == null) {
+                findings.missingMessage(writer);
+            } else {
+                enqueue(reader, writer);
+                declared(reader.getNestedTypes(), writer.getNestedTypes(), writer.getFields());
             }
         }
-    }
-
-    private static boolean isGroup(Descriptor message) {
-        Descriptor outer = message.getContainingType();
-        FieldDescriptor field =
-                outer == null ? null : outer.findFieldByName(message.getName().toLowerCase(Locale.ROOT));
-        return field != null && Fields.isGroup(field) && field.getMessageType() == message;
     }
 
     private void enqueue(Descriptor reader, Descriptor writer) {

@@ -98,7 +98,7 @@ final class OptionEncoder {
                 }
                 path.add(field(path.getLast().getMessageType(), name));
             }
-            if (!path.getLast().isRepeated() && !assigned.add(path) && strictness == Strictness.STRICT) {
+            if (!path.getLast().isRepeated() && !assigned.add(List.copyOf(path)) && strictness == Strictness.STRICT) {
                 throw option.fault("is set twice");
             }
             WireWriter out = new WireWriter();

@@ -38,6 +38,6 @@ public final class Maps {
     }
 
     private static boolean isSingle(FieldDescriptor field, String name) {
-        return field != null && field.getName().equals(name) && !field.isRepeated();
+        return field != null && field.getName().equals(name) && !field.isRepeated() && !Fields.isGroup(field);
     }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record Cell(ByteBuffer source, int wireType, long bits, int start, int end) implements Datum {
     /** The value of a field that is missing. */
-    static final Cell ZERO = new Cell(ByteBuffer.allocate(0), WireFormat.WIRETYPE_VARINT, 0, 0, 0);
+    public static final Cell ZERO = new Cell(ByteBuffer.allocate(0), WireFormat.WIRETYPE_VARINT, 0, 0, 0);
 
     public String integer(FieldDescriptor.Type type) {
         long zigzag = type == FieldDescriptor.Type.SINT32 ? Integer.toUnsignedLong((int) bits) : bits;

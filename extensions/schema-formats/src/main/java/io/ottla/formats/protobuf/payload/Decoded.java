@@ -1,5 +1,6 @@
 package io.ottla.formats.protobuf.payload;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.ottla.formats.protobuf.model.Maps;
 import io.ottla.schemas.format.UndecodableException;
@@ -25,6 +26,10 @@ public final class Decoded implements Datum {
 
     static Decoded of(Layout layout, Cell bytes) {
         return new Decoded(layout, action -> action.accept(bytes));
+    }
+
+    public Descriptor type() {
+        return layout.type();
     }
 
     Layout layout() {

@@ -43,7 +43,7 @@ final class JsonWriter {
     private void message(Decoded message) throws UndecodableException {
         depth++;
         SortedMap<Integer, Occurrences> fields = message.fields();
-        Optional<WellKnown> kind = WellKnown.of(message.layout().type());
+        Optional<WellKnown> kind = WellKnown.of(message.type());
         if (kind.isEmpty() || !wellKnown(kind.get(), message.layout(), fields)) {
             out.append('{');
             members(fields);

@@ -3,6 +3,7 @@ package io.ottla.formats.protobuf.payload;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.ottla.formats.protobuf.model.Fields;
+import io.ottla.formats.protobuf.model.Maps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -44,7 +45,8 @@ final class Layout {
             wireType = field.getLiteType().getWireType();
             isPackable = field.isPackable();
             isMessage = Fields.isMessage(field);
-            needsUtf8 = field.getType() == FieldDescriptor.Type.STRING && Fields.isProto3(field.getFile());
+            needsUtf8 = field.getType() == FieldDescriptor.Type.STRING
+                    && (Fields.isProto3(field.getFile()) || Maps.isEntry(field.getContainingType()));
         }
 
         Layout inner() {

@@ -114,6 +114,9 @@ final class OptionPrinter {
     }
 
     private String aggregate(Decoded message) throws UndecodableException {
+        if (Maps.isEntry(message.type())) {
+            return "{ key: " + entryPart(message, Maps.KEY) + ", value: " + entryPart(message, Maps.VALUE) + " }";
+        }
         List<String> fields = new ArrayList<>();
         for (Occurrences values : kept(message)) {
             FieldDescriptor field = values.field().orElseThrow();
@@ -121,6 +124,16 @@ final class OptionPrinter {
             fields.add(counted(nameOf(field)) + ": " + (field.isRepeated() ? "[" + joined + "]" : joined));
         }
         return fields.isEmpty() ? "{}" : "{ " + String.join(", ", fields) + " }";
+    }
+
+    /** An entry has both parts in the text, also where they are defaults. */
+    private String entryPart(Decoded entry, int number) throws UndecodableException {
+        FieldDescriptor field = entry.type().findFieldByNumber(number);
+        Occurrences values = entry.fields().get(number);
+        if (values == null) {
+            return Fields.isMessage(field) ? "{}" : value(field, Cell.ZERO);
+        }
+        return value(field, values.single());
     }
 
     private String nameOf(FieldDescriptor field) {

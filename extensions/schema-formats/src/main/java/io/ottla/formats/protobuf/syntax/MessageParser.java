@@ -7,6 +7,7 @@ import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import io.ottla.formats.protobuf.model.Fields;
 import io.ottla.formats.protobuf.model.Names;
 import io.ottla.schemas.format.InvalidSchemaException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -89,7 +90,10 @@ final class MessageParser {
     }
 
     private void extensionRanges(DescriptorProto.Builder message) throws InvalidSchemaException {
-        List<Range> ranges = Range.read(tokens, 1, Fields.NUMBER_MAX);
+        List<Range> ranges = new ArrayList<>();
+        do {
+            ranges.add(Range.read(tokens, 1, Fields.NUMBER_MAX));
+        } while (tokens.accept(","));
         List<UninterpretedOption> shared =
                 options.list().stream().map(Option::toCarrier).toList();
         int length =

@@ -43,33 +43,27 @@ public record Range(int first, int last) {
         return merged;
     }
 
-    /** Reads ranges with commas between them. An end beyond {@code max} means the same as the word {@code max}. */
-    static List<Range> read(Tokens tokens, int min, int max) throws InvalidSchemaException {
-        List<Range> ranges = new ArrayList<>();
-        do {
-            int first = tokens.integer("the start of a range", min, max);
-            int last = first;
-            if (tokens.accept("to")) {
-                last = tokens.accept("max") ? max : tokens.integer("the end of a range", first, Integer.MAX_VALUE);
-            }
-            ranges.add(new Range(first, Math.min(last, max)));
-        } while (tokens.accept(","));
-        return ranges;
+    /** Reads one range. An end beyond {@code max} means the same as the word {@code max}. */
+    static Range read(Tokens tokens, int min, int max) throws InvalidSchemaException {
+        int first = tokens.integer("the start of a range", min, max);
+        int last = first;
+        if (tokens.accept("to")) {
+            last = tokens.accept("max") ? max : tokens.integer("the end of a range", first, Integer.MAX_VALUE);
+        }
+        return new Range(first, Math.min(last, max));
     }
 
-    /** Reads what follows the word {@code reserved}: names, which go to {@code names}, or ranges. */
+    /** Reads what follows the word {@code reserved}: ranges, and names, which go to {@code names}. */
     static List<Range> readReserved(Tokens tokens, int min, int max, Consumer<String> names)
             throws InvalidSchemaException {
-        List<Range> ranges = List.of();
-        if (tokens.isAt(Lexer.Kind.STRING)) {
-            do {
-                names.accept(tokens.string("a name in quotes").toStringUtf8());
-            } while (tokens.accept(","));
-        } else if (tokens.isAt(Lexer.Kind.WORD)) {
-            throw tokens.unexpected("a number or a name in quotes");
-        } else {
-            ranges = read(tokens, min, max);
-        }
+        List<Range> ranges = new ArrayList<>();
+        do {
+            if (tokens.isAt(Lexer.Kind.STRING) || tokens.isAt(Lexer.Kind.WORD)) {
+                names.accept(tokens.string("a number or a name in quotes").toStringUtf8());
+            } else {
+                ranges.add(read(tokens, min, max));
+            }
+        } while (tokens.accept(","));
         tokens.expect(";");
         return ranges;
     }
