@@ -27,6 +27,8 @@ class PrintingTest {
 
         assertThat(schema.text()).isEqualTo(printed);
         assertThat(parse(resource(name + ".base64")).text()).isEqualTo(printed);
+        assertThat(parse(resource(name + ".base64").replace("\n", " \r\n")).text())
+                .isEqualTo(printed);
         assertThat(parse(printed).text()).isEqualTo(printed);
         assertThat(parse(Protos.serialized(schema)).text()).isEqualTo(printed);
     }

@@ -23,10 +23,11 @@ public final class Serialized {
     /** Tells if a text has only the characters of Base64. Each statement of a .proto file has others. */
     public static boolean matches(String text) {
         return !text.isBlank()
-                && text.strip()
-                        .chars()
-                        .allMatch(letter ->
-                                Names.isLetter(letter) || Names.isDigit(letter) || "+/=\r\n".indexOf(letter) >= 0);
+                && text.lines().allMatch(line -> line.strip().chars().allMatch(Serialized::isBase64));
+    }
+
+    private static boolean isBase64(int letter) {
+        return (Names.isLetter(letter) && letter != '_') || Names.isDigit(letter) || "+/=".indexOf(letter) >= 0;
     }
 
     static FileDescriptorProto read(String text) throws InvalidSchemaException {
@@ -45,8 +46,8 @@ public final class Serialized {
 
     private static FileDescriptorProto decode(String text) throws InvalidSchemaException {
         try {
-            CodedInputStream bytes = CodedInputStream.newInstance(
-                    Base64.getDecoder().decode(text.strip().replace("\r", "").replace("\n", "")));
+            CodedInputStream bytes =
+                    CodedInputStream.newInstance(Base64.getMimeDecoder().decode(text));
             bytes.setRecursionLimit(LEVELS_MAX);
             return FileDescriptorProto.parseFrom(bytes);
         } catch (IOException | IllegalArgumentException invalid) {
