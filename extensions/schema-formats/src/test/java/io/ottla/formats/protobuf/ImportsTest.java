@@ -71,6 +71,20 @@ class ImportsTest {
                 .hasMessage("line 1: A.base: \"Base\" is not defined");
     }
 
+    @ParameterizedTest
+    @CsvSource({"public, 16", "'', 0x10"})
+    void onlyAPublicImportPassesTheDefinitionOfAnOptionOn(String modifier, String printed) throws Exception {
+        Source.Import size = new Source.Import(
+                "size.proto",
+                PROTO3 + "import 'google/protobuf/descriptor.proto';"
+                        + "extend google.protobuf.FileOptions { int32 size = 1000; }");
+        Source.Import middle = new Source.Import("middle.proto", "import " + modifier + " 'size.proto';");
+
+        assertThat(parse("import 'middle.proto'; option (size) = 0x10;", size, middle)
+                        .text())
+                .contains("option (size) = " + printed + ";");
+    }
+
     @Test
     void aFaultInAReferenceNamesTheWayToIt() {
         Source.Import loop = new Source.Import("loop.proto", "\n\nimport 'loop.proto';");
