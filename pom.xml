@@ -71,7 +71,6 @@
     <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
-    <wire.version>7.2.2</wire.version>
     <zstd.version>1.5.7-28</zstd.version>
 
     <!-- Build-time and test-time dependencies. -->
@@ -537,6 +536,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

@@ -163,6 +163,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The same for the formats of schemas. -->
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>ottla-schema-formats</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Kafka's own code for the records in __consumer_offsets. Tests compare Ottla's records with it. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -261,13 +275,16 @@
                 <fileset>
                   <directory>${project.build.directory}/ottla/s3</directory>
                 </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/ottla/schemas</directory>
+                </fileset>
               </filesets>
             </configuration>
           </execution>
         </executions>
       </plugin>
-      <!-- Builds the distribution. target/ottla/lib contains the broker and its libraries only. The demo, Kafka's tools
-           and the module for S3 have class paths of their own, in the folders demo, tools and s3. -->
+      <!-- Builds the distribution. target/ottla/lib contains the broker and its libraries only. The demo, Kafka's tools,
+           the module for S3 and the formats of schemas have class paths of their own: demo, tools, s3 and schemas. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -414,6 +431,13 @@
                 <resource>
                   <directory>${maven.multiModuleProjectDirectory}/extensions/s3/target/lib</directory>
                   <targetPath>s3</targetPath>
+                </resource>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}/extensions/schema-formats/target</directory>
+                  <includes>
+                    <include>ottla-schema-formats-${project.version}.jar</include>
+                  </includes>
+                  <targetPath>schemas</targetPath>
                 </resource>
                 <resource>
                   <directory>${maven.multiModuleProjectDirectory}/package/image/tools/target/lib</directory>

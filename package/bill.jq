@@ -8,7 +8,18 @@
 # The broker's module makes a second jar, with the class kafka.Kafka. Maven's bills know only a module's main jar.
 def service_jar: .purl |= sub("\\?"; "?classifier=service&") | ."bom-ref" = .purl;
 
-INDEX(.[] | .metadata.component, .components[]?; "\(.name)-\(.version).jar")
+# The jar of the schemas' formats contains the libraries of its module. Their references must differ from those of jars.
+def with_libraries($bills):
+  .components = [
+    $bills[]
+    | select(.metadata.component.name == "ottla-schema-formats").components[]
+    | ."bom-ref" |= "ottla-schema-formats/" + .
+    | .scope = "required"
+  ];
+
+. as $bills
+| INDEX(.[] | .metadata.component, .components[]?; "\(.name)-\(.version).jar")
+| .["ottla-schema-formats-\($version).jar"] |= with_libraries($bills)
 | (. + {"ottla-broker-\($version)-service.jar": (.["ottla-broker-\($version).jar"] | service_jar)}) as $known
 | [
     $jars

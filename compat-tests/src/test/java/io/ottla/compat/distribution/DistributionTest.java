@@ -23,7 +23,7 @@ class DistributionTest {
     private static final List<String> CODECS = List.of("lz4-java", "snappy-java", "zstd-jni");
 
     private static final List<String> NAMED = List.of(
-            "ottla-(wire|storage|controller|plugin-bridge|broker)",
+            "ottla-(wire|storage|schemas|controller|plugin-bridge|broker)",
             "netty-(handler|transport|transport-native-unix-common|buffer|common|codec-base|resolver)",
             "netty-tcnative-classes",
             "jctools-core",
@@ -71,6 +71,7 @@ class DistributionTest {
     void everyJarIsDocumented() throws IOException {
         assertNamesMatch(jars("lib"), NAMED);
         assertNamesMatch(jars("s3"), NAMED_FOR_S3);
+        assertNamesMatch(jars("schemas"), List.of("ottla-schema-formats"));
         assertNamesMatch(jars("demo"), NAMED_FOR_THE_DEMO);
         assertNamesMatch(jars("tools"), NAMED_FOR_THE_TOOLS);
     }
@@ -80,6 +81,17 @@ class DistributionTest {
         assertThat(jars)
                 .isNotEmpty()
                 .allSatisfy(jar -> assertThat(jar.getFileName().toString()).matches(named));
+    }
+
+    /** Any other file could clash with one of the broker, or of a project that embeds it. */
+    @Test
+    void theFormatsOfSchemasKeepTheirLibrariesInTheirOwnPackage() throws IOException {
+        String own = ".*/|io/ottla/formats/.*|META-INF/([A-Z.]+|licenses/.*|maven/io.ottla/.*|services/io.ottla.*)";
+        try (JarFile opened = new JarFile(jars("schemas").getFirst().toFile())) {
+            assertThat(opened.stream().map(Object::toString))
+                    .contains("io/ottla/formats/shaded/avro/Schema.class")
+                    .allMatch(entry -> entry.matches(own));
+        }
     }
 
     /** A client cannot choose the compression of the records that it reads. */

@@ -30,13 +30,20 @@ class LicensesTest {
 
     @Test
     void everyLibraryGetsItsLicensesAndNotices() throws IOException {
-        ToolResult collected = collect(home.resolve("lib"), home.resolve("demo"), home.resolve("tools"));
+        ToolResult collected =
+                collect(home.resolve("lib"), home.resolve("schemas"), home.resolve("demo"), home.resolve("tools"));
 
         assertThat(collected.exitCode()).as(collected.toString()).isZero();
         assertThat(textOf("netty-buffer")).contains("Version 2.0, January 2004");
         assertThat(textOf("logback-core")).contains("Eclipse Public License - v 2.0");
         assertThat(textOf("zstd-jni")).contains("Luben Karavelov", "Meta Platforms", "Redistributions in binary form");
         assertThat(textOf("kafka-clients")).contains("This product includes software developed at");
+        assertThat(textOf("ottla-schema-formats"))
+                .contains(
+                        "Apache Avro\nCopyright",
+                        "Tatu Saloranta",
+                        "Copyright 2008 Google Inc.",
+                        "BSD-3-Clause of the jar");
     }
 
     @Test

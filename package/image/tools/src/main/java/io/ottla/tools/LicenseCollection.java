@@ -35,9 +35,13 @@ public final class LicenseCollection {
         Path licenses = Path.of(args[0]);
         Path output = Files.createDirectories(Path.of(args[1]));
         List<Work> table = readTable(licenses.resolve("libraries"));
-        for (Path jar : librariesIn(List.of(args).subList(2, args.length))) {
+        for (Path jar : jarsIn(List.of(args).subList(2, args.length))) {
             List<Work> works = table.stream().filter(work -> work.isIn(jar)).toList();
             if (works.isEmpty()) {
+                // Ottla's own jars have a line only if they contain libraries.
+                if (jar.getFileName().toString().startsWith("ottla-")) {
+                    continue;
+                }
                 System.err.println(
                         "ottla: the license of " + jar + " is unknown; add it to package/image/licenses/libraries");
                 System.exit(1);
@@ -60,15 +64,14 @@ public final class LicenseCollection {
                 .toList();
     }
 
-    private static List<Path> librariesIn(List<String> folders) throws IOException {
-        List<Path> libraries = new ArrayList<>();
+    private static List<Path> jarsIn(List<String> folders) throws IOException {
+        List<Path> all = new ArrayList<>();
         for (String folder : folders) {
             try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of(folder), "*.jar")) {
-                jars.forEach(libraries::add);
+                jars.forEach(all::add);
             }
         }
-        libraries.removeIf(jar -> jar.getFileName().toString().startsWith("ottla-"));
-        return libraries;
+        return all;
     }
 
     private static void copyLegalTexts(Path jar, OutputStream text) throws IOException {
