@@ -57,6 +57,14 @@ class Values(unittest.TestCase):
         self.assertEqual(objects["PodMonitor/ottla"]["metadata"]["labels"]["release"], "prometheus")
         self.assertEqual(objects["PodMonitor/ottla"]["spec"]["selector"], objects["StatefulSet/ottla"]["spec"]["selector"])
 
+    def test_the_schema_registry_gets_a_port_of_the_service_for_clients(self) -> None:
+        self.assertNotIn("8081", str(render()) + str(render("--set", "schemas=null")))
+        objects = render(schemas={"enabled": True})
+        self.assertIn({"name": "tcp-schemas", "port": 8081, "targetPort": "schemas"}, objects["Service/ottla"]["spec"]["ports"])
+        self.assertIn({"name": "schemas", "containerPort": 8081}, pod(schemas={"enabled": True})["containers"][0]["ports"])
+        self.assertIn("ottla.schemas.listener=0.0.0.0:8081", str(objects))
+        self.assertRegex(notes("schemas.enabled=true,tls.enabled=true"), r"registry is at https://ottla\.\S+:8081")
+
     def test_a_hyphen_stands_for_no_storage_class(self) -> None:
         for name, expected in {"-": "", "fast": "fast", "": None}.items():
             [claim] = render(storage={"className": name})["StatefulSet/ottla"]["spec"]["volumeClaimTemplates"]
@@ -139,6 +147,8 @@ class Values(unittest.TestCase):
             "extraVolumeMounts[0].name=a,extraVolumeMounts[0].mountPath=/a": "add it to extraVolumes",
             "replicas=1,controllers=1,config.offsets.topic.replication.factor=3": "no such topic can be created",
             "config.ottla.console.listener=localhost:9404": "uses that port",
+            "schemas.enabled=true,config.ottla.console.listener=8081": "uses that port",
+            "config.ottla.schemas.listener=:8081": "the chart decides ottla.schemas.listener",
             "external.enabled=true,external.firstNodePort=65534": "above 65535",
             "external.sourceRanges={192.0.2.1}": "a network such as",
         }.items():

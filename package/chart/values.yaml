@@ -64,6 +64,10 @@ external:
   sourceRanges: []
   annotations: {}
 
+# The schema registry, at port 8081 of the Service for clients. It has the TLS, the users and the ACLs of the cluster.
+schemas:
+  enabled: false
+
 monitoring:
   # Makes a PodMonitor for the Prometheus Operator.
   podMonitor: false

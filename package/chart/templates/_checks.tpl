@@ -92,7 +92,7 @@
   {{- $key := last . }}
   {{- $own := list "node.id" "broker.id" "process.roles" "listeners" "advertised.listeners" "security.inter.broker.protocol"
     "controller.quorum.voters" "controller.quorum.bootstrap.servers" "log.dir" "metadata.log.dir" "ssl.keystore.key"
-    "ssl.keystore.certificate.chain" }}
+    "ssl.keystore.certificate.chain" "ottla.schemas.listener" }}
   {{- $own = include "ottla.fixedSettings" (first .) | fromYaml | keys | concat $own }}
   {{- if or (has (lower $key) $own) (hasSuffix ".plain.sasl.jaas.config" $key) }}true{{ end }}
 {{- end }}
@@ -108,7 +108,8 @@
     {{- if and $isFactor (gt (atoi $value) (int $.Values.replicas)) }}
       {{- fail (printf "config.%s is %s, but replicas is %v, so no such topic can be created; lower the one, or raise the other" $key $value $.Values.replicas) }}
     {{- end }}
-    {{- if and (eq $key "ottla.console.listener") (regexMatch "(^|:)(909[234]|9404)$" $value) }}
+    {{- $ports := print "909[234]|9404" (empty (include "ottla.schemasUrl" $) | ternary "" "|8081") }}
+    {{- if and (eq $key "ottla.console.listener") (regexMatch (printf "(^|:)(%s)$" $ports) $value) }}
       {{- fail (printf "config.%s is %s, but the node uses that port already; take 9405" $key $value) }}
     {{- end }}
   {{- end }}

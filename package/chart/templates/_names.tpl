@@ -47,6 +47,13 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
   {{- if .Values.tls.enabled }}SSL{{ else }}PLAINTEXT{{ end }}
 {{- end }}
 
+{{/* Empty without the schema registry. With --reuse-values, a release of an older chart lacks the value. */}}
+{{- define "ottla.schemasUrl" -}}
+  {{- if (.Values.schemas).enabled }}
+    {{- .Values.tls.enabled | ternary "https" "http" }}://{{ include "ottla.bootstrapHost" . }}:8081
+  {{- end }}
+{{- end }}
+
 {{/* The hosts of the chart's own certificate, separated by blanks. Wildcards cover the nodes that are added later. */}}
 {{- define "ottla.certificateHosts" -}}
   {{- $name := include "ottla.name" . }}

@@ -49,6 +49,9 @@ spec:
         {{- if .Values.external.enabled }}
         - {name: external, containerPort: 9095}
         {{- end }}
+        {{- if include "ottla.schemasUrl" . }}
+        - {name: schemas, containerPort: 8081}
+        {{- end }}
         - {name: metrics, containerPort: 9404}
       # This page answers before the logs are opened, so a long recovery needs no startup probe.
       livenessProbe:

@@ -30,6 +30,9 @@ authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer
 {{- $protocol := include "ottla.protocol" . }}
 log.dirs: /var/lib/kafka/data
 ottla.metrics.listener: ":9404"
+{{- if include "ottla.schemasUrl" . }}
+ottla.schemas.listener: "0.0.0.0:8081"
+{{- end }}
 controller.listener.names: CONTROLLER
 inter.broker.listener.name: INTERNAL
 listener.security.protocol.map: CLIENT:{{ $protocol }},CONTROLLER:{{ $protocol }},INTERNAL:{{ $protocol }},EXTERNAL:{{ $protocol }}

@@ -6,6 +6,10 @@ spec:
   selector: {{- include "ottla.selector" . | nindent 4 }}
   ports:
     - {name: tcp-client, port: 9092, targetPort: client}
+    {{- if include "ottla.schemasUrl" . }}
+    # By its name, the port leads only to pods that have the registry already.
+    - {name: tcp-schemas, port: 8081, targetPort: schemas}
+    {{- end }}
 ---
 # Gives each pod its DNS name. Nodes have to reach each other in order to get ready.
 apiVersion: v1
