@@ -2,6 +2,9 @@
 
 import base64
 import os
+import ssl
+import urllib.error
+import urllib.request
 from pathlib import Path
 
 from confluent_kafka import KafkaError, KafkaException, Producer
@@ -112,6 +115,25 @@ class Secure(ClusterTest):
     def test_rolling_restart(self) -> None:
         self.install()
         self.check_rolling_restart()
+
+    def test_the_schema_registry_has_the_certificate_the_users_and_the_acls(self) -> None:
+        self.install(replicas=1, controllers=1, schemas={"enabled": True}, auth={"users": {"admin": "a", "alice": "b"}, "acls": True})
+        url = f"https://{self.bootstrap.replace(':9092', ':8081')}/subjects/orders-value/versions"
+        trust = ssl.create_default_context(cadata=self.client["ssl.ca.pem"])
+
+        def register(login: bytes) -> int:
+            headers = {"Authorization": f"Basic {base64.b64encode(login).decode()}", "Content-Type": "application/json"}
+            try:
+                with urllib.request.urlopen(urllib.request.Request(url, rb'{"schema":"\"int\""}', headers), timeout=60, context=trust):
+                    return 200
+            except urllib.error.HTTPError as error:
+                with error:
+                    return error.code
+            except OSError:
+                return 0
+
+        self.wait_for("the administrator registers a schema", lambda: register(b"admin:a") == 200)
+        self.assertEqual([register(b"admin:wrong"), register(b"alice:b")], [401, 403])
 
     def test_growing_and_shrinking_restart_no_node(self) -> None:
         self.install()

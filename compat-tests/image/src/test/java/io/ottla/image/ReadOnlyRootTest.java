@@ -26,6 +26,7 @@ class ReadOnlyRootTest {
                 "--tmpfs=/var/tmp:ro",
                 "--tmpfs=/data:noexec,mode=1777",
                 "--env=KAFKA_LOG_DIRS=/data/log",
+                "--env=KAFKA_OTTLA_SCHEMAS_LISTENER=0.0.0.0:8081",
                 "--volume=" + EXPORTER + ":/exporter.jar:ro",
                 "--volume=" + ROOT.resolve("package/try-read-only") + ":/try:ro",
                 Engine.IMAGE,
