@@ -63,7 +63,8 @@ final class SchemaJson {
                 throw Layout.tooDeep();
             }
             // Jackson goes on with a second location, or with the names of its settings.
-            String cause = malformed.getOriginalMessage().split(" \\((start marker|for \\w+ starting) |, from `", 2)[0];
+            String cause = malformed.getOriginalMessage()
+                    .split(" \\((start marker |for \\w+ starting |\\d+, from `)|: enable `", 2)[0];
             throw notJson(parser.currentLocation(), cause);
         }
     }

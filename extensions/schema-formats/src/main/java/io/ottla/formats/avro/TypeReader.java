@@ -29,6 +29,7 @@ import org.apache.avro.util.internal.Accessor;
 final class TypeReader {
     private static final Set<String> PRIMITIVES =
             Set.of("null", "boolean", "int", "long", "float", "double", "bytes", "string");
+    private static final Set<String> COMPLEX = Set.of("record", "enum", "fixed", "array", "map");
     private static final Set<String> TYPE_KEYS =
             Set.of("type", "name", "namespace", "doc", "aliases", "fields", "symbols", "items", "values", "size");
     private static final Set<String> FIELD_KEYS = Set.of("name", "type", "doc", "default", "order", "aliases");
@@ -75,6 +76,10 @@ final class TypeReader {
             return Schema.create(Schema.Type.valueOf(name.toUpperCase(Locale.ROOT)));
         }
         Schema type = named.getOrDefault(fullName(name, space), named.get(name));
+        if (type == null && COMPLEX.contains(name)) {
+            throw invalid(
+                    place, "the type '" + name + "' needs an object of its own: {\"type\": \"" + name + "\", ...}");
+        }
         if (type == null) {
             throw invalid(
                     place,

@@ -54,6 +54,7 @@ class ParsingTest {
             {'type':'enum','name':'A','symbols':[1]}                | "symbols" must be a list of strings
             {'type':'enum','name':'A','symbols':['a b']}            | the name 'a b' must begin with a letter
             {'type':'record','name':'A','fields':[{'name':'a','type':'B'}]} | at A.a, the type 'B' is unknown
+            {'type':'record','name':'A','fields':[{'name':'a','type':'map'}]} | 'map' needs an object of its own
             """)
     void aRefusalNamesThePlaceAndTheCause(String text, String message) {
         assertThatThrownBy(() -> parse(text))
