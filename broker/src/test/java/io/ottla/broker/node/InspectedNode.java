@@ -6,6 +6,7 @@ import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.rule.Status;
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.schemas.SchemaService;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +52,11 @@ public final class InspectedNode {
         return Status.of(state).findings().stream()
                 .map(one -> one.sentence() + ". " + one.cause())
                 .toList();
+    }
+
+    /** Makes the schema registry at the first call. Called after the start. */
+    public SchemaService schemas() {
+        return start.broker().orElseThrow().schemas().service();
     }
 
     /** Empty until the data folders are open. */

@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import io.ottla.broker.data.partition.CountedReplicas;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.schemas.topic.SchemaTopic;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -44,7 +45,8 @@ final class ClusterChecks {
 
     void changed(PartitionId id, PartitionRegistration now) {
         // Brokers remove records from these topics, so their clients check them.
-        if (List.of(KeyedWriter.TOPIC, SimulatedQueue.STATES, TieredPlan.TOPIC).contains(id.topic())) {
+        if (List.of(KeyedWriter.TOPIC, SimulatedQueue.STATES, TieredPlan.TOPIC, SchemaTopic.NAME)
+                .contains(id.topic())) {
             return;
         }
         if (!committed.containsKey(id)) {

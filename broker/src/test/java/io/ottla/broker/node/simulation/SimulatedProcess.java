@@ -10,6 +10,7 @@ import io.ottla.broker.node.InspectedNode;
 import io.ottla.broker.node.RunningBroker;
 import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.node.machine.Server;
+import io.ottla.broker.schemas.SchemaService;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.image.ClusterImage;
 import io.ottla.storage.TopicPartition;
@@ -211,6 +212,10 @@ final class SimulatedProcess implements Machine {
 
     long remoteCacheBytes() {
         return node.remoteCacheBytes();
+    }
+
+    SchemaService schemas() {
+        return node.schemas();
     }
 
     boolean hasServed() {
