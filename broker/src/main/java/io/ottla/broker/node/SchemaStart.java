@@ -5,7 +5,9 @@ import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.OwnCall;
+import io.ottla.broker.metrics.RequestErrors;
 import io.ottla.broker.node.machine.Modules;
+import io.ottla.broker.peer.PeerSettings;
 import io.ottla.broker.schemas.SchemaEnvironment;
 import io.ottla.broker.schemas.SchemaService;
 import io.ottla.schemas.format.Format;
@@ -20,10 +22,12 @@ record SchemaStart(Node node, NetworkWiring network, Optional<OtherBrokers> othe
 
     SchemaService start(PartitionService partitions, ControllerAccess cluster, HandlerTable handlers) {
         String listener = node.settings().network().interBrokerListenerName();
+        // Under this name, a lost race is not shown as the error of a client.
+        PeerSettings peers = network.toBrokers().named(RequestErrors.CONSOLE_CLIENT_ID);
         var ways = new SchemaEnvironment.Network(
                 request -> OwnCall.begin(
                         handlers, listener, request, node.machine().nowMs()),
-                () -> others.map(any -> network.connections(network.toBrokers())),
+                () -> others.map(any -> network.connections(peers)),
                 id -> others.flatMap(brokers -> brokers.addressOf(id)),
                 cluster.commands());
         var environment = new SchemaEnvironment(

@@ -43,7 +43,7 @@ public final class SchemaService implements Schemas {
     private final RestApi api;
     private final List<Brokers> connections = new ArrayList<>();
     private final List<Pool> pools = new ArrayList<>();
-    private final Pool checkers;
+    private final WorkQueue checkers;
     private final TopicReader reader;
     private final CatchUps catchUps;
     private final TopicWriter writer;
@@ -64,16 +64,17 @@ public final class SchemaService implements Schemas {
         this.parser = parser;
         this.api = new RestApi(parser, bytesMax);
         this.leader = new AtomicReference<>(node.leader());
-        this.checkers = pool("schema-checker");
+        this.checkers = new WorkQueue(pool("schema-checker", CHECKERS), node.steadyMs());
         this.reader = new TopicReader(node, brokers());
-        this.catchUps = new CatchUps(node, brokers(), reader, pool("schema-catch-up"));
-        this.writer = new TopicWriter(node, brokers(), reader, pool("schema-writer"));
-        checkers.resize(CHECKERS);
-        pool("schema-reader").execute(reader::run);
+        this.catchUps = new CatchUps(node, brokers(), reader, pool("schema-catch-up", 1));
+        this.writer =
+                new TopicWriter(node, brokers(), reader, new WorkQueue(pool("schema-writer", 1), node.steadyMs()));
+        pool("schema-reader", 1).execute(reader::run);
     }
 
-    private Pool pool(String name) {
+    private Pool pool(String name, int threads) {
         pools.add(node.pools().apply(name));
+        pools.getLast().resize(threads);
         return pools.getLast();
     }
 
@@ -113,8 +114,7 @@ public final class SchemaService implements Schemas {
     public CompletableFuture<Response> answer(Request request, Rights rights) {
         Supplier<CompletableFuture<Response>> decided =
                 () -> change(topic -> api.decide(request, topic, rights)).thenApply(Outcome::response);
-        return untilClosed(CompletableFuture.supplyAsync(
-                                () -> api.answerWithoutCatchingUp(request, known(), rights), this::check)
+        return untilClosed(check(() -> api.answerWithoutCatchingUp(request, known(), rights))
                         .thenCompose(known ->
                                 known.map(CompletableFuture::completedFuture).orElseGet(decided)))
                 .exceptionally(SchemaService::errorFor);
@@ -122,18 +122,15 @@ public final class SchemaService implements Schemas {
 
     private CompletableFuture<Outcome> change(Function<SchemaTopic, Outcome> decide) {
         return catchUps.begin()
-                .thenComposeAsync(
-                        reading -> {
-                            Outcome outcome = decide.apply(reading.topic());
-                            return outcome.records().isEmpty()
-                                    ? CompletableFuture.completedFuture(outcome)
-                                    : writer.write(reading.topic(), outcome, decide);
-                        },
-                        this::check);
+                .thenApply(Reading::topic)
+                .thenCompose(topic -> check(() -> decide.apply(topic))
+                        .thenCompose(outcome -> outcome.records().isEmpty()
+                                ? CompletableFuture.completedFuture(outcome)
+                                : writer.write(topic, outcome, decide)));
     }
 
-    private void check(Runnable task) {
-        checkers.execute(waiting -> task.run());
+    private <T> CompletableFuture<T> check(Supplier<T> task) {
+        return checkers.submit(waiting -> task.get());
     }
 
     private static Response errorFor(Throwable failure) {

@@ -2,7 +2,6 @@ package io.ottla.broker.schemas;
 
 import io.ottla.broker.data.append.ConditionalAppend;
 import io.ottla.broker.data.partition.ClusterView;
-import io.ottla.broker.shard.Pool;
 import io.ottla.controller.CommandReply;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.CreateTopics;
@@ -20,7 +19,6 @@ import java.util.function.Function;
 
 /** Writes this node's changes to the topic, one after the other. Any thread may use it. */
 final class TopicWriter {
-    private static final long QUEUE_PATIENCE_MS = 20_000;
     private static final long PATIENCE_MS = 10_000;
 
     /** The longest wait for the leader's answer. The log then tells if the batch has arrived. */
@@ -35,9 +33,9 @@ final class TopicWriter {
     private final SchemaEnvironment node;
     private final Brokers brokers;
     private final TopicReader reader;
-    private final Pool thread;
+    private final WorkQueue thread;
 
-    TopicWriter(SchemaEnvironment node, Brokers brokers, TopicReader reader, Pool thread) {
+    TopicWriter(SchemaEnvironment node, Brokers brokers, TopicReader reader, WorkQueue thread) {
         this.node = node;
         this.brokers = brokers;
         this.reader = reader;
@@ -50,19 +48,7 @@ final class TopicWriter {
      * @param decide is asked again if the topic has changed since {@code basis}
      */
     CompletableFuture<Outcome> write(SchemaTopic basis, Outcome decided, Function<SchemaTopic, Outcome> decide) {
-        CompletableFuture<Outcome> result = new CompletableFuture<>();
-        long queuedMs = node.steadyMs().getAsLong();
-        thread.execute(waiting -> {
-            try {
-                if (node.steadyMs().getAsLong() - queuedMs > QUEUE_PATIENCE_MS) {
-                    throw new Refusal(Reason.TIMEOUT, "The change has waited too long behind others. Try again.");
-                }
-                result.complete(new Write(basis, decided, decide, node.deadline(PATIENCE_MS, waiting)).run());
-            } catch (RuntimeException | StackOverflowError failed) {
-                result.completeExceptionally(failed);
-            }
-        });
-        return result;
+        return thread.submit(waiting -> new Write(basis, decided, decide, node.deadline(PATIENCE_MS, waiting)).run());
     }
 
     /** The attempts of one change. At most one of them can arrive, since each needs the log's end that it has read. */
@@ -161,7 +147,12 @@ final class TopicWriter {
                 }
             });
             Optional<ApiError> error = deadline.await(answer, "no controller answers");
-            if (error.isPresent() && error.get().code() != ErrorCode.TOPIC_ALREADY_EXISTS) {
+            ErrorCode code = error.map(ApiError::code).orElse(ErrorCode.NONE);
+            if (code == ErrorCode.POLICY_VIOLATION || code == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
+                throw new Refusal(
+                        Reason.STORE_FAILS, "The topic " + SchemaTopic.NAME + " cannot be created: " + error.get());
+            }
+            if (code != ErrorCode.NONE && code != ErrorCode.TOPIC_ALREADY_EXISTS) {
                 throw new UnavailableException("it cannot be created: " + error.get());
             }
         }

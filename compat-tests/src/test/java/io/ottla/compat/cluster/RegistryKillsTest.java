@@ -2,9 +2,9 @@ package io.ottla.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Founding;
 import io.ottla.compat.process.NodeSecurity;
-import io.ottla.compat.process.Founders.Quorum;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;

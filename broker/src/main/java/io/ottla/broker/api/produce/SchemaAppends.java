@@ -27,6 +27,7 @@ import io.ottla.wire.message.ProduceResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The leader's side of a {@link ConditionalAppend}. Only brokers may ask for one, and only for the registry's topic. */
 final class SchemaAppends {
@@ -45,7 +46,7 @@ final class SchemaAppends {
     void handle(RequestContext context, ProduceRequest request, Responder<ProduceResponse> responder) {
         var response = new ProduceResponseBuilder(
                 views.current(), context.apiVersion(), context.connection().listenerName());
-        Consumer<AppendReply> reply = one -> responder.send(response.response(request, List.of(one)));
+        Consumer<AppendReply> reply = new Reply(responder, one -> response.response(request, List.of(one)));
         ProduceRequest.TopicProduceData topic = request.topicData().getFirst();
         ProduceRequest.PartitionProduceData data = topic.partitionData().getFirst();
         if (!context.access().may(Operation.CLUSTER_ACTION)) {
@@ -88,5 +89,33 @@ final class SchemaAppends {
             }
         };
         table.find(PARTITION, PartitionReceiver.of(append, refuse));
+    }
+
+    /** Frees the request's memory while it waits for followers, whose fetches may need that memory. */
+    private static final class Reply implements AppendReply.Receiver {
+        private final Responder<ProduceResponse> responder;
+        private final Function<AppendReply, ProduceResponse> response;
+        private boolean isAnswered;
+
+        Reply(Responder<ProduceResponse> responder, Function<AppendReply, ProduceResponse> response) {
+            this.responder = responder;
+            this.response = response;
+        }
+
+        @Override
+        public void accept(AppendReply reply) {
+            isAnswered = true;
+            responder.send(response.apply(reply));
+        }
+
+        @Override
+        public boolean isAnswered() {
+            return isAnswered;
+        }
+
+        @Override
+        public void written() {
+            responder.awaitFollowers();
+        }
     }
 }

@@ -38,7 +38,7 @@ public final class RegistryEndpoint implements AutoCloseable {
     private static final int BACKLOG = 1_000;
     private static final int EXCHANGES_MAX = 1_000;
     private static final long EXCHANGE_PATIENCE_MS = 60_000;
-    private static final long ANSWER_PATIENCE_MS = 45_000;
+    private static final long ANSWER_PATIENCE_MS = 50_000;
 
     /** A body takes several times its size while it is decoded and parsed. */
     private static final int ROOM_BYTES =
