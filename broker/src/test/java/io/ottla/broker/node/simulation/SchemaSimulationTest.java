@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
  * SubjectOwner} checks the answers.
  */
 class SchemaSimulationTest {
-    private static final int STORM_STEPS = 400;
+    private static final int STORM_STEPS = 1_200;
     private static final int CLIENTS = 5;
     private static final int PATIENCE_MS = 60_000;
 
     @Test
-    @Seeded(12)
+    @Seeded(6)
     void anIdKeepsItsSchemaAndNoAcknowledgedChangeIsLost(Seeds seeds) {
         seeds.forEach(SchemaSimulationTest::run);
     }
