@@ -17,6 +17,9 @@ public final class Limits {
     /** The characters of a schema's metadata and rules, or of a subject's settings. */
     public static final int SETTINGS_LENGTH_MAX = 64 << 10;
 
+    /** The JSON values of a request's body. A schema in it is one. */
+    public static final int BODY_VALUES_MAX = 50_000;
+
     public static final int SUBJECT_LENGTH_MAX = 1_000;
 
     /** The steps of {@link Effort} for one request. */

@@ -5,6 +5,7 @@ import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
+import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.image.Catalog;
 import io.ottla.schemas.image.Registry;
 import io.ottla.schemas.image.Schema;
@@ -96,7 +97,22 @@ record Call(
                         .orElseThrow(() -> Refusal.noVersion(number.getAsInt()));
     }
 
+    /** Counts the values of the body without building them. Parsed, a body of empty objects takes 20 times its size. */
+    private int valuesInBody() {
+        int values = 0;
+        boolean isInString = false;
+        for (int i = 0; i < body.length(); i += isInString && body.charAt(i) == '\\' ? 2 : 1) {
+            char c = body.charAt(i);
+            isInString ^= c == '"';
+            values += !isInString && (c == ',' || c == '[' || c == '{') ? 1 : 0;
+        }
+        return values;
+    }
+
     Map<String, Object> json() {
+        if (valuesInBody() > Limits.BODY_VALUES_MAX) {
+            throw new Refusal(Reason.TOO_LARGE, "The body has more than " + Limits.BODY_VALUES_MAX + " JSON values.");
+        }
         try {
             return Json.object(body.startsWith("\uFEFF") ? body.substring(1) : body);
         } catch (Json.InvalidJsonException invalid) {

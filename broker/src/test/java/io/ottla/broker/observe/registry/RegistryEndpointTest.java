@@ -67,6 +67,15 @@ class RegistryEndpointTest {
     }
 
     @Test
+    void aBodyOfManyValuesIsRefusedButASchemaCountsAsOne() {
+        String values = "{},".repeat(Limits.BODY_VALUES_MAX);
+
+        assertThat(registry.send("POST", "/subjects/many/versions", "{\"x\":[" + values + "{}]}"))
+                .contains("42209", "JSON values");
+        assertThat(registry.register("many", "\\\" " + values)).contains("42201");
+    }
+
+    @Test
     void anUnknownRouteHasTheBodyOfAnError() {
         assertThat(registry.get("/associations/resources/-/orders")).startsWith("404 {\"error_code\":404,");
     }
