@@ -48,7 +48,7 @@ async function editDelicate (page, { producer }, topic) {
   }
   for (const offset of DELICATE.keys()) deepStrictEqual(await edit(offset), await stored(page, topic, offset))
   const first = await stored(page, topic, 0)
-  deepStrictEqual(await edit(0, () => page.keyboard.type('!')), { ...first, value: { bytes: first.value.bytes + 1, text: `${first.value.text}!` } })
+  deepStrictEqual(await edit(0, () => page.keyboard.type('!')), { ...first, value: { ...first.value, bytes: first.value.bytes + 1, text: `${first.value.text}!` } })
 }
 
 async function showHeavy (page, { producer }, topic) {
