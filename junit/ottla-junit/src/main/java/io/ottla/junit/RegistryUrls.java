@@ -28,8 +28,9 @@ final class RegistryUrls {
     }
 
     private static List<Field> fields(Class<?> test, boolean areStatic) {
-        return AnnotationSupport.findAnnotatedFields(
-                test, SchemaRegistryUrl.class, field -> Modifier.isStatic(field.getModifiers()) == areStatic);
+        return AnnotationSupport.findAnnotatedFields(test, SchemaRegistryUrl.class).stream()
+                .filter(field -> Modifier.isStatic(field.getModifiers()) == areStatic)
+                .toList();
     }
 
     private static void set(Field field, Object test, String url) {
