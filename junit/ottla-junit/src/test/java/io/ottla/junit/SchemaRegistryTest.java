@@ -1,12 +1,18 @@
 package io.ottla.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.testing.OttlaControl;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.serialization.Serializer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -25,18 +31,22 @@ class SchemaRegistryTest {
     @SchemaRegistryUrl
     private String url;
 
-    /** A schema with a field "count", whose type stands at {@code TYPE}. */
+    /** A schema with a field "count", whose type stands at {@code TYPE}. The payloads are in hexadecimal. */
     enum Sample {
-        AVRO("{'type':'record','name':'Order','fields':[{'name':'count','type':'TYPE'}]}", "int"),
-        PROTOBUF("syntax = 'proto3'; message Order { TYPE count = 1; }", "int32"),
-        JSON("{'type':'object','properties':{'count':{'type':'TYPE'}}}", "integer");
+        AVRO("{'type':'record','name':'Order','fields':[{'name':'count','type':'TYPE'}]}", "int", "06", "80"),
+        PROTOBUF("syntax = 'proto3'; message Order { TYPE count = 1; }", "int32", "000803", "000880"),
+        JSON("{'type':'object','properties':{'count':{'type':'TYPE'}}}", "integer", "7b7d", "5b5d");
 
         private final String withNumber;
         private final String withText;
+        private final String valid;
+        private final String invalid;
 
-        Sample(String schema, String numberType) {
+        Sample(String schema, String numberType, String valid, String invalid) {
             this.withNumber = schema.replace("TYPE", numberType);
             this.withText = schema.replace("TYPE", "string");
+            this.valid = valid;
+            this.invalid = invalid;
         }
     }
 
@@ -49,6 +59,23 @@ class SchemaRegistryTest {
         assertThat(registry.register(format, format, sample.withText))
                 .startsWith("409 ")
                 .contains("count");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFormatValidatesRecords(Sample sample, Admin admin, Producer<byte[], byte[]> producer) throws Exception {
+        String topic = "valid-" + sample;
+        Map<String, String> full = Map.of("ottla.value.schema.validation", "full");
+        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(full)))
+                .all()
+                .get();
+        String prefix = "00%08x".formatted(new Registry(url).idOf(topic + "-value", sample.name(), sample.withNumber));
+
+        producer.send(new ProducerRecord<>(topic, HexFormat.of().parseHex(prefix + sample.valid)))
+                .get();
+        assertThatThrownBy(producer.send(
+                        new ProducerRecord<>(topic, HexFormat.of().parseHex(prefix + sample.invalid)))::get)
+                .hasCauseInstanceOf(InvalidRecordException.class);
     }
 
     @Test
