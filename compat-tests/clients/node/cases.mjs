@@ -49,7 +49,7 @@ export const values = count =>
   Array.from({ length: count }, (_, i) => `value ${i} with a text that all values share`)
 
 export async function run (packageName, cases) {
-  const require = createRequire(import.meta.url)
+  const require = createRequire(process.argv[1])
   report('VERSION', require(`./node_modules/${packageName}/package.json`).version)
   for (const [feature, check] of cases) {
     try {

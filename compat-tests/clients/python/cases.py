@@ -3,6 +3,8 @@
 import json
 import sys
 import time
+from collections.abc import Callable, Iterable
+from typing import Any
 
 WITHIN_S = 60
 
@@ -11,12 +13,12 @@ class Skipped(Exception):
     """Raised by a case that cannot be tried here, with the reason."""
 
 
-def expect(expected, actual):
+def expect(expected: object, actual: object) -> None:
     if expected != actual:
         raise AssertionError(f"expected {expected!r}, got {actual!r}"[:250])
 
 
-def soon(what, condition):
+def soon(what: str, condition: Callable[[], Any]) -> Any:
     """Polls until the condition holds, and returns its value."""
     deadline = time.monotonic() + WITHIN_S
     while True:
@@ -28,7 +30,7 @@ def soon(what, condition):
         time.sleep(0.02)
 
 
-def run(version, cases):
+def run(version: str, cases: Iterable[tuple[str, Callable[[], object]]]) -> None:
     print("VERSION", version, sep="\t", flush=True)
     for feature, case in cases:
         try:
@@ -41,28 +43,28 @@ def run(version, cases):
     print("END", flush=True)
 
 
-def report(verdict, feature, why=None):
+def report(verdict: str, feature: str, why: str | None = None) -> None:
     parts = [verdict, feature]
     if why is not None:
         parts.append(" ".join(why.split())[:300])
     print("\t".join(parts), flush=True)
 
 
-def bootstrap():
+def bootstrap() -> str:
     return sys.argv[1]
 
 
-def secure():
+def secure() -> dict[str, Any]:
     """The addresses of listeners with TLS or logins, and the files, user, password and token for them."""
     return json.loads(sys.argv[3])
 
 
-def secure_topic(feature):
+def secure_topic(feature: str) -> str:
     """The name of a topic. With a certificate or login, it is one that only the right user may use."""
     created = name(feature.replace(" ", "-"))
     return created if feature == "TLS" else secure()["ownTopics"] + created
 
 
-def name(what):
+def name(what: str) -> str:
     """A unique name for a topic, group or client."""
     return f"{sys.argv[2]}-{what}"

@@ -1,6 +1,6 @@
 /**
- * Tests Kafka clients for Python and Node.js. Each client has a script in {@code compat-tests/clients}. The tests run
- * the scripts, and read their output:
+ * Tests clients for Python and Node.js, and those of the schema registry. Each has a script in {@code
+ * compat-tests/clients}. The tests run the scripts, and read their output:
  *
  * <pre>
  * VERSION TAB version          first, once
