@@ -31,18 +31,27 @@ public record Schema(String type, String text, List<Reference> references, Contr
      * @throws ArithmeticException if a reference's version is too large
      */
     public static Schema in(JsonFields json) {
-        List<Reference> references = new ArrayList<>();
-        for (Object item : json.has("references") ? json.get("references", List.class) : List.of()) {
-            JsonFields reference = new JsonFields(item instanceof Map<?, ?> fields ? fields : Map.of());
-            references.add(
-                    new Reference(reference.text("name"), reference.text("subject"), reference.integer("version")));
-        }
         String type = json.has("schemaType") ? json.text("schemaType") : "";
         return new Schema(
                 type.isEmpty() ? AVRO : type,
                 json.text("schema"),
-                references,
+                referencesIn(json),
                 Contract.in(json, "metadata", "ruleSet"));
+    }
+
+    private static List<Reference> referencesIn(JsonFields json) {
+        try {
+            List<Reference> references = new ArrayList<>();
+            for (Object item : json.has("references") ? json.get("references", List.class) : List.of()) {
+                JsonFields reference = new JsonFields(item instanceof Map<?, ?> fields ? fields : Map.of());
+                references.add(
+                        new Reference(reference.text("name"), reference.text("subject"), reference.integer("version")));
+            }
+            return references;
+        } catch (IllegalArgumentException | ArithmeticException invalid) {
+            throw new IllegalArgumentException(
+                    "its references must be a list of objects with name, subject and version", invalid);
+        }
     }
 
     /** Writes the fields that {@link #in} reads. */

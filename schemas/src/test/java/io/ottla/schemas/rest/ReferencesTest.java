@@ -14,6 +14,8 @@ import io.ottla.schemas.parse.Imports;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Registers schemas that refer to others. */
 class ReferencesTest {
@@ -74,6 +76,15 @@ class ReferencesTest {
                 top, ".", key -> registry.registry().catalog().version(key).map(Version::schema));
 
         assertThat(source.imports()).extracting(Source.Import::name).containsExactly("to-base", "l", "r");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "[1]", "[{'name':'b','subject':'base'}]"})
+    void malformedReferencesAreRefusedWithTheirForm(String references) {
+        assertThat(registry.json("POST /subjects/user/versions", "{'schema':'a','references':" + references + "}"))
+                .containsEntry(
+                        "message",
+                        "Invalid schema: its references must be a list of objects with name, subject and version");
     }
 
     @Test
