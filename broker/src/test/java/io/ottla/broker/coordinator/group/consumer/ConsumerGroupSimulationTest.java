@@ -141,8 +141,9 @@ class ConsumerGroupSimulationTest {
             member.timeOut();
         }
 
-        /** The member gets the answer to the second copy, as a client that has given up on the first. */
+        /** Repeats a heartbeat with all fields, as a client does whose answers are lost. The second copy is answered. */
         private void sendTwice(SimulatedConsumer member) {
+            member.timeOut();
             member.send();
             deliverAll(member, false);
             member.onTheWay.add(member.awaited);
