@@ -15,10 +15,9 @@ import io.ottla.schemas.parse.Parser;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A schema that a client has sent for a subject, parsed.
@@ -39,19 +38,38 @@ public record Candidate(SubjectName subject, Schema schema, ParsedSchema parsed,
     }
 
     private Optional<Version> findAmong(Predicate<Version> wanted, Catalog catalog, Parser parser) {
-        Supplier<Stream<Version>> versions =
-                () -> catalog.subject(subject).newestFirst().filter(wanted).filter(this::agreesBesidesText);
-        return versions.get()
-                .filter(version -> version.schema().text().equals(schema.text()))
-                .findFirst()
-                .or(() -> versions.get()
-                        .filter(version -> parser.printsAs(version, catalog, schema.text(), isNormalized))
-                        .findFirst());
+        return findAmong(catalog.subject(subject).newestFirst().filter(wanted).toList(), catalog, parser);
     }
 
-    /** Tells if a version has this schema, however it was printed. */
-    boolean isSchemaOf(Version version, Catalog catalog, Parser parser) {
-        return agreesBesidesText(version) && parser.printsAs(version, catalog, schema.text(), isNormalized);
+    /** Finds a version with this schema. The same text counts first, then the same printing, then another's order. */
+    Optional<Version> findAmong(List<Version> all, Catalog catalog, Parser parser) {
+        List<Version> versions = all.stream().filter(this::agreesBesidesText).toList();
+        if (versions.isEmpty()) {
+            return Optional.empty();
+        }
+        Function<String, Optional<Version>> printedAs = text -> versions.stream()
+                .filter(version -> parser.printsAs(version, catalog, text, isNormalized))
+                .findFirst();
+        return versions.stream()
+                .filter(version -> version.schema().text().equals(schema.text()))
+                .findFirst()
+                .or(() -> printedAs.apply(print(parsed)))
+                .or(() -> reordered(catalog, parser).map(this::print).flatMap(printedAs));
+    }
+
+    private Optional<ParsedSchema> reordered(Catalog catalog, Parser parser) {
+        String text = parsed.reorderedText();
+        try {
+            return text.equals(parsed.text())
+                    ? Optional.empty()
+                    : Optional.of(parser.parse(schema.withText(text), subject.context(), catalog::schema));
+        } catch (InvalidSchemaException pastLimit) {
+            return Optional.empty();
+        }
+    }
+
+    private String print(ParsedSchema any) {
+        return isNormalized ? any.normalizedText() : any.text();
     }
 
     private boolean agreesBesidesText(Version version) {
@@ -92,7 +110,7 @@ public record Candidate(SubjectName subject, Schema schema, ParsedSchema parsed,
             ParsedSchema parsed = parser.parseNew(schema, subject.context(), registry.catalog(), strictness);
             return new Candidate(
                     subject,
-                    schema.withText(isNormalized ? parsed.normalizedText() : parsed.text()),
+                    schema.withText(isNormalized ? parsed.normalizedText() : parsed.storedText()),
                     parsed,
                     isNormalized);
         } catch (InvalidSchemaException invalid) {

@@ -124,7 +124,10 @@ public record Registration(Registry registry, Parser parser) {
         int id = wish.id().getAsInt();
         Candidate candidate = Candidate.of(subject, sent, false, Format.Strictness.LENIENT, registry, parser);
         Optional<Version> holder = holderOf(subject.context(), id);
-        if (holder.isPresent() && !candidate.isSchemaOf(holder.get(), registry.catalog(), parser)) {
+        if (holder.isPresent()
+                && candidate
+                        .findAmong(List.of(holder.get()), registry.catalog(), parser)
+                        .isEmpty()) {
             throw new Refusal(
                     Reason.NOT_PERMITTED,
                     "Overwrite new schema with id " + id

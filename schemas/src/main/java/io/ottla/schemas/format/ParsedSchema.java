@@ -7,13 +7,23 @@ import java.util.Optional;
 /** A valid schema. It is immutable, and any thread may use it. */
 public interface ParsedSchema {
     /**
-     * The text to store. Two sources have the same one if they differ only in how they are written, as in blanks. It
+     * The schema, printed. Two sources have the same one if they differ only in how they are written, as in blanks. It
      * leaves the imports out, and parses to a schema with the same text.
      */
     String text();
 
     /** Like {@link #text}, but also without the differences of order and spelling that mean nothing. */
     String normalizedText();
+
+    /** The text to store. It prints as {@link #text}, and differs from it only to keep a spelling that clients rely on. */
+    default String storedText() {
+        return text();
+    }
+
+    /** The schema with its parts in the order in which other registries store them. Its own order is lost there. */
+    default String reorderedText() {
+        return text();
+    }
 
     /** The form that the parameter {@code format} of a request names; empty if this format lacks it. */
     default Optional<String> textIn(String form) {

@@ -55,6 +55,10 @@ public final class Catalog {
         return subject(key.subject()).version(key.number());
     }
 
+    public Optional<Schema> schema(VersionKey key) {
+        return version(key).map(Version::schema);
+    }
+
     /** The contexts that have versions, in their order. */
     public List<String> contexts() {
         List<String> contexts = new ArrayList<>();

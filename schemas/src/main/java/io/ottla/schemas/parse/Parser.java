@@ -46,11 +46,11 @@ public final class Parser {
         if (schema.text().length() > Limits.TEXT_LENGTH_MAX) {
             throw new TooLargeException("The schema has more than " + Limits.TEXT_LENGTH_MAX + " characters.");
         }
-        return formatOf(schema.type()).parse(Imports.sourceOf(schema, context, finderIn(catalog)), strictness);
+        return formatOf(schema.type()).parse(Imports.sourceOf(schema, context, catalog::schema), strictness);
     }
 
     public ParsedSchema parse(Version version, Catalog catalog) throws InvalidSchemaException {
-        return parse(version.schema(), version.context(), finderIn(catalog));
+        return parse(version.schema(), version.context(), catalog::schema);
     }
 
     /** Parses a schema that a registry has stored. One that is past a limit counts as invalid. */
@@ -92,9 +92,5 @@ public final class Parser {
                     "its schemaType is '" + type + "', and not one of " + String.join(", ", types()));
         }
         return formats.get(type);
-    }
-
-    private static Imports.Finder finderIn(Catalog catalog) {
-        return key -> catalog.version(key).map(Version::schema);
     }
 }

@@ -74,6 +74,16 @@ final class AvroSchema implements ParsedSchema {
         }
     }
 
+    /** Karapace sorts the members of each JSON object. */
+    @Override
+    public String reorderedText() {
+        try {
+            return SchemaJson.read(text(), Order.SORTED).toString();
+        } catch (InvalidSchemaException invalid) {
+            throw new IllegalStateException("Avro has printed no JSON", invalid);
+        }
+    }
+
     @Override
     public Optional<String> textIn(String form) {
         return form.equalsIgnoreCase("resolved") ? Optional.of(root.toString()) : Optional.empty();

@@ -81,8 +81,18 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public String normalizedText() {
+        return NormalForm.of(json());
+    }
+
+    /** Karapace sorts the members of each object. */
+    @Override
+    public String reorderedText() {
+        return Printing.sorted(json());
+    }
+
+    private JsonNode json() {
         try {
-            return NormalForm.of(JsonText.read(text));
+            return JsonText.read(text);
         } catch (BadJsonException bad) {
             throw new IllegalStateException("A printed schema " + bad.getMessage(), bad);
         }

@@ -24,15 +24,20 @@ import io.ottla.schemas.format.UndecodableException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** A linked file, with all that it imports. */
 final class ProtobufSchema implements ParsedSchema {
+    private static final Pattern ENTRY_MARK = Pattern.compile("\\boption\\s+map_entry\\b");
+
     private final FileDescriptor file;
+    private final boolean hasWrittenEntries;
     private final String text;
     private final Layouts layouts;
 
-    private ProtobufSchema(FileDescriptor file) throws InvalidSchemaException {
+    private ProtobufSchema(FileDescriptor file, boolean hasWrittenEntries) throws InvalidSchemaException {
         this.file = file;
+        this.hasWrittenEntries = hasWrittenEntries;
         text = Printer.print(file, Style.PLAIN);
         layouts = new Layouts(Symbols.reachableFrom(file));
     }
@@ -46,7 +51,8 @@ final class ProtobufSchema implements ParsedSchema {
         ProtobufSchema schema = new ProtobufSchema(
                 Serialized.matches(source.text())
                         ? throughText(linker.linkDescriptor(source.text()), linker)
-                        : linker.linkText(source.text()));
+                        : linker.linkText(source.text()),
+                ENTRY_MARK.matcher(source.text()).find());
         if (strictness == Strictness.STRICT
                 && Math.max(schema.text.length(), schema.normalizedText().length()) > Limits.TEXT_LENGTH_MAX) {
             throw new TooLargeException(
@@ -82,8 +88,23 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public String normalizedText() {
+        return printed(Style.NORMALIZED);
+    }
+
+    /** Java's clients count the messages of a text. So a writer that has counted entries needs readers that see them. */
+    @Override
+    public String storedText() {
+        return hasWrittenEntries && Maps.shiftIndexes(file.getMessageTypes()) ? printed(Style.WITH_ENTRIES) : text;
+    }
+
+    @Override
+    public String reorderedText() {
+        return printed(Style.MAPS_FIRST);
+    }
+
+    private String printed(Style style) {
         try {
-            return Printer.print(file, Style.NORMALIZED);
+            return Printer.print(file, style);
         } catch (InvalidSchemaException invalid) {
             throw new IllegalStateException("The file was printed once already", invalid);
         }

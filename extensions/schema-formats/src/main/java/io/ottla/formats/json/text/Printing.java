@@ -16,21 +16,32 @@ public final class Printing {
     /** A whole number with up to this many zeros at its end is printed without an exponent. */
     private static final int PLAIN_ZEROS_MAX = 20;
 
-    private final StringBuilder out = new StringBuilder();
-    private final boolean isCanonical;
+    private enum Form {
+        COMPACT,
+        SORTED,
+        CANONICAL
+    }
 
-    private Printing(boolean isCanonical) {
-        this.isCanonical = isCanonical;
+    private final StringBuilder out = new StringBuilder();
+    private final Form form;
+
+    private Printing(Form form) {
+        this.form = form;
     }
 
     /** Keeps the order of members, and the digits of numbers. */
     public static String compact(JsonNode value) {
-        return new Printing(false).whole(value);
+        return new Printing(Form.COMPACT).whole(value);
+    }
+
+    /** Sorts the members, and keeps the digits of numbers. */
+    public static String sorted(JsonNode value) {
+        return new Printing(Form.SORTED).whole(value);
     }
 
     /** Returns the same text for all equal values: members are sorted, and 1.0 is 1. */
     public static String canonical(JsonNode value) {
-        return new Printing(true).whole(value);
+        return new Printing(Form.CANONICAL).whole(value);
     }
 
     /** Returns the start of a user's text, for a message. */
@@ -89,7 +100,7 @@ public final class Printing {
             out.append(']');
         } else if (value.isTextual()) {
             printString(value.textValue());
-        } else if (value.isBigDecimal() && isCanonical) {
+        } else if (value.isBigDecimal() && form == Form.CANONICAL) {
             BigDecimal number = value.decimalValue().stripTrailingZeros();
             out.append(number.scale() < 0 && number.scale() >= -PLAIN_ZEROS_MAX ? number.setScale(0) : number);
         } else {
@@ -99,7 +110,7 @@ public final class Printing {
 
     private void printObject(JsonNode object) {
         List<Map.Entry<String, JsonNode>> members = new ArrayList<>(object.properties());
-        if (isCanonical) {
+        if (form != Form.COMPACT) {
             members.sort(Map.Entry.comparingByKey());
         }
         out.append('{');

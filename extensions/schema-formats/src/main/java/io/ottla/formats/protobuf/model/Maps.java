@@ -3,6 +3,7 @@ package io.ottla.formats.protobuf.model;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import java.util.List;
 
 /** A map is a repeated field whose type is a nested message with a key and a value, its entry. */
 public final class Maps {
@@ -35,6 +36,12 @@ public final class Maps {
                 && isSingle(message.findFieldByNumber(KEY), "key")
                 && isSingle(message.findFieldByNumber(VALUE), "value")
                 && canBeKey(message.findFieldByNumber(KEY).getType());
+    }
+
+    /** Tells if the index of one of these messages, or of one within them, depends on whether entries count. */
+    public static boolean shiftIndexes(List<Descriptor> messages) {
+        return messages.stream().dropWhile(message -> !isEntry(message)).anyMatch(message -> !isEntry(message))
+                || messages.stream().anyMatch(message -> shiftIndexes(message.getNestedTypes()));
     }
 
     private static boolean isSingle(FieldDescriptor field, String name) {

@@ -11,19 +11,44 @@ import java.util.List;
 
 /** Reads a key or value from its message indexes on. */
 public final class Payloads {
+    /** What an index counts. Clients take the messages of a descriptor, or those of a text, where maps have no entry. */
+    private enum Count {
+        ALL_MESSAGES,
+        WITHOUT_ENTRIES
+    }
+
+    private record Checked(Layout layout, Cell bytes) {}
+
     private Payloads() {}
 
     public static void check(FileDescriptor file, Layouts layouts, ByteBuffer payload) throws UndecodableException {
-        Cursor in = new Cursor(payload, payload.position(), payload.limit());
-        Checker.ofRecord(in).check(layouts.of(messageType(file, in)), 1);
+        checkEither(file, layouts, payload);
     }
 
     public static String toJson(FileDescriptor file, Layouts layouts, ByteBuffer payload) throws UndecodableException {
+        Checked checked = checkEither(file, layouts, payload);
+        return JsonWriter.write(Decoded.of(checked.layout, checked.bytes), layouts);
+    }
+
+    private static Checked checkEither(FileDescriptor file, Layouts layouts, ByteBuffer payload)
+            throws UndecodableException {
+        try {
+            return checkWith(Count.ALL_MESSAGES, file, layouts, payload);
+        } catch (UndecodableException fault) {
+            try {
+                return checkWith(Count.WITHOUT_ENTRIES, file, layouts, payload);
+            } catch (UndecodableException second) {
+                throw fault;
+            }
+        }
+    }
+
+    private static Checked checkWith(Count count, FileDescriptor file, Layouts layouts, ByteBuffer payload)
+            throws UndecodableException {
         Cursor in = new Cursor(payload, payload.position(), payload.limit());
-        Layout layout = layouts.of(messageType(file, in));
-        Cell whole = in.rest();
-        Checker.ofRecord(in).check(layout, 1);
-        return JsonWriter.write(Decoded.of(layout, whole), layouts);
+        Checked checked = new Checked(layouts.of(messageType(file, in, count)), in.rest());
+        Checker.ofRecord(in).check(checked.layout, 1);
+        return checked;
     }
 
     /** Decodes the options of a declaration. They may set the required fields of a message one by one. */
@@ -36,14 +61,14 @@ public final class Payloads {
         return Decoded.of(layout, whole);
     }
 
-    private static Descriptor messageType(FileDescriptor file, Cursor in) throws UndecodableException {
-        long count = index(in);
-        if (count > Limits.NESTING_MAX) {
-            throw new UndecodableException("it has " + count + " message indexes");
+    private static Descriptor messageType(FileDescriptor file, Cursor in, Count count) throws UndecodableException {
+        long levels = index(in);
+        if (levels > Limits.NESTING_MAX) {
+            throw new UndecodableException("it has " + levels + " message indexes");
         }
-        Descriptor message = pick(file.getMessageTypes(), count == 0 ? 0 : index(in), "the schema");
-        for (int level = 1; level < count; level++) {
-            message = pick(message.getNestedTypes(), index(in), message.getFullName());
+        Descriptor message = pick(file.getMessageTypes(), levels == 0 ? 0 : index(in), count, "the schema");
+        for (int level = 1; level < levels; level++) {
+            message = pick(message.getNestedTypes(), index(in), count, message.getFullName());
         }
         return message;
     }
@@ -60,13 +85,14 @@ public final class Payloads {
     }
 
     /** A map's entry is never a record. An index that meets one comes from a serializer that does not count them. */
-    private static Descriptor pick(List<Descriptor> messages, long index, String owner) throws UndecodableException {
+    private static Descriptor pick(List<Descriptor> messages, long index, Count count, String owner)
+            throws UndecodableException {
         if (index >= messages.size()) {
             throw new UndecodableException(
                     "it has the message index " + index + ", but " + owner + " has " + messages.size() + " messages");
         }
         Descriptor message = messages.get((int) index);
-        return Maps.isEntry(message)
+        return count == Count.WITHOUT_ENTRIES || Maps.isEntry(message)
                 ? messages.stream()
                         .filter(other -> !Maps.isEntry(other))
                         .skip(index)

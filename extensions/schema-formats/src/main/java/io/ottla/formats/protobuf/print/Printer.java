@@ -106,7 +106,7 @@ public final class Printer {
         implied.addAll(ofFields);
         addTypes(agenda, message.getNestedTypes(), message.getEnumTypes(), implied);
         addExtensions(agenda, message.getExtensions(), message.getFullName());
-        if (!ofFields.isEmpty()) {
+        if (!ofFields.isEmpty() && style != Style.MAPS_FIRST) {
             agenda.printBefore(ofFields.first());
         }
         agenda.print();
@@ -114,7 +114,7 @@ public final class Printer {
 
     /** Returns the indexes of the maps' entries. No record names an entry, so they may swap places with each other. */
     private List<Integer> addFields(Agenda agenda, Descriptor message) throws InvalidSchemaException {
-        Set<FieldDescriptor> maps = FieldPrinter.mapsOf(message);
+        Set<FieldDescriptor> maps = style == Style.WITH_ENTRIES ? Set.of() : FieldPrinter.mapsOf(message);
         List<Integer> entries = maps.stream()
                 .map(map -> map.getMessageType().getIndex())
                 .sorted()
@@ -122,7 +122,8 @@ public final class Printer {
         Iterator<Integer> places = entries.iterator();
         for (FieldDescriptor field : style.arrange(message.getFields(), BY_NUMBER)) {
             if (maps.contains(field)) {
-                agenda.add(places.next(), () -> page.line(Section.FIELDS, fields.map(field) + ";"));
+                int place = style == Style.MAPS_FIRST ? Agenda.NO_MESSAGE : places.next();
+                agenda.add(place, () -> page.line(Section.FIELDS, fields.map(field) + ";"));
             } else if (field.getRealContainingOneof() == null) {
                 agenda.add(firstGroupAmong(List.of(field)), () -> field(field));
             }

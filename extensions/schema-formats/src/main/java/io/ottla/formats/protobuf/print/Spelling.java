@@ -40,7 +40,7 @@ final class Spelling {
     /** Within its package, a type loses the scopes that it shares with its user. */
     String of(GenericDescriptor type, String scope) {
         String fullName = type.getFullName();
-        if (style == Style.PLAIN) {
+        if (style != Style.NORMALIZED) {
             String shared = type.getFile().getPackage().equals(packageName) ? scope : "";
             while (!shared.isEmpty() && !fullName.startsWith(shared + ".")) {
                 shared = Names.parent(shared);

@@ -1,0 +1,76 @@
+package io.ottla.formats.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ottla.schemas.format.ParsedSchema;
+import io.ottla.schemas.format.UndecodableException;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Java's clients count the messages of a text, and Python's those of a descriptor, which has one for each map. */
+class MapEntriesTest {
+    private static final String MESSAGES = "message B { int32 b = 1; } message C { string c = 1; } }";
+    private static final String WITH_MAP = "syntax = 'proto3'; package p; message A { map<string, B> m = 1; ";
+    private static final String WITH_ENTRY = "syntax = 'proto3'; package p; message A { repeated .p.A.MEntry m = 1;"
+            + " message MEntry { option map_entry = true; string key = 1; .p.A.B value = 2; } ";
+
+    private final RealRegistry registry = new RealRegistry("PROTOBUF");
+
+    @Test
+    void anEntryThatWasSentKeepsItsPlaceBeforeOtherMessages() throws Exception {
+        String stored = (String) registry.register(WITH_ENTRY + MESSAGES).get("schema");
+
+        assertThat(stored).containsSubsequence("message MEntry", "map_entry = true", "message B", "message C");
+        for (String sent : new String[] {stored, WITH_ENTRY + MESSAGES, WITH_MAP + MESSAGES}) {
+            assertThat(registry.lookUp("", sent)).isEqualTo("1");
+        }
+        assertThat(registry.lookUp("", registry.parsed(1).textIn("serialized").orElseThrow()))
+                .isEqualTo("1");
+    }
+
+    @Test
+    void anEntryThatMovesNoMessageIsStoredAsAMap() throws Exception {
+        String sent = WITH_ENTRY.replace(".p.A.B", "bool") + "}";
+
+        assertThat((String) registry.register(sent).get("schema")).contains("map<string, bool> m = 1;");
+    }
+
+    @Test
+    void aMapStaysAMap() throws Exception {
+        assertThat((String) registry.register(WITH_MAP + MESSAGES).get("schema"))
+                .doesNotContain("MEntry");
+        assertThat(registry.lookUp("", WITH_ENTRY + MESSAGES)).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0400000807   | {"b":7}
+            0400020807   | {"b":7}
+            0400020a0178 | {"c":"x"}
+            0400040a0178 | {"c":"x"}
+            """)
+    void aRecordDecodesWithEitherCount(String bytes, String json) throws Exception {
+        registry.register(WITH_MAP + MESSAGES);
+        ParsedSchema schema = registry.parsed(1);
+
+        schema.check(hex(bytes));
+        assertThat(schema.toJson(hex(bytes))).isEqualTo(json);
+    }
+
+    @Test
+    void aRecordThatFitsNeitherCountIsRefused() throws Exception {
+        registry.register(WITH_MAP + MESSAGES);
+
+        assertThatThrownBy(() -> registry.parsed(1).check(hex("0400020d00000000")))
+                .isInstanceOf(UndecodableException.class)
+                .hasMessageContaining("p.A.B.b");
+    }
+
+    private static ByteBuffer hex(String digits) {
+        return ByteBuffer.wrap(HexFormat.of().parseHex(digits));
+    }
+}
