@@ -150,13 +150,16 @@ record Call(
                 parser);
     }
 
-    /** A version's text in the form that {@code format} names. The stored text serves if there is no such form. */
+    /** A version's text in the form that {@code format} names. The stored text serves if there is no such form, or if the user lacks the right to a reference, which a form may include. */
     String textOf(Version version) {
         Optional<String> form = address.parameter("format");
         try {
             return form.isEmpty()
                     ? version.schema().text()
-                    : parser.parse(version, catalog())
+                    : parser.parse(
+                                    version.schema(),
+                                    version.context(),
+                                    key -> catalog().schema(key).filter(found -> mayRead(key.subject())))
                             .textIn(form.get())
                             .orElse(version.schema().text());
         } catch (InvalidSchemaException invalid) {

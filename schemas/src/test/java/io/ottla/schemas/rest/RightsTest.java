@@ -80,6 +80,17 @@ class RightsTest {
     }
 
     @Test
+    void aFormThatMayIncludeReferencesNeedsTheRightToThem() {
+        registry.post("own", TestRegistry.referring("@s", "s", "foreign-value", 1));
+        allow(Set.of(Rights.Operation.DESCRIBE));
+
+        assertThat(registry.ask("GET /subjects/own-value/versions/1/schema?format=upper"))
+                .isEqualTo("MINE");
+        assertThat(registry.ask("GET /subjects/own/versions/1/schema?format=upper"))
+                .isEqualTo("@s");
+    }
+
+    @Test
     void changesThatConcernAllNeedTheCluster() {
         allow(Set.of(Rights.Operation.values()));
 
