@@ -90,14 +90,19 @@ public record Deletion(Registry registry) {
         return changes;
     }
 
+    /** The id of a soft-deleted referrer still resolves. It would change its meaning if this number were used again. */
     private void checkUnreferenced(Version version, Predicate<Version> stays) {
-        Optional<Version> referrer =
-                registry.catalog().referringTo(version.key()).filter(stays).findFirst();
+        Optional<Version> referrer = registry.catalog()
+                .everReferringTo(version.key())
+                .filter(one -> one.isLive() || version.isDeleted())
+                .filter(stays)
+                .findFirst();
         if (referrer.isPresent()) {
             throw new Refusal(
                     Reason.IS_REFERENCED,
                     "One or more references exist to " + version.key() + ", such as from the schema with id "
-                            + referrer.get().id() + ". Delete those first.");
+                            + referrer.get().id() + ". Delete those " + (version.isDeleted() ? "permanently " : "")
+                            + "first.");
         }
     }
 

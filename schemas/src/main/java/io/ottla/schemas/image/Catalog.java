@@ -89,7 +89,12 @@ public final class Catalog {
 
     /** The live versions that refer to one. */
     public Stream<Version> referringTo(VersionKey target) {
-        return find(target).filter(Version::isLive);
+        return everReferringTo(target).filter(Version::isLive);
+    }
+
+    /** The versions that refer to one, also the soft-deleted ones. */
+    public Stream<Version> everReferringTo(VersionKey target) {
+        return find(target);
     }
 
     /**

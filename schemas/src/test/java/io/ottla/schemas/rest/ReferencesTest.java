@@ -42,6 +42,19 @@ class ReferencesTest {
     }
 
     @Test
+    void aVersionStaysWhileADeletedReferrerStillResolves() {
+        refer("user", "base", 1);
+        registry.ask("DELETE /subjects/user");
+        registry.ask("DELETE /subjects/base");
+
+        assertThat(registry.ask("DELETE /subjects/base?permanent=true")).isEqualTo("42206");
+        assertThat(registry.ask("DELETE /subjects/base/versions/1?permanent=true"))
+                .isEqualTo("42206");
+        registry.ask("DELETE /subjects/user?permanent=true");
+        assertThat(registry.ask("DELETE /subjects/base?permanent=true")).isEqualTo("[1]");
+    }
+
+    @Test
     void aReferenceToTheLatestVersionIsStoredWithItsNumber() {
         registry.register("base", "a b?");
 
