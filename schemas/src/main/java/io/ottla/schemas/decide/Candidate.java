@@ -76,7 +76,7 @@ public record Candidate(SubjectName subject, Schema schema, ParsedSchema parsed,
         Schema stored = version.schema();
         return stored.type().equals(schema.type())
                 && (isNormalized ? sorted(stored.references()) : stored.references()).equals(schema.references())
-                && schema.contract().orElse(stored.contract()).equals(stored.contract());
+                && schema.contract().orElse(stored.contract()).meansTheSameAs(stored.contract());
     }
 
     /**

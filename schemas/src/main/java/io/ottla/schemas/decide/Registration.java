@@ -101,7 +101,7 @@ public record Registration(Registry registry, Parser parser) {
         Schema schema = candidate.schema();
         Optional<Version> same = Stream.concat(
                         find(candidate, true)
-                                .filter(deleted -> deleted.schema().contract().equals(schema.contract()))
+                                .filter(deleted -> deleted.schema().contract().meansTheSameAs(schema.contract()))
                                 .stream(),
                         registry.catalog().withSchema(context, schema).limit(1))
                 .filter(version ->

@@ -3,10 +3,13 @@ package io.ottla.schemas.image;
 import io.ottla.storage.json.CompactJson;
 import io.ottla.storage.json.JsonFields;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +18,8 @@ import java.util.stream.Stream;
  */
 public record Contract(Optional<Map<?, ?>> metadata, Optional<Map<?, ?>> ruleSet) {
     public static final Contract NONE = new Contract(Optional.empty(), Optional.empty());
+
+    private static final List<Object> EMPTY_MEANINGS = List.of(Map.of(), Set.of());
 
     /** @throws IllegalArgumentException if one of the two fields is neither an object nor null */
     public static Contract in(JsonFields json, String metadata, String ruleSet) {
@@ -35,6 +40,33 @@ public record Contract(Optional<Map<?, ?>> metadata, Optional<Map<?, ?>> ruleSet
     /** Merges both. Where they differ, {@code stronger} counts. */
     public Contract overriddenBy(Contract stronger) {
         return new Contract(merge(metadata, stronger.metadata), merge(ruleSet, stronger.ruleSet));
+    }
+
+    /** Tells if both say the same. Clients write a contract anew from their own classes, each in its way. */
+    public boolean meansTheSameAs(Contract other) {
+        return equals(other)
+                || (metadata.map(Contract::meaningOf).equals(other.metadata.map(Contract::meaningOf))
+                        && ruleSet.map(Contract::meaningOf).equals(other.ruleSet.map(Contract::meaningOf)));
+    }
+
+    /** Leaves out the fields that say nothing. A list of texts becomes a set, and each single value a text. */
+    private static Object meaningOf(Object value) {
+        if (value instanceof Map<?, ?> fields) {
+            Map<Object, Object> meanings = new HashMap<>();
+            fields.forEach((name, field) -> meanings.put(name, meaningOf(field)));
+            meanings.values().removeIf(EMPTY_MEANINGS::contains);
+            meanings.remove("disabled", "false");
+            return meanings;
+        }
+        if (value instanceof List<?> items) {
+            List<Object> meanings = items.stream().map(Contract::meaningOf).toList();
+            return meanings.stream().allMatch(String.class::isInstance) ? new HashSet<>(meanings) : meanings;
+        }
+        if (value instanceof String) {
+            return value;
+        }
+        String text = CompactJson.of(value);
+        return text.equals("null") ? Map.of() : text;
     }
 
     /** A property of the metadata. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.schemas.TestRegistry;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Registers schemas with metadata and rules. */
 class ContractTest {
@@ -36,6 +38,23 @@ class ContractTest {
         assertThat(registry.idAndVersion("GET /subjects/s/metadata?key=major&value=1", ""))
                 .isEqualTo("1/1");
         assertThat(registry.ask("GET /subjects/s/metadata?key=major&value=3")).isEqualTo("40403");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'metadata':{'tags':{},'properties':{'a':'1'},'sensitive':[]} | 'metadata':{'properties':{'a':'1'}} | 1/1
+            'metadata':{'properties':{'a':1}} | 'metadata':{'properties':{'a':'1'}} | 1/1
+            'metadata':{'sensitive':['b','a']} | 'metadata':{'sensitive':['a','b']} | 1/1
+            'metadata':{'a':1e400} | 'metadata':{'a':1e400} | 1/1
+            'ruleSet':{'r':[{'name':'a','disabled':false}]} | 'ruleSet':{'r':[{'name':'a','type':null}]} | 1/1
+            'ruleSet':{'r':[{'name':'a','disabled':true}]} | 'ruleSet':{'r':[{'name':'a'}]} | 2/2
+            'ruleSet':{'r':[{'name':'a'},{'name':'b'}]} | 'ruleSet':{'r':[{'name':'b'},{'name':'a'}]} | 2/2
+            'metadata':{'properties':{'a':false}} | 'metadata':{} | 2/2
+            """)
+    void aContractIsKnownAfterAClientHasWrittenItAgain(String stored, String sent, String outcome) {
+        registry.post("s", "{'schema':'a'," + stored + "}");
+
+        assertThat(registry.post("s", "{'schema':'a'," + sent + "}")).isEqualTo(outcome);
     }
 
     @Test
