@@ -1,5 +1,6 @@
 package io.ottla.schemas.decide;
 
+import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
@@ -47,8 +48,9 @@ public record Candidate(SubjectName subject, Schema schema, ParsedSchema parsed,
         if (versions.isEmpty()) {
             return Optional.empty();
         }
+        Effort effort = Effort.ofSearch();
         Function<String, Optional<Version>> printedAs = text -> versions.stream()
-                .filter(version -> parser.printsAs(version, catalog, text, isNormalized))
+                .filter(version -> parser.printsAs(version, catalog, text, isNormalized, effort))
                 .findFirst();
         return versions.stream()
                 .filter(version -> version.schema().text().equals(schema.text()))

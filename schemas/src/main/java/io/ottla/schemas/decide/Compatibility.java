@@ -19,9 +19,6 @@ public final class Compatibility {
     private static final int MESSAGES_MAX = 20;
     private static final int MESSAGE_LENGTH_MAX = 1_000;
 
-    /** Parsing this many characters takes about as long as one step of a comparison. */
-    private static final int CHARACTERS_A_STEP = 10;
-
     private final Registry registry;
     private final Parser parser;
     private final Candidate candidate;
@@ -65,10 +62,10 @@ public final class Compatibility {
             return List.of("The new schema has the type " + candidate.schema().type() + ", and " + version + " has "
                     + earlier.schema().type() + ". Only the level NONE allows a change of type.");
         }
-        effort.spend(earlier.schema().text().length() / CHARACTERS_A_STEP);
+
         ParsedSchema parsed;
         try {
-            parsed = parser.parse(earlier, registry.catalog());
+            parsed = parser.parse(earlier, registry.catalog(), effort);
         } catch (InvalidSchemaException invalid) {
             return List.of(cut("The stored " + version + " cannot be compared: " + invalid.getMessage())
                     + " Delete that version, or set the level NONE.");

@@ -4,8 +4,10 @@ import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.format.Source;
 import io.ottla.schemas.format.TooLargeException;
+import io.ottla.schemas.image.Catalog;
 import io.ottla.schemas.image.Reference;
 import io.ottla.schemas.image.Schema;
+import io.ottla.schemas.image.Version;
 import io.ottla.schemas.image.VersionKey;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,6 +37,17 @@ public final class Imports {
         Imports imports = new Imports(finder);
         imports.collect(schema, context, 0);
         return new Source(schema.text(), imports.found);
+    }
+
+    /** The characters that a parse of a version reads, with those of its references. */
+    public static long lengthOf(Version version, Catalog catalog) {
+        Imports imports = new Imports(catalog::schema);
+        try {
+            imports.collect(version.schema(), version.context(), 0);
+            return imports.length;
+        } catch (InvalidSchemaException | TooLargeException endsThere) {
+            return imports.length;
+        }
     }
 
     private void collect(Schema schema, String context, int depth) throws InvalidSchemaException {

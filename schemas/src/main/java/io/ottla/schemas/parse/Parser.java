@@ -1,5 +1,6 @@
 package io.ottla.schemas.parse;
 
+import io.ottla.schemas.format.Effort;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.Limits;
@@ -23,6 +24,9 @@ public final class Parser {
 
     private static final int SCHEMA_CHARACTERS_MIN = 200;
     private static final int KEPT_HASHES = 100_000;
+
+    /** Parsing this many characters takes about as long as one step of a comparison. */
+    private static final int CHARACTERS_A_STEP = 10;
 
     private record Typed(String type, Source source) {}
 
@@ -53,6 +57,12 @@ public final class Parser {
         return parse(version.schema(), version.context(), catalog::schema);
     }
 
+    /** Parses one of many versions. It counts the same steps whether or not the result was kept. */
+    public ParsedSchema parse(Version version, Catalog catalog, Effort effort) throws InvalidSchemaException {
+        effort.spend(Imports.lengthOf(version, catalog) / CHARACTERS_A_STEP);
+        return parse(version, catalog);
+    }
+
     /** Parses a schema that a registry has stored. One that is past a limit counts as invalid. */
     public ParsedSchema parse(Schema schema, String context, Imports.Finder finder) throws InvalidSchemaException {
         try {
@@ -71,13 +81,13 @@ public final class Parser {
     }
 
     /** Tells if a stored version, parsed and printed again, is {@code text}. Another registry may have printed it. */
-    public boolean printsAs(Version version, Catalog catalog, String text, boolean isNormalized) {
+    public boolean printsAs(Version version, Catalog catalog, String text, boolean isNormalized, Effort effort) {
         Printing printing = new Printing(version.guid(), isNormalized);
         if (hashes.find(printing, 1).filter(hash -> hash != text.hashCode()).isPresent()) {
             return false;
         }
         try {
-            ParsedSchema schema = parse(version, catalog);
+            ParsedSchema schema = parse(version, catalog, effort);
             String printed = isNormalized ? schema.normalizedText() : schema.text();
             hashes.put(printing, printed.hashCode(), 1);
             return printed.equals(text);

@@ -5,6 +5,8 @@ import io.ottla.schemas.decide.Refusal;
 import io.ottla.schemas.format.Limits;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.image.Version;
+import io.ottla.schemas.parse.Imports;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +46,22 @@ final class SchemaRoutes {
                 .flatMap(subject -> address.flag("latestOnly")
                         ? subject.newestFirst().filter(address::shows).limit(1)
                         : subject.oldestFirst().filter(address::shows)));
-        if (versions.stream().mapToLong(version -> version.schema().length()).sum() > Limits.JSON_LENGTH_MAX) {
-            throw new Refusal(
-                    Reason.TOO_LARGE,
-                    "The schemas have more than " + Limits.JSON_LENGTH_MAX
-                            + " characters. Ask for a part of them, with offset and limit or with subjectPrefix.");
+        List<Object> described = new ArrayList<>();
+        long length = 0;
+        for (Version version : versions) {
+            Map<String, Object> json = call.describe(version);
+            described.add(json);
+            length += version.schema().withText((String) json.get("schema")).length();
+            // Another form needs a parse, which reads the references too.
+            length += address.parameter("format").isPresent() ? Imports.lengthOf(version, call.catalog()) : 0;
+            if (length > Limits.JSON_LENGTH_MAX) {
+                throw new Refusal(
+                        Reason.TOO_LARGE,
+                        "The schemas have more than " + Limits.JSON_LENGTH_MAX
+                                + " characters. Ask for a part of them, with offset and limit or with subjectPrefix.");
+            }
         }
-        return versions.stream().map(call::describe).toList();
+        return described;
     }
 
     private static Object schemaWithId(Call call) {
