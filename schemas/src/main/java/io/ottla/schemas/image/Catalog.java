@@ -8,24 +8,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.TreePMap;
 
 /** All versions, and the ways to find them. Immutable. */
 public final class Catalog {
-    static final Catalog EMPTY = new Catalog(TreePMap.empty(), HashTreePMap.empty(), Index.EMPTY, 0);
+    static final Catalog EMPTY = new Catalog(TreePMap.empty(), TreePMap.empty(), Index.EMPTY, 0);
 
     /** The heap that a version needs besides its texts, in all maps and indexes. */
     private static final int VERSION_BYTES = 1_200;
 
     private static final int REFERENCE_BYTES = 300;
 
-    private record Id(String context, int id) {}
-
     private final TreePMap<SubjectName, Subject> subjects;
     private final PMap<VersionKey, Long> offsets;
-    /** Its terms are a version's {@link Id}, its GUID and digest, and the keys of the versions that it refers to. */
+    /** Its terms are a version's id, its GUID and digest, and the keys of the versions that it refers to. */
     private final Index index;
 
     private final long bytes;
@@ -72,17 +69,17 @@ public final class Catalog {
 
     /** The versions with an id, the last stored first. If another registry gave it to two schemas, the first counts. */
     public Stream<Version> withId(String context, int id) {
-        return find(new Id(context, id));
+        return find(Term.ofId(context, id));
     }
 
     /** The versions in all contexts that have this GUID, the last stored first. */
     public Stream<Version> withGuid(UUID guid) {
-        return find(guid).filter(version -> version.guid().equals(guid));
+        return find(Term.ofGuid(guid)).filter(version -> version.guid().equals(guid));
     }
 
     /** The versions in a context that have exactly this schema. */
     public Stream<Version> withSchema(String context, Schema schema) {
-        return find(schema.digest())
+        return find(Term.ofGuid(schema.digest()))
                 .filter(version ->
                         version.context().equals(context) && version.schema().equals(schema));
     }
@@ -94,7 +91,7 @@ public final class Catalog {
 
     /** The versions that refer to one, also the soft-deleted ones. */
     public Stream<Version> everReferringTo(VersionKey target) {
-        return find(target);
+        return find(Term.ofReference(target));
     }
 
     /**
@@ -116,14 +113,14 @@ public final class Catalog {
         return bytes;
     }
 
-    private Stream<Version> find(Object term) {
+    private Stream<Version> find(Term term) {
         return index.newestFirst(term).map(key -> version(key).orElseThrow());
     }
 
     Catalog with(Version version, long offset) {
         Catalog rest = without(version.key());
         Index indexed = rest.index;
-        for (Object term : termsOf(version)) {
+        for (Term term : termsOf(version)) {
             indexed = indexed.with(term, offset, version.key());
         }
         return new Catalog(
@@ -140,7 +137,7 @@ public final class Catalog {
             return this;
         }
         Index indexed = index;
-        for (Object term : termsOf(version)) {
+        for (Term term : termsOf(version)) {
             indexed = indexed.without(term, offsets.get(key));
         }
         Subject left = subject(key.subject()).without(version);
@@ -160,12 +157,14 @@ public final class Catalog {
         return subject.isEmpty() ? this : new Catalog(subjects.plus(name, subject), offsets, index, bytes);
     }
 
-    private static Set<Object> termsOf(Version version) {
-        Set<Object> terms = new LinkedHashSet<>(List.of(
-                new Id(version.context(), version.id()),
-                version.guid(),
-                version.schema().digest()));
-        version.schema().references().forEach(reference -> terms.add(reference.target(version.context())));
+    private static Set<Term> termsOf(Version version) {
+        Set<Term> terms = new LinkedHashSet<>(List.of(
+                Term.ofId(version.context(), version.id()),
+                Term.ofGuid(version.guid()),
+                Term.ofGuid(version.schema().digest())));
+        version.schema()
+                .references()
+                .forEach(reference -> terms.add(Term.ofReference(reference.target(version.context()))));
         return terms;
     }
 

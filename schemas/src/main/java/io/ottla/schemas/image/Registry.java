@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
+import org.pcollections.TreePMap;
 
 /**
  * All schemas and settings at one offset of the topic. Immutable, so any thread may read it.
@@ -22,7 +22,7 @@ public record Registry(
         long settingsBytes) {
 
     public static final Registry EMPTY =
-            new Registry(Catalog.EMPTY, HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), 0);
+            new Registry(Catalog.EMPTY, TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), 0);
 
     private static final int SETTING_BYTES = 600;
 

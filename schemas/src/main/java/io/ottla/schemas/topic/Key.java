@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param version 0 unless the type is {@code SCHEMA}
  */
-record Key(Type type, SubjectName subject, int version) {
+record Key(Type type, SubjectName subject, int version) implements Comparable<Key> {
 
     enum Type {
         SCHEMA,
@@ -72,5 +72,10 @@ record Key(Type type, SubjectName subject, int version) {
         }
         json.put("magic", type == Type.SCHEMA ? 1 : 0);
         return CompactJson.of(json);
+    }
+
+    @Override
+    public int compareTo(Key other) {
+        return type != other.type ? type.compareTo(other.type) : versionKey().compareTo(other.versionKey());
     }
 }

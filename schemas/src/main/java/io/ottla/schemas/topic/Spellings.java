@@ -2,10 +2,10 @@ package io.ottla.schemas.topic;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.pcollections.HashTreePMap;
-import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
 import org.pcollections.PSet;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
  * The bytes of the keys whose last record has a value. Compaction goes by those bytes, and registries order a key's
@@ -14,7 +14,7 @@ import org.pcollections.PSet;
  * @param unfinished the deleted keys that still have a value in the topic
  */
 record Spellings(PMap<Key, List<String>> byKey, PSet<Key> unfinished) {
-    static final Spellings NONE = new Spellings(HashTreePMap.empty(), HashTreePSet.empty());
+    static final Spellings NONE = new Spellings(TreePMap.empty(), TreePSet.empty());
 
     List<String> of(Key key) {
         return byKey.getOrDefault(key, List.of());
