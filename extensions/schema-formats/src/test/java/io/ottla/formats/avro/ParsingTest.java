@@ -62,6 +62,18 @@ class ParsingTest {
                 .hasMessageContaining(message);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            syntax = 'proto3'; message A {}                      | it looks like Protobuf, which needs "schemaType"
+            message A { optional int32 a = 1; }                  | it looks like Protobuf
+            {'type':'object'}                                    | it looks like a JSON Schema, which needs "schemaType"
+            {'$schema':'x','oneOf':[]}                           | it looks like a JSON Schema
+            {'type':'record','name':'A','fields':[{'name':'properties','type':'B'}]} | at A.properties
+            """)
+    void aTextInAnotherLanguageIsToldItsSchemaType(String text, String message) {
+        assertThatThrownBy(() -> parse(text)).hasMessageStartingWith(message);
+    }
+
     @Test
     void onlyAStrictParseChecksNames() throws Exception {
         String text = json(record("A-1", field("first name", "'int'")));
