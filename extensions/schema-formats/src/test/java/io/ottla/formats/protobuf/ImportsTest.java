@@ -63,6 +63,15 @@ class ImportsTest {
     }
 
     @Test
+    void aLenientParseNamesAMissingImportWhoseTypeIsUsed() throws Exception {
+        Protos.load(PROTO3 + "import 'base.proto'; message A {}");
+
+        assertThatThrownBy(() -> Protos.load(PROTO3 + "import 'base.proto';\nmessage A { Base base = 1; }"))
+                .hasMessage("line 2: A.base: \"Base\" is not defined, and the import \"base.proto\" has no reference."
+                        + " Register that file, and add a reference of that name");
+    }
+
+    @Test
     void onlyAPublicImportPassesItsTypesOn() throws Exception {
         String text = PROTO3 + "import 'middle.proto'; message A { Base base = 1; }";
 

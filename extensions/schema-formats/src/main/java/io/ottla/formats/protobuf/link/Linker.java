@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.ottla.formats.protobuf.model.Budget;
 import io.ottla.formats.protobuf.model.BuiltIns;
+import io.ottla.formats.protobuf.model.Literals;
 import io.ottla.formats.protobuf.model.Symbols;
 import io.ottla.formats.protobuf.syntax.Draft;
 import io.ottla.formats.protobuf.syntax.FileParser;
@@ -25,6 +26,9 @@ import java.util.Optional;
 public final class Linker {
     /** The name that Confluent gives to a schema's own file. */
     private static final String OWN_NAME = "default";
+
+    private static final String NO_REFERENCE =
+            " has no reference. Register that file, and add a reference of that name";
 
     private final Map<String, String> references = new HashMap<>();
     private final Map<String, FileDescriptor> linked = new HashMap<>();
@@ -104,8 +108,7 @@ public final class Linker {
         if (!references.containsKey(path)) {
             Optional<FileDescriptor> builtIn = BuiltIns.find(path);
             if (builtIn.isEmpty() && strictness == Strictness.STRICT && chain.isEmpty()) {
-                throw importer.importFault(
-                        path, " has no reference. Register that file, and add a reference of that name");
+                throw importer.importFault(path, NO_REFERENCE);
             }
             return builtIn.isPresent()
                     ? builtIn.get()
@@ -127,17 +130,27 @@ public final class Linker {
         }
     }
 
-    private static FileDescriptor build(FileDescriptorProto file, List<FileDescriptor> imports, Draft draft)
+    private FileDescriptor build(FileDescriptorProto file, List<FileDescriptor> imports, Draft draft)
             throws InvalidSchemaException {
         try {
             return FileDescriptor.buildFrom(file, imports.toArray(FileDescriptor[]::new));
         } catch (DescriptorValidationException invalid) {
-            throw draft.fault(
-                    invalid.getProblemSymbolName(),
-                    ": " + invalid.getDescription().replaceFirst("\\.$", ""));
+            String problem = invalid.getDescription().replaceFirst("\\.$", "");
+            String cause = problem.endsWith(" is not defined") ? missingImportOf(file) : "";
+            throw draft.fault(invalid.getProblemSymbolName(), ": " + problem + cause);
         } catch (RuntimeException invalid) {
             // protobuf-java trusts parts of a descriptor, such as the indexes in it.
             throw new InvalidSchemaException("its descriptor is inconsistent: " + invalid.getMessage());
         }
+    }
+
+    /** A lenient parse takes a missing import for an empty file, so it is the likely cause of an unknown type. */
+    private String missingImportOf(FileDescriptorProto file) {
+        return file.getDependencyList().stream()
+                .filter(path ->
+                        !references.containsKey(path) && BuiltIns.find(path).isEmpty())
+                .findFirst()
+                .map(path -> ", and the import " + Literals.quoted(path) + NO_REFERENCE)
+                .orElse("");
     }
 }
