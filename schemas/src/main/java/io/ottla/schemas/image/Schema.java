@@ -50,7 +50,8 @@ public record Schema(String type, String text, List<Reference> references, Contr
             return references;
         } catch (IllegalArgumentException | ArithmeticException invalid) {
             throw new IllegalArgumentException(
-                    "its references must be a list of objects with name, subject and version", invalid);
+                    "its references must be a list of objects with name, subject and version, which is a number",
+                    invalid);
         }
     }
 

@@ -97,7 +97,7 @@ class ReferencesTest {
         assertThat(registry.json("POST /subjects/user/versions", "{'schema':'a','references':" + references + "}"))
                 .containsEntry(
                         "message",
-                        "Invalid schema: its references must be a list of objects with name, subject and version");
+                        "Invalid schema: its references must be a list of objects with name, subject and version, which is a number");
     }
 
     @Test
