@@ -1,5 +1,7 @@
 package io.ottla.schemas.format;
 
+import java.util.Optional;
+
 /**
  * A language of schemas. Formats are found by {@code ServiceLoader}, and load their libraries only at the first parse.
  * Any thread may use one. A format reads no file and opens no connection.
@@ -15,6 +17,11 @@ public interface Format {
 
     /** The name in {@code schemaType}, such as {@code AVRO}. */
     String type();
+
+    /** The form that a text has, as {@link ParsedSchema#textIn} names it; empty for the form that is stored. */
+    default Optional<String> formOf(String text) {
+        return Optional.empty();
+    }
 
     /** @throws TooLargeException if the schema or one of its imports is past a limit of {@link Limits} */
     ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException;

@@ -44,6 +44,11 @@ public final class Parser {
         return List.copyOf(formats.keySet());
     }
 
+    /** The form in which a client has sent a schema; empty for the form that is stored. */
+    public Optional<String> formOf(Schema sent) {
+        return Optional.ofNullable(formats.get(sent.type())).flatMap(format -> format.formOf(sent.text()));
+    }
+
     /** Parses a schema that a client has sent. */
     public ParsedSchema parseNew(Schema schema, String context, Catalog catalog, Format.Strictness strictness)
             throws InvalidSchemaException {

@@ -152,7 +152,10 @@ record Call(
 
     /** A version's text in the form that {@code format} names. The stored text serves if there is no such form, or if the user lacks the right to a reference, which a form may include. */
     String textOf(Version version) {
-        Optional<String> form = address.parameter("format");
+        return textOf(version, address.parameter("format"));
+    }
+
+    private String textOf(Version version, Optional<String> form) {
         try {
             return form.isEmpty()
                     ? version.schema().text()
@@ -165,6 +168,14 @@ record Call(
         } catch (InvalidSchemaException invalid) {
             return version.schema().text();
         }
+    }
+
+    /**
+     * The version's text in the form of the request's schema, unless {@code format} names another. Python's client keeps
+     * the answer to a registration, and later reads it as the form that it has sent.
+     */
+    String textLike(Schema sent, Version version) {
+        return textOf(version, address.parameter("format").or(() -> parser.formOf(sent)));
     }
 
     Map<String, Object> describe(Version version) {

@@ -7,6 +7,7 @@ import io.ottla.schemas.decide.Reason;
 import io.ottla.schemas.decide.Refusal;
 import io.ottla.schemas.decide.Registration;
 import io.ottla.schemas.format.Format;
+import io.ottla.schemas.image.Schema;
 import io.ottla.schemas.image.Subject;
 import io.ottla.schemas.image.SubjectName;
 import io.ottla.schemas.image.Version;
@@ -122,10 +123,12 @@ final class SubjectRoutes {
     private static Decided<Response> register(Call call) {
         SubjectName name = call.subject(Rights.Operation.WRITE);
         JsonFields json = new JsonFields(call.json());
+        Schema sent = call.schemaFor(name, json);
         Decided<Version> decided = new Registration(call.registry(), call.parser())
-                .register(name, call.schemaFor(name, json), call.address().flag("normalize"), wishIn(json));
+                .register(name, sent, call.address().flag("normalize"), wishIn(json));
         Map<String, Object> answer = call.describe(decided.result());
         answer.remove("subject");
+        answer.put("schema", call.textLike(sent, decided.result()));
         return Route.answer(answer, decided.changes());
     }
 

@@ -43,8 +43,14 @@ public final class WordsFormat implements Format {
     }
 
     @Override
+    public Optional<String> formOf(String text) {
+        return text.matches("[A-Z ]+") ? Optional.of("upper") : Optional.empty();
+    }
+
+    @Override
     public ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
-        List<String> fields = wordsOf(source.text());
+        String text = source.text();
+        List<String> fields = wordsOf(formOf(text).isPresent() ? text.toLowerCase(Locale.ROOT) : text);
         for (String field : fields) {
             boolean isValid = field.startsWith("@")
                     ? source.imports().stream().anyMatch(one -> field.equals("@" + one.name()))

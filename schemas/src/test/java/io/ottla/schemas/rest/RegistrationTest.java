@@ -21,6 +21,16 @@ class RegistrationTest {
     }
 
     @Test
+    void theAnswerHasTheFormOfTheRequest() {
+        assertThat(registry.json("POST /subjects/s/versions", "{'schema':'A B'}"))
+                .containsEntry("schema", "A B");
+
+        assertThat(registry.json("POST /subjects/s/versions", "{'schema':'a b'}"))
+                .containsEntry("schema", "a b");
+        assertThat(registry.ask("GET /subjects/s/versions/1/schema")).isEqualTo("a b");
+    }
+
+    @Test
     void aSchemaHasOneIdInAllSubjectsOfAContext() {
         registry.register("s", "a");
         registry.register("t", "b");

@@ -1,16 +1,23 @@
 package io.ottla.formats.protobuf;
 
+import io.ottla.formats.protobuf.link.Serialized;
 import io.ottla.schemas.format.Format;
 import io.ottla.schemas.format.Format.Strictness;
 import io.ottla.schemas.format.InvalidSchemaException;
 import io.ottla.schemas.format.ParsedSchema;
 import io.ottla.schemas.format.Source;
+import java.util.Optional;
 
 /** Reads a schema from the text of a .proto file, or from its descriptor in Base64. */
 public final class ProtobufFormat implements Format {
     @Override
     public String type() {
         return "PROTOBUF";
+    }
+
+    @Override
+    public Optional<String> formOf(String text) {
+        return Serialized.matches(text) ? Optional.of("serialized") : Optional.empty();
     }
 
     @Override
