@@ -14,6 +14,18 @@ public record Source(String text, List<Import> imports) {
 
     public Source {
         imports = List.copyOf(imports);
+        checkSize(imports.size(), lengthOf(text, imports));
+    }
+
+    /** @throws TooLargeException if no source may have so many imports or characters */
+    public static void checkSize(int imports, long length) {
+        if (imports > Limits.IMPORTS_MAX) {
+            throw new TooLargeException("The schema refers to more than " + Limits.IMPORTS_MAX + " others.");
+        }
+        if (length > Limits.SOURCE_LENGTH_MAX) {
+            throw new TooLargeException(
+                    "The schema and its references have more than " + Limits.SOURCE_LENGTH_MAX + " characters.");
+        }
     }
 
     public static Source of(String text) {
@@ -22,6 +34,10 @@ public record Source(String text, List<Import> imports) {
 
     /** The characters of all texts. */
     public long length() {
+        return lengthOf(text, imports);
+    }
+
+    private static long lengthOf(String text, List<Import> imports) {
         return text.length()
                 + imports.stream().mapToLong(one -> one.text().length()).sum();
     }

@@ -70,15 +70,9 @@ public final class Imports {
     }
 
     private void checkLimits(int depth) {
-        if (names.size() > Limits.IMPORTS_MAX) {
-            throw new TooLargeException("The schema refers to more than " + Limits.IMPORTS_MAX + " others.");
-        }
+        Source.checkSize(names.size(), length);
         if (depth > Limits.NESTING_MAX) {
             throw new TooLargeException("The schema has a chain of more than " + Limits.NESTING_MAX + " references.");
-        }
-        if (length > Limits.SOURCE_LENGTH_MAX) {
-            throw new TooLargeException(
-                    "The schema and its references have more than " + Limits.SOURCE_LENGTH_MAX + " characters.");
         }
     }
 }

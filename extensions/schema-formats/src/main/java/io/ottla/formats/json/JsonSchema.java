@@ -39,13 +39,6 @@ final class JsonSchema implements ParsedSchema {
     }
 
     static ParsedSchema parse(Source source, Strictness strictness) throws InvalidSchemaException {
-        if (source.imports().size() > Limits.IMPORTS_MAX) {
-            throw new TooLargeException("The schema refers to more than " + Limits.IMPORTS_MAX + " others.");
-        }
-        if (source.length() > Limits.SOURCE_LENGTH_MAX) {
-            throw new TooLargeException(
-                    "The schema and its references have more than " + Limits.SOURCE_LENGTH_MAX + " characters.");
-        }
         JsonNode json = read(source.text(), "schema");
         Map<String, JsonNode> imports = new LinkedHashMap<>();
         for (Source.Import one : source.imports()) {

@@ -43,10 +43,6 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     static ProtobufSchema of(Source source, Strictness strictness) throws InvalidSchemaException {
-        if (source.length() > Limits.SOURCE_LENGTH_MAX) {
-            throw new TooLargeException(
-                    "The schema and its references have more than " + Limits.SOURCE_LENGTH_MAX + " characters.");
-        }
         Linker linker = new Linker(source.imports(), strictness);
         ProtobufSchema schema = new ProtobufSchema(
                 Serialized.matches(source.text())

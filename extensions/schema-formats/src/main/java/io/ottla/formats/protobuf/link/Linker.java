@@ -40,9 +40,6 @@ public final class Linker {
     private final Strictness strictness;
 
     public Linker(List<Source.Import> imports, Strictness strictness) {
-        if (imports.size() > Limits.IMPORTS_MAX) {
-            throw new TooLargeException("The schema refers to more than " + Limits.IMPORTS_MAX + " others.");
-        }
         imports.forEach(one -> references.putIfAbsent(one.name(), one.text()));
         this.strictness = strictness;
     }
