@@ -76,9 +76,11 @@ public record Candidate(SubjectName subject, Schema schema, ParsedSchema parsed,
 
     private boolean agreesBesidesText(Version version) {
         Schema stored = version.schema();
+        Contract sent = schema.contract().orElse(stored.contract());
         return stored.type().equals(schema.type())
                 && (isNormalized ? sorted(stored.references()) : stored.references()).equals(schema.references())
-                && schema.contract().orElse(stored.contract()).meansTheSameAs(stored.contract());
+                && (sent.meansTheSameAs(stored.contract())
+                        || sent.meansTheSameAs(stored.contract().withoutVersionNumber()));
     }
 
     /**
@@ -144,7 +146,7 @@ public record Candidate(SubjectName subject, Schema schema, ParsedSchema parsed,
         Contract inherited = registry.catalog()
                 .subject(subject)
                 .latest()
-                .map(latest -> latest.schema().contract())
+                .map(latest -> latest.schema().contract().withoutVersionNumber())
                 .orElse(Contract.NONE);
         return registry.configFor(subject).complete(schema.contract().orElse(inherited));
     }

@@ -69,6 +69,18 @@ public record Contract(Optional<Map<?, ?>> metadata, Optional<Map<?, ?>> ruleSet
         return text.equals("null") ? Map.of() : text;
     }
 
+    /** Leaves out the property in which Confluent's registry notes the number of one version. */
+    public Contract withoutVersionNumber() {
+        if (metadata.isEmpty() || !(metadata.get().get("properties") instanceof Map<?, ?> properties)) {
+            return this;
+        }
+        Map<Object, Object> others = new LinkedHashMap<>(properties);
+        others.remove("confluent:version");
+        Map<Object, Object> changed = new LinkedHashMap<>(metadata.get());
+        changed.put("properties", others);
+        return new Contract(Optional.of(changed), ruleSet);
+    }
+
     /** A property of the metadata. */
     public Optional<Object> property(String name) {
         return metadata.map(all -> all.get("properties") instanceof Map<?, ?> properties ? properties.get(name) : null);

@@ -58,6 +58,16 @@ class ContractTest {
     }
 
     @Test
+    void theNumberThatConfluentStoresInMetadataBelongsToItsVersion() {
+        registry.post("s", "{'schema':'a','metadata':{'properties':{'owner':'x','confluent:version':'1'}}}");
+
+        assertThat(registry.post("s", "{'schema':'a','metadata':{'properties':{'owner':'x'}}}"))
+                .isEqualTo("1/1");
+        assertThat(registry.ask("POST /subjects/s/versions", "{'schema':'a b?'}"))
+                .contains("{'owner':'x'}");
+    }
+
+    @Test
     void defaultsAndOverridesAreMergedOnce() {
         registry.ask(
                 "PUT /config",
