@@ -23,6 +23,7 @@ import io.ottla.broker.shard.Shard;
 import io.ottla.broker.shard.ShardMessage;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.access.Operation;
+import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
@@ -122,7 +123,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                         request,
                         new FollowerId(
                                 replicaId, hasState ? request.replicaState().replicaEpoch() : ReplicaBrokers.NO_EPOCH))
-                : termsOfClient(context, request, Isolation.ofConsumer(request.isolationLevel()));
+                : termsOfClient(context, request, !isOfRegistry(context, session));
         if (terms.fromFollower() && context.access().waits()) {
             // The shard gets the same answer without waiting.
             boolean unused = context.access().may(Operation.CLUSTER_ACTION);
@@ -149,19 +150,27 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
                 context.access());
     }
 
-    private FetchTerms termsOfClient(RequestContext context, FetchRequest request, Isolation isolation) {
-        Optional<ClientQuotas.Account> account = quotas.ofReader(context);
+    /** True if a broker reads the registry's topic. Busy consumers that share its quota would stop the registry. */
+    private static boolean isOfRegistry(RequestContext context, FetchSessionRequest session) {
+        return session.epoch() == FetchSessionRequest.FINAL_EPOCH
+                && session.partitions().size() == 1
+                && SchemaTopic.NAME.equals(session.partitions().getFirst().topicName())
+                && context.access().sees(Operation.CLUSTER_ACTION);
+    }
+
+    private FetchTerms termsOfClient(RequestContext context, FetchRequest request, boolean hasQuota) {
+        Optional<ClientQuotas.Account> account = hasQuota ? quotas.ofReader(context) : Optional.empty();
         int responseBytesMax = Math.min(
                 Math.min(request.maxBytes(), maxBytes),
                 account.map(ClientQuotas.Account::burstBytes).orElse(Integer.MAX_VALUE));
         return new FetchTerms(
                 null,
                 selectorFor(context, request.rackId()),
-                isolation,
+                Isolation.ofConsumer(request.isolationLevel()),
                 responseBytesMax,
                 Math.min(request.minBytes(), responseBytesMax),
                 request.maxWaitMs(),
-                quotaOf(context, account),
+                hasQuota ? quotaOf(context, account) : FetchQuota.NONE,
                 throttle,
                 context.access());
     }
