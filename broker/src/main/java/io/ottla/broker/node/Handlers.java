@@ -25,13 +25,18 @@ import io.ottla.broker.dispatch.quota.MutationQuotas;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.net.tls.TlsException;
 import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.schemas.TopicRules;
 import io.ottla.controller.Controller;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.decide.CreateTopics.NewTopic;
+import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.api.VersionRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * The handlers of all APIs that the broker offers to clients. The response to ApiVersions lists these APIs. Filled on
@@ -102,7 +107,7 @@ final class Handlers {
 
     private List<ApiHandler<?, ?>> discovery(NodeAddresses addresses) {
         Optional<AutoCreation> autoCreation = settings.broker().autoCreateTopics()
-                ? Optional.of(new AutoCreation(commands::createTopics))
+                ? Optional.of(new AutoCreation(commands::createTopics, plannedTopics()))
                 : Optional.empty();
         return DiscoveryHandlers.ofBroker(
                 controller::image,
@@ -110,6 +115,19 @@ final class Handlers {
                 autoCreation,
                 coordinatorTopics(settings, controller, commands),
                 settings.broker().maxRequestPartitions());
+    }
+
+    /** With the cluster's defaults, the registry's topic would lose its schemas. */
+    private Map<String, Supplier<NewTopic>> plannedTopics() {
+        return settings.schemasListener().isPresent()
+                ? Map.of(SchemaTopic.NAME, () -> TopicRules.newTopic(brokersForSchemas(settings, controller)))
+                : Map.of();
+    }
+
+    /** The default for replicas counts too, since brokers that are no voters may not all have registered yet. */
+    static int brokersForSchemas(Settings settings, Controller controller) {
+        return Math.max(
+                settings.configs().values().intValue("default.replication.factor"), brokers(settings, controller));
     }
 
     static CoordinatorTopics coordinatorTopics(Settings settings, Controller controller, BrokerCommands commands) {

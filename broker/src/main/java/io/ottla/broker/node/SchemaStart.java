@@ -29,12 +29,13 @@ record SchemaStart(Node node, NetworkWiring network, Optional<OtherBrokers> othe
                         handlers, listener, request, node.machine().nowMs()),
                 () -> others.map(any -> network.connections(peers)),
                 id -> others.flatMap(brokers -> brokers.addressOf(id)),
-                cluster.commands());
+                cluster.commands(),
+                () -> Handlers.brokersForSchemas(node.settings(), cluster.controller()));
         var environment = new SchemaEnvironment(
                 partitions.views()::current,
                 ways,
                 node.threads()::startPool,
-                node.clockMs(),
+                () -> partitions.partitions().clock().nowMs(node.machine().nowMs()),
                 node.machine()::steadyMs,
                 node.random());
         return new SchemaService(

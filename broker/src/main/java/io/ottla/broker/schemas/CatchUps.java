@@ -66,7 +66,7 @@ final class CatchUps {
     private Reading attempt(Deadline deadline) throws UnavailableException {
         ClusterView view = node.views().get();
         Leader leader = Leader.in(view);
-        CompletableFuture<Void> confirmed = Witnesses.in(view).confirm(leader, node.id(), brokers);
+        CompletableFuture<Void> confirmed = Witnesses.in(view, node.network().brokers()).confirm(leader, node.id(), brokers);
         // The request for an offset names no topic id. The reader's answers show that the leader has this topic.
         reader.await(leader, 0, deadline);
         long endOffset = leader.hasTopic() ? brokers.offsetAt(PartitionReads.LATEST, leader, deadline) : 0;

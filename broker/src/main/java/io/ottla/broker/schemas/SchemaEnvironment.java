@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -31,12 +32,14 @@ public record SchemaEnvironment(
     /**
      * @param own lets this broker answer a request
      * @param connections makes new connections to other brokers; empty if no other node can join this one
+     * @param brokers the number of brokers that a new topic can have replicas on
      */
     public record Network(
             Function<ApiMessage, CompletableFuture<ApiMessage>> own,
             Supplier<Optional<PeerCalls>> connections,
             IntFunction<Optional<PeerAddress>> addresses,
-            BrokerCommands controller) {}
+            BrokerCommands controller,
+            IntSupplier brokers) {}
 
     int id() {
         return views.get().nodeId();

@@ -12,18 +12,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The settings that the registry's topic gets, and those that it must have. */
-final class TopicRules {
-    private static final int REPLICAS_MAX = 3;
+public final class TopicRules {
+    static final int REPLICAS_MAX = 3;
     private static final int BATCH_BYTES_MAX = 16 << 20;
     private static final int SEGMENT_BYTES = 2 * BATCH_BYTES_MAX;
     private static final long DAY_MS = 86_400_000;
 
     private TopicRules() {}
 
-    /** The default counts too, since the brokers of a new cluster may not all have registered yet. */
-    static int replicas(ClusterView view) {
-        int byDefault = (Integer) view.fileConfigs().get("default.replication.factor");
-        return Math.clamp(Math.max(byDefault, view.image().nodes().allBrokers().size()), 1, REPLICAS_MAX);
+    /** @param brokers the number of brokers that take replicas */
+    static int replicas(int brokers) {
+        return Math.clamp(brokers, 1, REPLICAS_MAX);
     }
 
     static int minInSync(int replicas) {
@@ -31,18 +30,26 @@ final class TopicRules {
     }
 
     /** Each record is flushed. If a power failure lost an id, its next schema would misread the records of the first. */
-    static CreateTopics creation(ClusterView view) {
-        int replicas = replicas(view);
+    public static CreateTopics.NewTopic newTopic(int brokers) {
+        int replicas = replicas(brokers);
         Map<String, String> configs = new TreeMap<>(Map.of(
-                "cleanup.policy", "compact",
-                "min.insync.replicas", Integer.toString(minInSync(replicas)),
-                "flush.messages", "1",
-                "unclean.leader.election.enable", "false",
-                "max.message.bytes", Integer.toString(BATCH_BYTES_MAX),
-                "segment.bytes", Integer.toString(SEGMENT_BYTES),
-                "delete.retention.ms", Long.toString(DAY_MS)));
-        return new CreateTopics(
-                List.of(new CreateTopics.NewTopic(SchemaTopic.NAME, 1, (short) replicas, List.of(), configs)), false);
+                "cleanup.policy",
+                "compact",
+                "flush.messages",
+                "1",
+                "unclean.leader.election.enable",
+                "false",
+                "max.message.bytes",
+                Integer.toString(BATCH_BYTES_MAX),
+                "segment.bytes",
+                Integer.toString(SEGMENT_BYTES),
+                "delete.retention.ms",
+                Long.toString(DAY_MS)));
+        // A minimum of 1 would hide the cluster's own after the topic has got more replicas.
+        if (minInSync(replicas) > 1) {
+            configs.put("min.insync.replicas", Integer.toString(minInSync(replicas)));
+        }
+        return new CreateTopics.NewTopic(SchemaTopic.NAME, 1, (short) replicas, List.of(), configs);
     }
 
     /** The reason why the existing topic takes no schemas, with its remedy. */

@@ -107,7 +107,7 @@ final class TopicWriter {
             ClusterView view = node.views().get();
             checkTopic(view);
             if (!Leader.in(view).hasTopic()) {
-                create(view);
+                create();
             }
             if (!reading.leader().hasTopic() || !reading.leader().equals(Leader.in(view))) {
                 throw new UnavailableException(
@@ -130,9 +130,11 @@ final class TopicWriter {
             }
         }
 
-        private void create(ClusterView view) throws UnavailableException {
+        private void create() throws UnavailableException {
+            var creation = new CreateTopics(
+                    List.of(TopicRules.newTopic(node.network().brokers().getAsInt())), false);
             CompletableFuture<Optional<ApiError>> answer = new CompletableFuture<>();
-            node.network().controller().createTopics(TopicRules.creation(view), new CommandReply<>() {
+            node.network().controller().createTopics(creation, new CommandReply<>() {
                 @Override
                 public void done(List<CreateTopics.Outcome> outcomes) {
                     answer.complete(

@@ -8,10 +8,12 @@ import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.MetadataRequest;
 import io.ottla.wire.message.MetadataResponse;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 
 /**
  * The brokers that confirm a leader. A deposed leader may still answer, and this node may not know yet of a new topic.
@@ -22,14 +24,15 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 record Witnesses(List<Integer> ids, int needed) {
 
-    static Witnesses in(ClusterView view) {
+    /** @param brokers the number of brokers that a new topic can have replicas on */
+    static Witnesses in(ClusterView view, IntSupplier brokers) {
         NodesImage nodes = view.image().nodes();
         PartitionRegistration partition = view.image().topics().partition(SchemaTopic.NAME, 0);
         List<Integer> ids = partition == null
-                ? nodes.allBrokers().stream().map(BrokerRegistration::id).toList()
+                ? holdersOfNewTopic(nodes)
                 : partition.replicas().toList();
         int copies = partition == null
-                ? TopicRules.minInSync(TopicRules.replicas(view))
+                ? TopicRules.minInSync(TopicRules.replicas(brokers.getAsInt()))
                 : Math.min(ids.size(), view.settingsOf(SchemaTopic.NAME).minInSyncReplicas());
         // With one copy, the rule would need all witnesses. The registry must outlast the end of some.
         long fenced = ids.stream()
@@ -37,6 +40,17 @@ record Witnesses(List<Integer> ids, int needed) {
                 .filter(broker -> broker == null || broker.fenced())
                 .count();
         return new Witnesses(ids, ids.size() - (int) Math.max(copies - 1, Math.min(fenced, ids.size() / 2)));
+    }
+
+    /** Fenced brokers get replicas only where the others are too few. Those that have left for good may be the most. */
+    private static List<Integer> holdersOfNewTopic(NodesImage nodes) {
+        long active =
+                nodes.allBrokers().stream().filter(broker -> !broker.fenced()).count();
+        return nodes.allBrokers().stream()
+                .sorted(Comparator.comparing(BrokerRegistration::fenced))
+                .limit(Math.max(active, TopicRules.REPLICAS_MAX))
+                .map(BrokerRegistration::id)
+                .toList();
     }
 
     /** Completes when enough witnesses agree, and fails when too many do not. */

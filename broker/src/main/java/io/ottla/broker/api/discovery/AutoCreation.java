@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Creates missing topics that a client has asked for, with the defaults of the cluster. The client is answered when the
@@ -18,9 +19,12 @@ import java.util.function.Consumer;
  */
 public final class AutoCreation {
     private final TopicCreator creator;
+    private final Map<String, Supplier<NewTopic>> planned;
 
-    public AutoCreation(TopicCreator creator) {
+    /** @param planned the topics that have settings of their own, by their names */
+    public AutoCreation(TopicCreator creator, Map<String, Supplier<NewTopic>> planned) {
         this.creator = creator;
+        this.planned = planned;
     }
 
     /**
@@ -31,7 +35,7 @@ public final class AutoCreation {
     public void create(Collection<String> names, Consumer<Map<String, ApiError>> done) {
         List<NewTopic> topics = names.stream()
                 .filter(name -> !InternalTopics.contains(name))
-                .map(AutoCreation::withDefaults)
+                .map(name -> planned.containsKey(name) ? planned.get(name).get() : withDefaults(name))
                 .toList();
         if (topics.isEmpty()) {
             done.accept(Map.of());

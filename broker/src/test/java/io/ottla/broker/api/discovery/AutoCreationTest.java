@@ -32,7 +32,7 @@ class AutoCreationTest {
 
     private MetadataResponse call(int version, MetadataRequest request, TopicCreator creator) {
         MetadataHandler handler = new MetadataHandler(
-                cluster::image, new NodeAddresses(1, Set.of()), Optional.of(new AutoCreation(creator)));
+                cluster::image, new NodeAddresses(1, Set.of()), Optional.of(new AutoCreation(creator, Map.of())));
         return Calls.call(handler, version, request, MetadataResponse::read);
     }
 

@@ -11,6 +11,9 @@ import io.ottla.schemas.rest.Response;
 import io.ottla.schemas.rest.RestApi;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -104,6 +107,19 @@ class RegistryEndpointTest {
                         .counter(MetricName.of("schema_requests_total", "status", "405"))
                         .sum())
                 .isOne();
+    }
+
+    @Test
+    void aClientThatAsksForTheTopicFirstCreatesAFitOne() {
+        try (Ottla fresh = Ottla.start(settings(0));
+                var producer = new KafkaProducer<>(
+                        Map.<String, Object>of("bootstrap.servers", fresh.bootstrapServers()),
+                        new ByteArraySerializer(),
+                        new ByteArraySerializer())) {
+            assertThat(producer.partitionsFor("_schemas")).hasSize(1);
+
+            assertThat(RegistryClient.of(fresh).idOf("a", "id")).isOne();
+        }
     }
 
     @Test
