@@ -27,6 +27,13 @@ record Leader(Uuid topicId, int id, int epoch) {
         return !equals(NO_TOPIC);
     }
 
+    /** Throws if the topic exists and has no leader. */
+    void checkPresence() throws UnavailableException {
+        if (hasTopic() && id < 0) {
+            throw new UnavailableException("it has no leader");
+        }
+    }
+
     LedPartition partition() {
         return new LedPartition(topicId, PARTITION, id);
     }

@@ -23,10 +23,11 @@ final class Replay {
     private static final Logger LOG = LoggerFactory.getLogger(Replay.class);
     private static final int UNPACKED_BYTES_MAX = 64 << 20;
 
+    private final long startOffset;
     private final long loadedOffset;
     private final LongSupplier wantedMark;
 
-    private SchemaTopic topic = SchemaTopic.EMPTY;
+    private SchemaTopic topic;
     private long nextOffset;
     private int lastEpoch = RecordBatch.NO_LEADER_EPOCH;
     private long foundMark = Mark.NONE;
@@ -34,10 +35,16 @@ final class Replay {
     private boolean hasWarned;
 
     /** @param loadedOffset the topic's end when the pass begins */
-    Replay(long startOffset, long loadedOffset, LongSupplier wantedMark) {
+    Replay(SchemaTopic empty, long startOffset, long loadedOffset, LongSupplier wantedMark) {
+        this.topic = empty;
+        this.startOffset = startOffset;
         this.nextOffset = startOffset;
         this.loadedOffset = loadedOffset;
         this.wantedMark = wantedMark;
+    }
+
+    long startOffset() {
+        return startOffset;
     }
 
     long nextOffset() {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows the topic at its leader, by fetches that wait for records. It reads the topic anew if its image may differ
- * from the log. The former image serves until then. One thread runs it, and any thread may ask it.
+ * from the log. The former image serves until then, and its ids stay used, since clients and records have them. One thread runs it, and any thread may ask it.
  */
 final class TopicReader {
     private static final Logger LOG = LoggerFactory.getLogger(TopicReader.class);
@@ -139,17 +139,18 @@ final class TopicReader {
     private boolean read(Leader leader, Waiting waiting) throws UnavailableException {
         if (!leader.hasTopic()) {
             replay = null;
-            publish(Reading.NO_TOPIC);
+            if (reading.leader().hasTopic()) {
+                publish(new Reading(leader, 0, reading.topic().emptied(), Mark.NONE));
+            }
             return false;
         }
-        if (leader.id() < 0) {
-            throw new UnavailableException("it has no leader");
-        }
+        leader.checkPresence();
         Deadline deadline = node.deadline(Brokers.ANSWER_TIMEOUT_MS, waiting);
         if (replay == null
                 || !leader.topicId().equals(source.topicId())
                 || (!replay.isLoaded() && !leader.equals(source))) {
             replay = new Replay(
+                    reading.topic().emptied(),
                     brokers.offsetAt(PartitionReads.EARLIEST, leader, deadline),
                     brokers.offsetAt(PartitionReads.LATEST, leader, deadline),
                     () -> wantedMark);
@@ -186,7 +187,8 @@ final class TopicReader {
         FetchResponse.PartitionData data =
                 response.responses().getFirst().partitions().getFirst();
         if (data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code()
-                || data.divergingEpoch().endOffset() >= 0) {
+                || data.divergingEpoch().endOffset() >= 0
+                || data.logStartOffset() > replay.startOffset()) {
             return false;
         }
         UnavailableException.ifError(leader.id(), data.errorCode());
@@ -207,6 +209,14 @@ final class TopicReader {
     private boolean publish(Reading next) {
         if (next.equals(reading)) {
             return false;
+        }
+        if (reading.leader().hasTopic()
+                && !reading.leader().topicId().equals(next.leader().topicId())) {
+            LOG.warn(
+                    "The topic {} was deleted, with {} versions of schemas. Records with their ids are unreadable until"
+                            + " you import them. See docs/recovery.md",
+                    SchemaTopic.NAME,
+                    reading.topic().registry().catalog().versionCount());
         }
         reading = next;
         announce();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.broker.net.LogLines;
 import io.ottla.schemas.image.SubjectName;
+import io.ottla.schemas.topic.SchemaTopic;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
 import io.ottla.wire.message.FetchResponse;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ReplayTest {
     private static final long PRODUCER = 7;
 
-    private final Replay replay = new Replay(0, 3, () -> Mark.NONE);
+    private final Replay replay = new Replay(SchemaTopic.EMPTY, 0, 3, () -> Mark.NONE);
 
     private static BatchBuilder schema(long offset, String subject) {
         String place = "\"subject\":\"" + subject + "\",\"version\":1,";

@@ -38,6 +38,12 @@ public final class SchemaTopic {
         return registry;
     }
 
+    /** Returns a topic without records, in which the ids of this one stay used. Its first change stores that. */
+    public SchemaTopic emptied() {
+        Registry used = Registry.EMPTY.apply(new Change.ReserveIds(registry.highestIds()), 0);
+        return new SchemaTopic(used, Spellings.NONE, Map.of(), 0);
+    }
+
     /**
      * Returns the topic with one more record.
      *
