@@ -22,6 +22,9 @@ final class CatchUps {
     /** The round that has yet to begin; null if no call waits for one. */
     private final AtomicReference<CompletableFuture<Reading>> next = new AtomicReference<>();
 
+    /** Until this steady time, a round makes only one attempt. Owned by the thread. */
+    private long outageEndMs = Long.MIN_VALUE;
+
     CatchUps(SchemaEnvironment node, Brokers brokers, TopicReader reader, Pool thread) {
         this.node = node;
         this.brokers = brokers;
@@ -47,14 +50,18 @@ final class CatchUps {
         return own;
     }
 
+    /** Only the first round of an outage waits for its end, since each round holds up the connections of producers. */
     private Reading insist(Deadline deadline) {
+        boolean isInOutage = node.steadyMs().getAsLong() < outageEndMs;
+        outageEndMs = Long.MIN_VALUE;
         while (true) {
             CompletableFuture<Void> news = reader.news();
             try {
                 return attempt(deadline);
             } catch (UnavailableException unavailable) {
                 deadline.within(PAUSE_MS).awaitEnd(news);
-                if (deadline.isOver()) {
+                if (isInOutage || deadline.isOver()) {
+                    outageEndMs = node.steadyMs().getAsLong() + PATIENCE_MS;
                     throw new Refusal(
                             Reason.STORE_FAILS,
                             "The topic " + SchemaTopic.NAME + " cannot be read: " + unavailable.getMessage() + ".");
@@ -66,7 +73,9 @@ final class CatchUps {
     private Reading attempt(Deadline deadline) throws UnavailableException {
         ClusterView view = node.views().get();
         Leader leader = Leader.in(view);
-        CompletableFuture<Void> confirmed = Witnesses.in(view, node.network().brokers()).confirm(leader, node.id(), brokers);
+        leader.checkPresence();
+        CompletableFuture<Void> confirmed =
+                Witnesses.in(view, node.network().brokers()).confirm(leader, node.id(), brokers);
         // The request for an offset names no topic id. The reader's answers show that the leader has this topic.
         reader.await(leader, 0, deadline);
         long endOffset = leader.hasTopic() ? brokers.offsetAt(PartitionReads.LATEST, leader, deadline) : 0;
