@@ -229,9 +229,22 @@ final class BatchScan {
         return (int) position;
     }
 
-    /** True unless a higher offset follows the current batch. */
+    /** True unless the next header fits the offset and the epoch of the current batch, or a good batch follows. */
     boolean isUnconfirmed() throws IOException {
-        return next >= sizeBytes || !load(next, Long.BYTES) || block.getLong((int) (next - blockStart)) < nextOffset;
+        if (next >= sizeBytes || !load(next, LegacyMessage.UP_TO_MAGIC)) {
+            return true;
+        }
+        RecordBatch after = follower.wrap(block, (int) (next - blockStart));
+        return after.baseOffset() < nextOffset
+                || (after.partitionLeaderEpoch() < batch.partitionLeaderEpoch() && !isFollowedByGoodBatch());
+    }
+
+    private boolean isFollowedByGoodBatch() throws IOException {
+        BatchScan ahead = new BatchScan(ByteBuffer.allocate(HEADERS_BYTES));
+        ahead.start(file, sizeBytes, bounds);
+        ahead.next = next;
+        ahead.nextOffset = nextOffset;
+        return ahead.advance();
     }
 
     /** The position where the current batch ends. */

@@ -20,8 +20,8 @@ public interface BatchVisitor {
     default void passDamage(long fromOffset, long toOffset) {}
 
     /**
-     * Returns a reason to take the last batch of a segment for damaged. The CRC covers neither its offset nor its leader
-     * epoch, and no later batch confirms them. Only a recovery asks, and then ends the segment before the batch.
+     * Returns a reason to take a batch for damaged if it is the segment's last good one. The CRC covers neither its
+     * offset nor its leader epoch. Only a recovery asks, and then ends the segment before the batch.
      *
      * @param dueOffset the end of the batch before it; its own offset if that batch is damaged
      */

@@ -32,8 +32,8 @@ final class SegmentRecovery {
         while (scan.advance()) {
             RecordBatch batch = scan.batch();
             long dueOffset = scan.damage() == null ? nextOffset : batch.baseOffset();
-            Optional<String> doubt = scan.isUnconfirmed() ? visitor.doubtLast(batch, dueOffset) : Optional.empty();
-            if (doubt.isPresent()) {
+            Optional<String> doubt = visitor.doubtLast(batch, dueOffset);
+            if (doubt.isPresent() && scan.isUnconfirmed()) {
                 indexes.finish();
                 List<AbortedTransaction> aborted = endedWithin(formerlyAborted, nextOffset, Long.MAX_VALUE);
                 return new SegmentEnd(

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,10 +31,35 @@ class DoubtfulLastBatchTest {
         assertThat(recoverWith(9, EPOCH, 10).logEndOffset()).isEqualTo(10);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, 0"})
+    void aDamagedBatchDoesNotConfirmTheEpochBeforeIt(boolean isNextDamaged, long logEndOffset) throws IOException {
+        write(1, 0);
+        Path file = bed.folder.resolve("00000000000000000000.log");
+        // Byte 14 is the third of the first batch's epoch.
+        bed.simulatedDisk().flipBit(file, 8L * 14);
+        if (isNextDamaged) {
+            bed.simulatedDisk().flipBit(file, 8L * bed.disk.stat(file).sizeBytes() - 1);
+        }
+
+        RecoveredLog found = recover(0);
+
+        assertThat(found.logEndOffset()).isEqualTo(logEndOffset);
+        assertThat(found.epochs().latestEpoch().orElse(0)).isZero();
+    }
+
     private RecoveredLog recoverWith(long lastOffset, int lastEpoch, long highWatermark) {
+        write(lastOffset, lastEpoch);
+        return recover(highWatermark);
+    }
+
+    private void write(long lastOffset, int lastEpoch) {
         bed.log.stage(bed.replicated(0, 0, "first"), AppendOrigin.REPLICATION, lastEpoch, bed.nowMs);
         bed.log.stage(bed.replicated(lastOffset, lastEpoch, "last"), AppendOrigin.REPLICATION, lastEpoch, bed.nowMs);
         bed.log.write();
+    }
+
+    private RecoveredLog recover(long highWatermark) {
         bed.disk = bed.simulatedDisk().afterKill();
         RecoveryRequest request = RecoveryRequest.ofNew(
                         LogTestBed.PARTITION, bed.folder, bed.config(), ProducerSettings.DEFAULTS, bed.nowMs)
