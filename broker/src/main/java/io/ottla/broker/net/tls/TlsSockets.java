@@ -30,9 +30,15 @@ public final class TlsSockets {
         return new PresentContext(() -> endpoint.context().java());
     }
 
-    /** The protocols and ciphers for connections that a server accepts. It asks for no certificate. */
+    /**
+     * The protocols and ciphers for connections that a server accepts. It asks for a certificate only if the listener
+     * demands one, as it may after a change of its settings.
+     */
     public SSLParameters serverParameters() {
-        return endpoint.context().parameters();
+        TlsContext present = endpoint.context();
+        SSLParameters parameters = present.parameters();
+        parameters.setNeedClientAuth(present.settings().clientAuth() == TlsSettings.ClientAuth.REQUIRED);
+        return parameters;
     }
 
     /** Encrypts a connection to this node. It must show its own certificate, whose names do not matter. */

@@ -22,11 +22,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -155,6 +160,56 @@ class RegistryAccessTest {
 
             assertThat(registry.url()).startsWith("https://");
             assertThat(registry.as("admin", "of-admin").idOf("a", "a")).isOne();
+        }
+    }
+
+    @Test
+    void certificatesThatTheListenerDemandsLaterAreDemandedToo(@TempDir Path folder) throws Exception {
+        TestStores stores = new TestStores(folder);
+        Path keys = stores.keys("broker");
+        Path certificate = stores.certificate(keys);
+        Settings settings = Settings.builder()
+                .temporaryData()
+                .set("node.id", "1")
+                .set("listeners", "PLAINTEXT://localhost:0,SSL://localhost:0")
+                .set("ottla.schemas.listener", ":0")
+                .set("ssl.keystore.type", "PKCS12")
+                .set("ssl.keystore.location", keys.toString())
+                .set("ssl.keystore.password", TestStores.PASSWORD)
+                .set("ssl.truststore.type", "PEM")
+                .set("ssl.truststore.location", certificate.toString())
+                .build();
+        var demand = new AlterConfigOp(
+                new ConfigEntry("listener.name.ssl.ssl.client.auth", "required"), AlterConfigOp.OpType.SET);
+        try (Ottla broker = Ottla.start(settings);
+                Admin admin = Admin.create(Map.of(
+                        "bootstrap.servers",
+                        "localhost:" + broker.endpoints().getFirst().port()))) {
+            assertThat(servesWithoutCertificate(broker, certificate)).isTrue();
+
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, "1"), List.of(demand)))
+                    .all()
+                    .get();
+
+            long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+            while (servesWithoutCertificate(broker, certificate)) {
+                assertThat(endNs - System.nanoTime())
+                        .as("the time for the refusal")
+                        .isPositive();
+            }
+        }
+    }
+
+    private static boolean servesWithoutCertificate(Ottla broker, Path trusted) throws Exception {
+        try (HttpClient https = HttpClient.newBuilder()
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .sslContext(TestStores.trusting(trusted))
+                .build()) {
+            return new RegistryClient(broker.schemaRegistryUrl().orElseThrow(), https, List.of())
+                    .get("/subjects")
+                    .startsWith("200 ");
+        } catch (CompletionException refused) {
+            return false;
         }
     }
 
