@@ -28,7 +28,7 @@ public final class KnownConfigRules implements ConfigRules {
                 case TOPIC -> {
                     TopicConfigCheck.check(before, configs, file);
                     TopicConfigCheck.checkDelay(resource.name(), configs);
-                    TopicConfigCheck.checkValidation(resource.name(), file.topicValues(configs));
+                    TopicConfigCheck.checkValidation(resource.name(), configs, file);
                 }
                 case GROUP -> GroupConfigCheck.check(configs, file);
                 case CLIENT_METRICS -> ClientMetricsCheck.check(resource.name(), configs);

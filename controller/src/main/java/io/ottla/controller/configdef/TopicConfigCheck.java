@@ -55,7 +55,12 @@ public final class TopicConfigCheck {
     }
 
     /** Keeps validation from the topics that brokers write to themselves. Their records have no schemas. */
-    static void checkValidation(String topic, ConfigValues values) {
+    static void checkValidation(String topic, Map<String, String> configs, BrokerConfigs broker) {
+        if (!configs.containsKey(OttlaConfigKeys.KEY_VALIDATION)
+                && !configs.containsKey(OttlaConfigKeys.VALUE_VALIDATION)) {
+            return;
+        }
+        ConfigValues values = broker.topicValues(configs);
         if (!OttlaConfigKeys.validates(values)) {
             return;
         }
