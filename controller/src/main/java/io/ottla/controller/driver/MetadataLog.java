@@ -57,6 +57,9 @@ final class MetadataLog implements AutoCloseable {
     private int stagedBytes;
     private long appendedBytes;
 
+    /** True if the log's start has moved into the active segment, which can be deleted only once it is closed. */
+    private boolean isRollDue;
+
     /** For followers: the timestamp of all staged batches; empty if their timestamps differ. */
     private OptionalLong stagedTimestampMs = OptionalLong.empty();
 
@@ -250,6 +253,10 @@ final class MetadataLog implements AutoCloseable {
     }
 
     private long stage(ByteBuffer batch, AppendOrigin origin, int epoch, long nowMs) {
+        if (isRollDue && stagedBytes == 0) {
+            isRollDue = false;
+            log.roll(nowMs);
+        }
         int size = batch.remaining();
         StageResult result = log.stage(batch, origin, epoch, nowMs);
         if (result instanceof StageResult.Appended appended) {
@@ -314,6 +321,7 @@ final class MetadataLog implements AutoCloseable {
     void startAt(long offset, long nowMs) {
         if (log.advanceLogStartOffset(offset)) {
             log.applyRetention(nowMs);
+            isRollDue = log.segmentCount() == 1;
         }
     }
 

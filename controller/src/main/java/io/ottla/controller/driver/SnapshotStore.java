@@ -112,9 +112,10 @@ final class SnapshotStore {
         }
     }
 
+    /** The first snapshot is at least as old as each other one, even if the clock was ahead when it was written. */
     private boolean isOld(ControllerSettings.Log settings, long nowMs) {
-        long ageMs = nowMs - snapshots.firstEntry().getValue().writtenMs();
-        return settings.retentionMs() >= 0 && ageMs > settings.retentionMs();
+        return settings.retentionMs() >= 0
+                && snapshots.values().stream().anyMatch(file -> nowMs - file.writtenMs() > settings.retentionMs());
     }
 
     private boolean isLarge(ControllerSettings.Log settings, long logBytes) {

@@ -7,6 +7,7 @@ import io.ottla.controller.image.ClusterImage;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -153,6 +154,28 @@ final class SnapshotsTest {
         ClusterImage before = harness.image();
         harness.losePowerAndOpen();
         assertThat(harness.image().topics()).isEqualTo(before.topics());
+    }
+
+    @Test
+    void aClockThatWasAheadKeepsNeitherItsSnapshotsNorItsSegment() throws IOException {
+        long yearMs = 365 * 86_400_000L;
+        harness.snapshots = new ControllerSettings.Snapshots(4_000, 0);
+        harness.log = new ControllerSettings.Log(1 << 30, 60_000, -1, 60_000);
+        harness.nowMs += yearMs;
+        harness.open();
+        harness.startBroker();
+        createTopics(0, 50);
+        List<String> ofTheFuture = harness.files(".checkpoint");
+
+        harness.nowMs -= yearMs;
+        for (int round = 1; round <= 5; round++) {
+            createTopics(50 * round, 50 * round + 50);
+            harness.nowMs += 120_000;
+            harness.turn();
+        }
+
+        assertThat(harness.files(".checkpoint")).doesNotContainAnyElementsOf(ofTheFuture);
+        assertThat(harness.files(".log")).doesNotContain("00000000000000000000.log");
     }
 
     /** The disk refuses to delete any file, so old snapshots and old segments of the log stay. */
