@@ -27,7 +27,8 @@ final class PassingTopics implements Workload {
     @Override
     public void live(Life life) throws InterruptedException {
         while (life.goesOnAfter(6_000)) {
-            Topic topic = new Topic("passing" + number % NAMES, life.random().nextInt(1, 4), Map.of());
+            // A creation that has timed out may arrive after the deletion. So a name always has the same partitions.
+            Topic topic = new Topic("passing" + number % NAMES, 1 + number % NAMES % 3, Map.of());
             String suffix = "#" + number++;
             stage.create(topic, suffix);
             Map<TopicPartition, Long> ends = write(topic, suffix, life.client() + suffix);
