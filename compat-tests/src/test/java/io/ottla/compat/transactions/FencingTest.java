@@ -16,7 +16,9 @@ import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -114,6 +116,25 @@ class FencingTest extends OnBothTargets {
                     .isInstanceOf(KafkaException.class);
         }
         awaitCommitted(topic, List.of());
+    }
+
+    @Test
+    @Tag("long")
+    void aCommitAfterTheTimeoutIsRefused() throws Exception {
+        String topic = newTopic("late");
+        try (Producer<String, String> producer =
+                        Transactional.producer(target, topic, Map.of("transaction.timeout.ms", 3_000));
+                Admin admin = Clients.admin(target)) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(Transactional.record(topic, 0, "value")).get();
+            Await.until(
+                    Transactional.SOON,
+                    () -> "the transaction to be aborted",
+                    () -> describe(admin, topic).state() == TransactionState.COMPLETE_ABORT);
+
+            assertThatThrownBy(producer::commitTransaction).isInstanceOf(InvalidTxnStateException.class);
+        }
     }
 
     @Test
