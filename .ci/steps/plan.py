@@ -75,7 +75,7 @@ SEEDS_OF_CLUSTER = 10_000
 
 # The seeds in one step of a sweep, by the cost of a seed. A simulation without a line gets the smallest number.
 SEEDS_A_STEP = {
-    **dict.fromkeys(["Broker", "Cluster", "Group", "Schema", "ShareGroup", "Streams", "Tiered"], 1_000),
+    **dict.fromkeys(["Broker", "Cluster", "Group", "ShareGroup", "Streams", "Tiered"], 1_000),
     "Schema": 500,
     "SelfBalance": 1_250,
     **dict.fromkeys(["Controller", "Quorum", "Replication"], 2_500),
