@@ -44,12 +44,18 @@ class AllowedFeaturesTest {
                 if (!MADE_OF_OTHER_NAMES.contains(list.getFileName().toString())) {
                     Files.readAllLines(list).stream()
                             .filter(line -> !line.startsWith("#"))
-                            .filter(line -> !texts.contains(line.substring(line.lastIndexOf('\t') + 1)))
+                            .filter(line -> spellingsOf(line).noneMatch(texts::contains))
                             .forEach(line -> missing.add(list.getFileName() + ": " + line));
                 }
             }
         }
         assertThat(missing).isEmpty();
+    }
+
+    /** The clients of the schema registry try most features in each format, and put the format's name before it. */
+    private static Stream<String> spellingsOf(String line) {
+        String feature = line.substring(line.lastIndexOf('\t') + 1);
+        return Stream.of(feature, feature.replaceFirst("^(AVRO|JSON|PROTOBUF): ", ""));
     }
 
     private static Set<String> textsOfSources() throws IOException {
