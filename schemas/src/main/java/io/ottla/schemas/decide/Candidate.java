@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A schema that a client has sent for a subject, parsed.
@@ -49,14 +50,25 @@ public record Candidate(SubjectName subject, Schema schema, ParsedSchema parsed,
             return Optional.empty();
         }
         Effort effort = Effort.ofSearch();
-        Function<String, Optional<Version>> printedAs = text -> versions.stream()
-                .filter(version -> parser.printsAs(version, catalog, text, isNormalized, effort))
-                .findFirst();
+        Function<String, Stream<Version>> printedAs = text ->
+                versions.stream().filter(version -> parser.printsAs(version, catalog, text, isNormalized, effort));
         return versions.stream()
                 .filter(version -> version.schema().text().equals(schema.text()))
                 .findFirst()
-                .or(() -> printedAs.apply(print(parsed)))
-                .or(() -> reordered(catalog, parser).map(this::print).flatMap(printedAs));
+                .or(() -> printedAs.apply(print(parsed)).findFirst())
+                .or(() -> reordered(catalog, parser)
+                        .map(this::print)
+                        .flatMap(text -> printedAs
+                                .apply(text)
+                                .filter(version -> mayBeReordered(version, text))
+                                .findFirst()));
+    }
+
+    /** A text that only Ottla's printing gives has the order that its author gave it. */
+    private boolean mayBeReordered(Version version, String printed) {
+        return isNormalized
+                || !version.schema().text().equals(printed)
+                || parsed.reorderedText().equals(printed);
     }
 
     private Optional<ParsedSchema> reordered(Catalog catalog, Parser parser) {

@@ -23,6 +23,15 @@ class OtherPrintingsTest {
     }
 
     @Test
+    void anAvroSchemaWithItsPropertiesInAnotherOrderIsANewVersion() throws Exception {
+        RealRegistry registry = new RealRegistry("AVRO");
+        registry.register("{'type':'int','a':1,'b':2}");
+
+        assertThat(registry.register("{'type':'int','b':2,'a':1}").get("version"))
+                .hasToString("2");
+    }
+
+    @Test
     void aJsonSchemaIsFoundAfterKarapaceHasSortedItsKeywords() throws Exception {
         RealRegistry registry = new RealRegistry("JSON");
         registry.store(1, "{'properties':{'a':{'minimum':1.0},'b':{}},'required':['b','a'],'type':'object'}");
