@@ -18,6 +18,9 @@ final class SchemaWiring implements BrokerPart {
     private final Node node;
     private final Lazy<SchemaService> service;
 
+    /** Null until the registry runs. Unlike {@link #service}, it never makes the controller's loop wait or fail. */
+    private volatile SchemaService running;
+
     /** Both are set before clients are let in. */
     private volatile ControllerAccess cluster;
 
@@ -29,7 +32,10 @@ final class SchemaWiring implements BrokerPart {
         this.service = new Lazy<>(new Supplier<>() {
             @Override
             public SchemaService get() {
-                return new SchemaStart(node, network, replication.others()).start(partitions, cluster, handlers);
+                running = new SchemaStart(node, network, replication.others()).start(partitions, cluster, handlers);
+                // The cluster may have changed during the start.
+                running.clusterChanged();
+                return running;
             }
         });
         node.parts().add("The schema registry", this::stop);
@@ -52,8 +58,8 @@ final class SchemaWiring implements BrokerPart {
     public void follow(ControllerAccess cluster) {
         this.cluster = cluster;
         cluster.controller().addListener((before, after, delta) -> {
-            if (service.ifMade().isPresent()) {
-                service().clusterChanged();
+            if (running != null) {
+                running.clusterChanged();
             }
         });
     }
@@ -72,7 +78,7 @@ final class SchemaWiring implements BrokerPart {
 
     @Override
     public List<Sign> signs() {
-        Optional<String> trouble = service.ifMade().isPresent() ? service().trouble() : Optional.empty();
+        Optional<String> trouble = running == null ? Optional.empty() : running.trouble();
         return trouble.isPresent() ? List.of(Sign.ofBroker(Sign.Type.SCHEMAS, 1, trouble.get())) : List.of();
     }
 }
