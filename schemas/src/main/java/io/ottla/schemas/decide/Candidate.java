@@ -58,17 +58,15 @@ public record Candidate(SubjectName subject, Schema schema, ParsedSchema parsed,
                 .or(() -> printedAs.apply(print(parsed)).findFirst())
                 .or(() -> reordered(catalog, parser)
                         .map(this::print)
-                        .flatMap(text -> printedAs
-                                .apply(text)
-                                .filter(version -> mayBeReordered(version, text))
-                                .findFirst()));
+                        .flatMap(text -> firstReordered(printedAs.apply(text), text)));
     }
 
-    /** A text that only Ottla's printing gives has the order that its author gave it. */
-    private boolean mayBeReordered(Version version, String printed) {
-        return isNormalized
-                || !version.schema().text().equals(printed)
-                || parsed.reorderedText().equals(printed);
+    /** Skips the versions that only Ottla can have printed, since their order is their author's. */
+    private Optional<Version> firstReordered(Stream<Version> versions, String printed) {
+        boolean othersPrintAlike = isNormalized || parsed.reorderedText().equals(printed);
+        return versions.filter(
+                        version -> othersPrintAlike || !version.schema().text().equals(printed))
+                .findFirst();
     }
 
     private Optional<ParsedSchema> reordered(Catalog catalog, Parser parser) {
