@@ -100,7 +100,8 @@ final class CommittedRecords {
         if (isBeyondRepair || at >= partition.highWatermark() || (firstEpoch > 0 && !seemsInSync(node, partition))) {
             return;
         }
-        while (at < partition.highWatermark()) {
+        // A hole at the history's end leaves the next batches unknown, until a replica that has them commits them.
+        while (at < partition.highWatermark() && !(spoiled.contains(node.id) && hasHoleAt(partition, at))) {
             if (!(partition.log().read(at, 1 << 20, AtLeast.ONE_BATCH, partition.highWatermark())
                             instanceof LogSlice slice)
                     || slice.sizeInBytes() == 0) {
@@ -112,6 +113,10 @@ final class CommittedRecords {
             }
         }
         checkedTo.put(partition, at);
+    }
+
+    private static boolean hasHoleAt(Partition partition, long offset) {
+        return partition.log().coldReads().damageAt(offset).isPresent();
     }
 
     /** Adds the batches that the leader has committed in the turn in which its log went offline. */
