@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
  *       epochs are rebuilt. Earlier segments are read only if their index files are visibly damaged.
  *   <li>Records before the recovery point were flushed. They stay in the log even when there is damage before or after
  *       them.
+ *   <li>Of those, only the headers are read. A batch that changes more than its producer's next sequence is checked
+ *       whole, and stays out of the producer state if it is damaged.
  *   <li>A transaction marker before the recovery point ends its transaction even if the marker is damaged. The
  *       transaction then counts as committed, unless the transaction index lists it as aborted.
  *   <li>After the recovery point, the log ends at the first damaged batch. A replica whose process was only killed
@@ -71,7 +73,7 @@ public final class LogRecovery {
         this.files = FilePool.forOneTask(disk, OPEN_FILES_MAX);
         this.inspection = new SegmentInspection(disk, folder, files);
         this.epochs = new EpochRecovery(disk, folder, health);
-        this.producers = new ProducerRecovery(disk, request, folder.baseOffsets(Kind.PRODUCER_SNAPSHOT));
+        this.producers = new ProducerRecovery(disk, request, folder.baseOffsets(Kind.PRODUCER_SNAPSHOT), health);
         this.cut = new CutRecords(disk, request.folder(), request.nowMs());
     }
 
@@ -206,30 +208,7 @@ public final class LogRecovery {
                 flushed && !last ? segments.get(index + 1).baseOffset() : Long.MAX_VALUE,
                 request.config().segments().indexIntervalBytes(),
                 blockFor(segment),
-                new BatchVisitor() {
-                    @Override
-                    public void visit(LogSegment in, RecordBatch batch, int position) throws IOException {
-                        epochs.note(batch);
-                        producers.apply(in, batch, position);
-                    }
-
-                    @Override
-                    public void passDamagedMarker(long producerId, long offset) {
-                        producers.producers().applyDamagedMarker(producerId, offset);
-                    }
-
-                    @Override
-                    public void passDamage(long fromOffset, long toOffset) {
-                        health.noteDamage(fromOffset, toOffset);
-                    }
-
-                    @Override
-                    public Optional<String> doubtLast(RecordBatch batch, long dueOffset) {
-                        long nextBaseOffset = last ? 0 : segments.get(index + 1).baseOffset();
-                        return folder.doubtLast(
-                                batch, dueOffset, nextBaseOffset, epochs.isNew(batch.partitionLeaderEpoch()));
-                    }
-                });
+                new Rebuild(last ? 0 : segments.get(index + 1).baseOffset()));
         previousEnd = OptionalLong.of(end.nextOffset());
         if (end.bytesAfter() > 0) {
             settleEndOf(index, end, flushed);
@@ -243,6 +222,49 @@ public final class LogRecovery {
         }
         if (index == segments.count() - 1) {
             readEndOffset = OptionalLong.of(end.nextOffset());
+        }
+    }
+
+    /** Builds the epochs, the producers and the health from the batches of one segment. */
+    private final class Rebuild implements BatchVisitor {
+        /** 0 for the last segment. */
+        private final long nextBaseOffset;
+
+        Rebuild(long nextBaseOffset) {
+            this.nextBaseOffset = nextBaseOffset;
+        }
+
+        @Override
+        public void visit(LogSegment in, RecordBatch batch, int position) throws IOException {
+            epochs.note(batch);
+            producers.apply(in, batch, position);
+        }
+
+        @Override
+        public boolean doubts(RecordBatch header) {
+            return ProducerAppends.isNews(header, producers.producers());
+        }
+
+        @Override
+        public void passDamagedBatch(RecordBatch header) {
+            epochs.note(header);
+            producers.producers().advanceTo(header.nextOffset());
+            passDamage(header.baseOffset(), header.nextOffset());
+        }
+
+        @Override
+        public void passDamagedMarker(long producerId, long offset) {
+            producers.producers().applyDamagedMarker(producerId, offset);
+        }
+
+        @Override
+        public void passDamage(long fromOffset, long toOffset) {
+            health.noteDamage(fromOffset, toOffset);
+        }
+
+        @Override
+        public Optional<String> doubtLast(RecordBatch batch, long dueOffset) {
+            return folder.doubtLast(batch, dueOffset, nextBaseOffset, epochs.isNew(batch.partitionLeaderEpoch()));
         }
     }
 

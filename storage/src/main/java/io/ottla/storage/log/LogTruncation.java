@@ -70,8 +70,7 @@ final class LogTruncation {
         log.epochs.endAt(offset);
         log.health.keepWithin(log.logStartOffset, offset);
         if (!log.producers.undoFrom(offset)) {
-            new ProducerReplay(log.producers, log.snapshots)
-                    .rebuild(log.segments.all(), log.logStartOffset, offset, nowMs);
+            rebuildProducers(nowMs);
         }
         flusher.noteTruncated(offset);
         log.producers.highWatermarkAdvanced(log.highWatermark);
@@ -94,9 +93,15 @@ final class LogTruncation {
         log.segments.active().cutAfter(log.logEndOffset);
         // Keeps an epoch that begins at the log's end. Its leader may have appended nothing yet.
         log.epochs.endAt(log.logEndOffset + 1);
-        new ProducerReplay(log.producers, log.snapshots)
-                .rebuild(log.segments.all(), log.logStartOffset, log.logEndOffset, nowMs);
+        rebuildProducers(nowMs);
         log.producers.highWatermarkAdvanced(log.highWatermark);
+    }
+
+    private void rebuildProducers(long nowMs) throws IOException {
+        new ProducerReplay(log.producers, log.snapshots, log.health)
+                .rebuild(log.segments.all(), log.logStartOffset, log.logEndOffset, nowMs);
+        // The replay may begin before the log's start.
+        log.health.keepWithin(log.logStartOffset, log.logEndOffset);
     }
 
     /** Removes all records. The next one gets {@code offset}. */

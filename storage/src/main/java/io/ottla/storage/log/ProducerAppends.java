@@ -2,6 +2,7 @@ package io.ottla.storage.log;
 
 import io.ottla.storage.producer.CompletedTransaction;
 import io.ottla.storage.producer.ProducerAppend;
+import io.ottla.storage.producer.ProducerStateTable;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.LogSegment;
 import io.ottla.wire.batch.BatchRecord;
@@ -36,6 +37,15 @@ final class ProducerAppends {
                 firstOffset + batch.lastOffsetDelta(),
                 batch.maxTimestamp(),
                 batch.isTransactional());
+    }
+
+    /**
+     * True if a header tells of a new producer, epoch, sequence or transaction. One flipped bit in it could fence a
+     * producer, or begin a transaction that nobody ends. A header that the table expects confirms itself.
+     */
+    static boolean isNews(RecordBatch header, ProducerStateTable producers) {
+        return header.producerId() != RecordBatch.NO_PRODUCER_ID
+                && !producers.expects(records(header, header.baseOffset()));
     }
 
     /** The data of a marker; empty for control batches that do not end a transaction. */

@@ -26,6 +26,7 @@ final class ProducerRecovery {
     private final RecoveryRequest request;
     private final ProducerSnapshotFiles snapshots;
     private final ProducerStateTable producers;
+    private final LogHealth health;
     /** True if {@link #producers} has the state at the end of the previous segment. */
     private boolean upToDate;
     /** True if offsets are missing between the batches of the previous segment. */
@@ -36,7 +37,8 @@ final class ProducerRecovery {
     /** The offset of a snapshot within the last segment that has yet to be compared with the batches. */
     private long unconfirmedOffset = NONE;
 
-    ProducerRecovery(Disk disk, RecoveryRequest request, Collection<Long> snapshotOffsets) {
+    ProducerRecovery(Disk disk, RecoveryRequest request, Collection<Long> snapshotOffsets, LogHealth health) {
+        this.health = health;
         this.request = request;
         this.snapshots = new ProducerSnapshotFiles(disk, request.folder(), snapshotOffsets);
         this.producers = new ProducerStateTable(request.partition(), request.producerSettings());
@@ -121,7 +123,7 @@ final class ProducerRecovery {
         if (upToDate && !snapshotUsable) {
             producers.advanceTo(baseOffset);
         } else {
-            new ProducerReplay(producers, snapshots)
+            new ProducerReplay(producers, snapshots, health)
                     .rebuild(segments.all().subList(0, index), request.logStartOffset(), baseOffset, request.nowMs());
         }
         upToDate = true;
@@ -150,7 +152,7 @@ final class ProducerRecovery {
     void settle(Segments segments, long firstOffset, long logEndOffset) throws IOException {
         snapshots.deleteWhere(offset -> offset > logEndOffset || offset == unconfirmedOffset);
         if (!upToDate) {
-            new ProducerReplay(producers, snapshots)
+            new ProducerReplay(producers, snapshots, health)
                     .rebuild(segments.all(), firstOffset, logEndOffset, request.nowMs());
         }
         producers.advanceTo(logEndOffset);

@@ -18,9 +18,12 @@ import java.util.Optional;
 final class ProducerReplay implements BatchVisitor {
     private final ProducerStateTable producers;
     private final ProducerSnapshotFiles snapshots;
+    private final LogHealth health;
     private long nowMs;
 
-    ProducerReplay(ProducerStateTable producers, ProducerSnapshotFiles snapshots) {
+    /** @param health learns of the batches that the state lacks because they are damaged */
+    ProducerReplay(ProducerStateTable producers, ProducerSnapshotFiles snapshots, LogHealth health) {
+        this.health = health;
         this.producers = producers;
         this.snapshots = snapshots;
     }
@@ -28,7 +31,8 @@ final class ProducerReplay implements BatchVisitor {
     /** The producers of a log at an earlier offset, with those that have expired since. */
     static ProducerSnapshot stateAt(LogState log, long offset) throws IOException {
         ProducerStateTable then = new ProducerStateTable(log.partition, ProducerSettings.DEFAULTS);
-        new ProducerReplay(then, log.snapshots).rebuild(log.segments.all(), log.logStartOffset, offset, 0);
+        new ProducerReplay(then, log.snapshots, new LogHealth(LogCondition.SOUND))
+                .rebuild(log.segments.all(), log.logStartOffset, offset, 0);
         return then.snapshot();
     }
 
@@ -59,6 +63,17 @@ final class ProducerReplay implements BatchVisitor {
         append.ifPresent(producers::apply);
         producers.thinOut(nowMs);
         producers.advanceTo(batch.nextOffset());
+    }
+
+    @Override
+    public boolean doubts(RecordBatch header) {
+        return ProducerAppends.isNews(header, producers);
+    }
+
+    @Override
+    public void passDamagedBatch(RecordBatch header) {
+        producers.advanceTo(header.nextOffset());
+        health.noteDamage(header.baseOffset(), header.nextOffset());
     }
 
     @Override

@@ -99,6 +99,15 @@ final class ProducerState {
         return false;
     }
 
+    /** True if {@code records} are the next batch, with the same epoch and within the same transaction, if any. */
+    boolean isContinuedBy(ProducerAppend.Records records) {
+        boolean hadMarker = coordinatorEpoch >= 0;
+        return batches > 0
+                && records.producerEpoch() == epoch
+                && Sequence.follows(lastSequence(), records.firstSequence())
+                && (records.transactional() ? inTransaction() : !inTransaction() && !hadMarker);
+    }
+
     /** Adds a marker; returns the first offset of the transaction that it ends. */
     OptionalLong append(ProducerAppend.Marker marker) {
         OptionalLong ended = transactionFirstOffset();

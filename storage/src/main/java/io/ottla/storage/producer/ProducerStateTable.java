@@ -190,6 +190,12 @@ public final class ProducerStateTable {
         return completed;
     }
 
+    /** True if {@code records} are just what the table expects next of their producer. */
+    public boolean expects(ProducerAppend.Records records) {
+        ProducerState known = producers.get(records.producerId());
+        return known != null && known.isContinuedBy(records);
+    }
+
     /**
      * Keeps a table small while it is read from the log. A segment may have many more producers than its broker ever
      * knew at once: those that have expired, and those of which it has only markers. The latest writers stay, since

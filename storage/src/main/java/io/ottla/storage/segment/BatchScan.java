@@ -5,13 +5,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Steps through the batches of a {@code .log} file. Small batches are read many at a time. For use by one thread.
  *
  * <ul>
- *   <li>Of flushed batches, the scan normally reads only the headers. It also checks the CRC of control batches, and of
- *       batches whose offsets are out of order. It skips damaged bytes, and {@link #damage} describes the damage.
+ *   <li>Of flushed batches, the scan normally reads only the headers. It also checks the CRC of control batches, of
+ *       batches whose offsets are out of order, and of those that a visitor doubts. It skips damaged bytes, and {@link #damage} describes the damage.
  *   <li>Batches that may be unflushed are checked whole. The scan ends at the first one that is incomplete, damaged or
  *       out of order, unless all writes were kept.
  * </ul>
@@ -24,6 +26,7 @@ import java.util.zip.CRC32C;
  * }</pre>
  */
 final class BatchScan {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchScan.class);
     private static final int CRC_START = 21;
     /** The number of bytes to read at once where only the headers of large batches are needed. */
     private static final int HEADERS_BYTES = 4 * 1024;
@@ -50,6 +53,8 @@ final class BatchScan {
     private long knownOffset;
     /** True if the current batch is large and only its header is needed. The next read is then short. */
     private boolean skipping;
+    /** True if the CRC of the current batch is unchecked. */
+    private boolean headerOnly;
 
     private long damagedAt;
     private long damagedOffset;
@@ -158,7 +163,7 @@ final class BatchScan {
             return "the file ends within the batch";
         }
         // Control batches are checked whole, because producer state is built from their content.
-        boolean headerOnly = batch.lastOffset() < bounds.flushedOffset() && !batch.isControl();
+        headerOnly = batch.lastOffset() < bounds.flushedOffset() && !batch.isControl();
         skipping = headerOnly && batch.sizeInBytes() > HEADERS_BYTES;
         if (!headerOnly && !isCrcValid()) {
             return "its CRC is wrong";
@@ -174,6 +179,7 @@ final class BatchScan {
     }
 
     private String findLegacyDefect() throws IOException {
+        headerOnly = false;
         Optional<RecordBatch> message =
                 LegacyMessage.hasMagic(batch) ? LegacyMessage.read(file, position, sizeBytes) : Optional.empty();
         if (message.isEmpty()) {
@@ -217,6 +223,16 @@ final class BatchScan {
      */
     RecordBatch batch() {
         return batch;
+    }
+
+    /** Shows the current batch to {@code visitor}. */
+    void show(LogSegment segment, BatchVisitor visitor) throws IOException {
+        if (headerOnly && visitor.doubts(batch) && !isCrcValid()) {
+            LOG.warn("{}", describe(position, "its CRC is wrong", batch.baseOffset(), batch.nextOffset()));
+            visitor.passDamagedBatch(batch);
+        } else {
+            visitor.visit(segment, batch, position());
+        }
     }
 
     /** A copy of {@link #batch}. */
@@ -320,8 +336,12 @@ final class BatchScan {
      * @param untilOffset the offset of the next good record
      */
     String describeDamage(long untilOffset) {
-        return file.path() + " is damaged at position " + damagedAt + ": " + damage + ". The records from offset "
-                + damagedOffset + " to " + (untilOffset - 1) + " cannot be read";
+        return describe(damagedAt, damage, damagedOffset, untilOffset);
+    }
+
+    private String describe(long at, String defect, long fromOffset, long untilOffset) {
+        return file.path() + " is damaged at position " + at + ": " + defect + ". The records from offset " + fromOffset
+                + " to " + (untilOffset - 1) + " cannot be read";
     }
 
     /**

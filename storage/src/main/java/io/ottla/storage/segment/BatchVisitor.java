@@ -10,6 +10,14 @@ public interface BatchVisitor {
     /** Receives the next undamaged batch. The view {@code batch} is valid only during the call. */
     void visit(LogSegment segment, RecordBatch batch, int position) throws IOException;
 
+    /** True if the batch's CRC must be checked before {@link #visit}, even if the batch was flushed. */
+    default boolean doubts(RecordBatch header) {
+        return false;
+    }
+
+    /** Called instead of {@link #visit} for a doubted batch whose CRC is wrong. Its offsets fit the segment. */
+    default void passDamagedBatch(RecordBatch header) {}
+
     /**
      * Called instead of {@link #visit} if the transaction marker at {@code offset} is damaged. The producer's
      * transaction has ended there.

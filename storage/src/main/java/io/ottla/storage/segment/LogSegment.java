@@ -361,7 +361,7 @@ public final class LogSegment implements Retention.Segment, DatedSegment {
         scan.reportDamagedMarkers(offset, endOffset, visitor);
         while (found && scan.batch().baseOffset() < endOffset) {
             if (scan.batch().lastOffset() >= offset) {
-                visitor.visit(this, scan.batch(), scan.position());
+                scan.show(this, visitor);
             }
             found = scan.advance();
             scan.reportDamagedMarkers(offset, endOffset, visitor);

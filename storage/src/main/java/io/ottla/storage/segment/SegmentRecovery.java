@@ -52,7 +52,7 @@ final class SegmentRecovery {
             goodBytes = scan.endPosition();
             indexes.writeFull();
             indexes.noteAppended(batch, scan.position(), indexIntervalBytes);
-            visitor.visit(segment, batch, scan.position());
+            scan.show(segment, visitor);
         }
         indexes.finish();
         return SegmentEnd.of(

@@ -142,10 +142,14 @@ final class FollowerCuts {
         long recoveryPoint = partition.log().recoveryPoint();
         long logStartOffset = partition.log().logStartOffset();
         long highWatermark = partition.log().highWatermark();
+        boolean wasDamaged = partition.log().health().isDamaged();
         table.failures().guarded(partition, turn, work);
         if (!isAvailable(partition)) {
             then.ended(LOG_FAILED);
             return;
+        }
+        if (!wasDamaged && partition.log().health().isDamaged()) {
+            table.failures().announceDamage(partition, turn);
         }
         table.touch(partition, turn);
         if (partition.log().recoveryPoint() == recoveryPoint

@@ -94,7 +94,6 @@ public final class PartitionFailures {
         if (!partition.log().health().noteDamage(range.fromOffset(), range.toOffset())) {
             return;
         }
-        partition.log().coldReads().distrust();
         if (damageLines == null) {
             damageLines = new LineLimit(more -> LOG.error("Found damaged records in {} more places", more));
         }
@@ -109,6 +108,12 @@ public final class PartitionFailures {
                     description,
                     outlook);
         }
+        announceDamage(partition, turn);
+    }
+
+    /** Acts on damage that the log's health has just got. A truncation may find some when it reads the producers. */
+    public void announceDamage(Partition partition, ShardTurn turn) {
+        partition.log().coldReads().distrust();
         damageListeners.forEach(listener -> listener.accept(partition, turn));
     }
 
