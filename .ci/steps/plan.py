@@ -75,11 +75,12 @@ SEEDS_OF_CLUSTER = 10_000
 
 # The seeds in one step of a sweep, by the cost of a seed. A simulation without a line gets the smallest number.
 SEEDS_A_STEP = {
-    **dict.fromkeys(["Broker", "Cluster", "Group", "ShareGroup", "Streams", "Tiered"], 1_000),
     "Schema": 500,
-    "SelfBalance": 1_250,
-    **dict.fromkeys(["Controller", "Quorum", "Replication"], 2_500),
-    **dict.fromkeys(["ClassicGroup", "ConsumerGroup", "Transaction"], 5_000),
+    **dict.fromkeys(["SelfBalance", "ShareGroup"], 1_250),
+    "Cluster": 2_000,
+    **dict.fromkeys(["Controller", "Tiered"], 2_500),
+    **dict.fromkeys(["Broker", "ClassicGroup", "ConsumerGroup", "Group", "Quorum", "Replication"], 5_000),
+    **dict.fromkeys(["Streams", "Transaction"], 5_000),
 }
 
 
