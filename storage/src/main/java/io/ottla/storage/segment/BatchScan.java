@@ -30,6 +30,8 @@ final class BatchScan {
     private static final int CRC_START = 21;
     /** The number of bytes to read at once where only the headers of large batches are needed. */
     private static final int HEADERS_BYTES = 4 * 1024;
+    /** The length field of a marker is 66. After a compaction, its timestamp takes up to 9 more bytes. */
+    private static final int MARKER_LENGTH_MAX = 75;
 
     private static final long NONE = Long.MIN_VALUE;
 
@@ -163,7 +165,7 @@ final class BatchScan {
             return "the file ends within the batch";
         }
         // Control batches are checked whole, because producer state is built from their content.
-        headerOnly = batch.lastOffset() < bounds.flushedOffset() && !batch.isControl();
+        headerOnly = batch.lastOffset() < bounds.flushedOffset() && !batch.isControl() && !isMarker(batch);
         skipping = headerOnly && batch.sizeInBytes() > HEADERS_BYTES;
         if (!headerOnly && !isCrcValid()) {
             return "its CRC is wrong";
@@ -312,11 +314,17 @@ final class BatchScan {
                 && damaged.lastOffsetDelta() >= 0;
     }
 
-    private static boolean isMarker(RecordBatch damaged) {
-        return damaged.isControl()
-                && damaged.isTransactional()
-                && damaged.baseSequence() == RecordBatch.NO_SEQUENCE
-                && damaged.recordCount() == 1;
+    /**
+     * True for the header of a transaction marker, even with one flipped bit. Other batches differ in two points or more:
+     * a producer's has a sequence, and a coordinator's is larger.
+     */
+    private static boolean isMarker(RecordBatch header) {
+        int differences = (header.isControl() ? 0 : 1)
+                + (header.isTransactional() ? 0 : 1)
+                + (header.length() <= MARKER_LENGTH_MAX ? 0 : 1)
+                + Integer.bitCount(header.baseSequence() ^ RecordBatch.NO_SEQUENCE)
+                + Integer.bitCount(header.recordCount() ^ 1);
+        return differences <= 1;
     }
 
     /** The records in the last {@link #damage}, which was skipped. */

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.storage.producer.ProducerSettings;
 import io.ottla.storage.segment.AbortedTransaction;
+import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.RecordBatch;
 import java.io.IOException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -20,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DamagedMarkerTest {
     private static final long PRODUCER = 7;
     private static final String FIRST = "00000000000000000000";
+    private static final int TRANSACTIONAL_BIT = 8 * 22 + 4;
+    private static final int CONTROL_BIT = 8 * 22 + 5;
 
     private final LogTestBed bed = LogTestBed.simulated(1);
 
@@ -177,11 +184,71 @@ class DamagedMarkerTest {
         assertThat(bed.log.lastStableOffset()).isEqualTo(5);
     }
 
-    /** Appends a record and the marker of its transaction. */
-    private void transaction(int sequence, boolean commit) {
+    /** The two flags, and a bit each of the sequence and of the number of records. */
+    static IntStream bitsThatTellAMarker() {
+        return IntStream.of(TRANSACTIONAL_BIT, CONTROL_BIT, 8 * 53 + 7, 8 * 56, 8 * 60, 8 * 60 + 1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("bitsThatTellAMarker")
+    void aFlippedBitInTheHeaderLeavesEachOutcomeAsItWas(int bit) throws IOException {
+        flip(transaction(0, false), bit);
+        flip(transaction(1, true), bit);
+        transaction(2, false);
+
+        bed.disk = bed.simulatedDisk().afterKill();
+        bed.open(0, 6, false);
+
+        assertThat(bed.log.abortedTransactions(0, 6))
+                .containsExactly(new AbortedTransaction(PRODUCER, 0, 1, 2), new AbortedTransaction(PRODUCER, 4, 5, 6));
+    }
+
+    @ParameterizedTest
+    @MethodSource("bitsThatTellAMarker")
+    void aTruncationKnowsAMarkerWithAFlippedBitInItsHeader(int bit) throws IOException {
+        long position = transaction(0, true);
+        bed.append("plain");
+        bed.append("truncated");
+        bed.restart();
+        flip(position, bit);
+
+        bed.log.truncateTo(3, bed.nowMs);
+        bed.log.updateHighWatermark(3);
+
+        assertThat(bed.log.lastStableOffset()).isEqualTo(3);
+    }
+
+    /** A coordinator's batch of one offset has no sequence, like a marker, but is larger. */
+    @ParameterizedTest
+    @CsvSource({"1, 1, true", "-1, 36, false"})
+    void damagedRecordsAreNotTakenForAMarker(int sequence, int valueBytes, boolean looksLikeControl)
+            throws IOException {
+        bed.append(bed.builder("value").producer(PRODUCER, (short) 0, 0).transactional());
+        long position = bed.log.sizeBytes();
+        BatchBuilder records = bed.builder("x".repeat(valueBytes)).producer(PRODUCER, (short) 0, sequence);
+        bed.stage(records.transactional().build(), AppendOrigin.COORDINATOR);
+        bed.log.write();
+        flip(position, looksLikeControl ? CONTROL_BIT : 8 * RecordBatch.HEADER_SIZE);
+        bed.append("plain");
+
+        bed.disk = bed.simulatedDisk().afterKill();
+        bed.open(0, 3, false);
+        bed.log.updateHighWatermark(3);
+
+        assertThat(bed.log.lastStableOffset()).isZero();
+    }
+
+    /** Appends a record and the marker of its transaction. Returns the marker's position. */
+    private long transaction(int sequence, boolean commit) {
         bed.append(bed.builder("value").producer(PRODUCER, (short) 0, sequence).transactional());
+        long position = bed.log.sizeBytes();
         bed.stage(LogTestBed.marker(PRODUCER, (short) 0, commit, bed.nowMs), AppendOrigin.COORDINATOR);
         bed.log.write();
+        return position;
+    }
+
+    private void flip(long position, int bit) throws IOException {
+        bed.simulatedDisk().flipBit(bed.folder.resolve(FIRST + ".log"), 8 * position + bit);
     }
 
     /** Damages the last batch of the first segment. */
