@@ -41,11 +41,13 @@ final class ProducerAppends {
 
     /**
      * True if a header tells of a new producer, epoch, sequence or transaction. One flipped bit in it could fence a
-     * producer, or begin a transaction that nobody ends. A header that the table expects confirms itself.
+     * producer, or begin a transaction that nobody ends. A header that the table expects confirms itself, if its number
+     * of records confirms its last sequence.
      */
     static boolean isNews(RecordBatch header, ProducerStateTable producers) {
         return header.producerId() != RecordBatch.NO_PRODUCER_ID
-                && !producers.expects(records(header, header.baseOffset()));
+                && (header.recordCount() != header.lastOffsetDelta() + 1
+                        || !producers.expects(records(header, header.baseOffset())));
     }
 
     /** The data of a marker; empty for control batches that do not end a transaction. */

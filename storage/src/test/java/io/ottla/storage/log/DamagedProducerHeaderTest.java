@@ -18,6 +18,7 @@ class DamagedProducerHeaderTest {
     private static final String FIRST = "00000000000000000000.log";
     private static final long PRODUCER = 7;
     private static final int TRANSACTIONAL_BIT = 8 * 22 + 4;
+    private static final int LAST_OFFSET_DELTA_BIT = 8 * 26;
     private static final int PRODUCER_ID_BIT = 8 * 43;
     private static final int EPOCH_BIT = 8 * 52;
     private static final int RECORD_COUNT_BIT = 8 * 57;
@@ -71,6 +72,22 @@ class DamagedProducerHeaderTest {
         bed.log.truncateTo(4, bed.nowMs);
 
         assertThat(bed.log.health().damage()).containsExactly(new OffsetRange(2, 3));
+    }
+
+    @Test
+    void aBatchWhoseLastOffsetIsTooLowIsLeftOut() throws IOException {
+        bed.append(bed.builder("first").producer(PRODUCER, (short) 0, 0));
+        long position = bed.log.sizeBytes();
+        bed.append(bed.builder("second", "and third").producer(PRODUCER, (short) 0, 1));
+        bed.append("fourth");
+        bed.append("fifth");
+        bed.restart();
+        flip(position, LAST_OFFSET_DELTA_BIT);
+
+        bed.log.truncateTo(4, bed.nowMs);
+
+        assertKnowsOnlyTheFirstBatch();
+        assertThat(bed.log.health().isDamaged()).isTrue();
     }
 
     /** Returns the position of the producer's second batch. Two batches without a producer follow it. */
