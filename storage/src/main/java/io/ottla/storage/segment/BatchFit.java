@@ -35,7 +35,8 @@ enum BatchFit {
             return NOT_FOLLOWED;
         }
         if (next.baseOffset() >= batch.nextOffset()) {
-            return FITS;
+            // The offsets of a segment fit an int. Record bytes that look like a header seldom do.
+            return next.baseOffset() - batch.nextOffset() <= Integer.MAX_VALUE ? FITS : NOT_FOLLOWED;
         }
         // The number of offsets between the batch before this one and the next batch. If this batch has more offsets,
         // those of the next batch are wrong. If it has exactly as many, it belongs there, and its own offsets are

@@ -43,6 +43,12 @@ class DamageModelTest {
         seeds.forEach(this::run);
     }
 
+    /** With this seed, a wrong length points at bytes of the next batch that have the magic number. */
+    @Test
+    void recordBytesAreNotTakenForAHeader() throws IOException {
+        run(482_602_951);
+    }
+
     private void run(long seed) throws IOException {
         Random random = new Random(seed);
         LogTestBed bed = LogTestBed.simulated(seed)
