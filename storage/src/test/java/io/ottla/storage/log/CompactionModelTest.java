@@ -160,6 +160,8 @@ class CompactionModelTest {
                 bed.log.truncateTo(batchStart, bed.nowMs);
                 model.tailMap(batchStart, true).clear();
                 modelEnd = batchStart;
+                // The log may start within that batch.
+                modelStart = Math.min(modelStart, batchStart);
             }
         }
     }
