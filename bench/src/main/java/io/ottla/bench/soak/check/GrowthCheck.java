@@ -26,6 +26,7 @@ final class GrowthCheck implements Check {
     private final Findings findings;
     private final Map<Series, List<Sample>> samples = new LinkedHashMap<>();
     private final List<Trend> trends = new ArrayList<>();
+    private long beganLine;
     private long beganMs;
     private long durationMs;
 
@@ -36,6 +37,7 @@ final class GrowthCheck implements Check {
     @Override
     public void see(Entry entry) {
         if (entry.event() instanceof Began began) {
+            beganLine = entry.line();
             beganMs = entry.timeMs();
             durationMs = began.durationMs();
         } else if (entry.event() instanceof Sampled one) {
@@ -47,12 +49,21 @@ final class GrowthCheck implements Check {
     @Override
     public void finish() {
         samples.forEach(this::judge);
+        boolean hasSteadyNode = samples.keySet().stream()
+                .anyMatch(series -> series.isJudged() && series.gauge().isOfProcess());
+        if (isLongEnough() && !hasSteadyNode) {
+            findings.add(Anomaly.Kind.NO_WORK, "the node without restarts has no samples", beganLine);
+        }
+    }
+
+    private boolean isLongEnough() {
+        return durationMs >= SHORTEST_RUN.toMillis();
     }
 
     private void judge(Series series, List<Sample> all) {
         List<Sample> third = sorted(all, durationMs / 2, durationMs * 3 / 4);
         List<Sample> last = sorted(all, durationMs * 3 / 4, Long.MAX_VALUE);
-        boolean isJudged = series.isJudged() && durationMs >= SHORTEST_RUN.toMillis();
+        boolean isJudged = series.isJudged() && isLongEnough();
         Trend trend = new Trend(series.node(), series.gauge(), median(third), median(last), isJudged);
         trends.add(trend);
         String name = series.gauge() + " of node " + series.node();
@@ -61,6 +72,9 @@ final class GrowthCheck implements Check {
                     Anomaly.Kind.NO_WORK,
                     name + " has too few samples",
                     all.getLast().line());
+        } else if (isJudged && all.stream().allMatch(sample -> sample.value() == 0)) {
+            findings.add(
+                    Anomaly.Kind.NO_WORK, name + " is always 0", all.getLast().line());
         } else if (isJudged && trend.grows()) {
             String text = name + " grows from " + middle(third).value() + " to "
                     + middle(last).value();

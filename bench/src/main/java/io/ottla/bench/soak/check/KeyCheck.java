@@ -2,6 +2,7 @@ package io.ottla.bench.soak.check;
 
 import io.ottla.bench.soak.history.Entry;
 import io.ottla.bench.soak.history.Event;
+import io.ottla.bench.soak.history.Event.Drained;
 import io.ottla.bench.soak.history.Event.Scanned;
 import io.ottla.bench.soak.history.Event.Sent;
 import java.util.ArrayList;
@@ -15,6 +16,9 @@ import java.util.TreeSet;
 
 /** A scan of a compacted log has the last owed record of each key. After a tombstone, it may also lack the key. */
 final class KeyCheck implements Check {
+    /** Longer than any outage. A scan ends at the last stable offset, so a hanging transaction would hide all after it. */
+    private static final long SCANNED_WITHIN_MS = 300_000;
+
     /** The keys of one log. */
     private static final class Keys {
         /** The records that were sent so far and may be committed, the oldest first. */
@@ -22,12 +26,16 @@ final class KeyCheck implements Check {
 
         /** The keys that a scan may have to contain. Deleted keys leave, so that a scan's cost follows its size. */
         final Set<Long> live = new TreeSet<>();
+
+        /** The end of the latest scan. */
+        long end;
     }
 
     private final Facts facts;
     private final Findings findings;
     private final Map<String, Keys> logs = new HashMap<>();
     private final Set<Write> defiedTombstones = new HashSet<>();
+    private final Set<Write> unreached = new HashSet<>();
 
     KeyCheck(Facts facts, Findings findings) {
         this.facts = facts;
@@ -47,6 +55,20 @@ final class KeyCheck implements Check {
             }
         } else if (entry.event() instanceof Scanned scan) {
             check(scan, entry.line());
+            keys(scan.log()).end = scan.end();
+            checkEnd(scan.log(), entry);
+        } else if (entry.event() instanceof Drained) {
+            logs.keySet().stream().sorted().forEach(log -> checkEnd(log, entry));
+        }
+    }
+
+    private void checkEnd(String log, Entry entry) {
+        Map.Entry<Long, Write> next = facts.log(log).ceilingEntry(keys(log).end);
+        if (next != null
+                && entry.timeMs() - next.getValue().sentMs > SCANNED_WITHIN_MS
+                && unreached.add(next.getValue())) {
+            String text = "the scans do not reach " + next.getValue();
+            findings.add(Anomaly.Kind.NO_PROGRESS, text, next.getValue().placedLine, entry.line());
         }
     }
 

@@ -8,6 +8,7 @@ import io.ottla.bench.soak.history.Event.Delivered;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** A share group accepts each owed record, and never gets it again once that is confirmed. */
@@ -68,11 +69,24 @@ final class ShareCheck implements Check {
         }
     }
 
+    /** A group owes all partitions of its topic, even one from which it never got a record. */
+    private void addOtherLogsOfTopic(Share share) {
+        facts.logNames().stream()
+                .filter(log -> topicOf(log).equals(topicOf(share.log())))
+                .sorted()
+                .forEach(log -> attempts(new Share(share.group(), log)));
+    }
+
+    private static String topicOf(String log) {
+        return log.substring(0, log.lastIndexOf('-'));
+    }
+
     @Override
     public void finish() {
         if (facts.drainedLine() == 0) {
             return;
         }
+        List.copyOf(attempts.keySet()).forEach(this::addOtherLogsOfTopic);
         attempts.forEach((share, offsets) -> facts.owed(share.log(), 0, Long.MAX_VALUE)
                 .filter(write -> !write.isReportedMissing && !offsets.get(Math.toIntExact(write.offset)))
                 .forEach(write -> findings.add(

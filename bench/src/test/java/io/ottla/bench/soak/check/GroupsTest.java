@@ -3,8 +3,10 @@ package io.ottla.bench.soak.check;
 import static io.ottla.bench.soak.check.Script.LOG;
 
 import io.ottla.bench.soak.check.Anomaly.Kind;
+import io.ottla.bench.soak.history.Event;
 import io.ottla.bench.soak.history.Event.Accepted;
 import io.ottla.bench.soak.history.Event.Accepting;
+import io.ottla.bench.soak.history.Event.Created;
 import io.ottla.bench.soak.history.Event.Delivered;
 import io.ottla.bench.soak.history.Event.OffsetInDoubt;
 import io.ottla.bench.soak.history.Event.OffsetStored;
@@ -112,5 +114,15 @@ class GroupsTest {
         deliver("b", 0L);
         script.pass(1);
         script.assertOnly(Kind.SHARE_RECORD_REDELIVERED, confirmation, deliver("b", 1L));
+    }
+
+    @Test
+    void aPartitionThatNoWorkerEverGotIsLost() {
+        acceptAll();
+        script.add(new Created("plain-1", false, Script.RETENTION_MS));
+        long id = script.acked(script.send("writer", "plain-1", Event.NONE, false, Event.NONE, Event.NONE), 0);
+        script.read("plain-1", 0, id);
+
+        script.assertOnly(Kind.SHARE_RECORD_LOST);
     }
 }

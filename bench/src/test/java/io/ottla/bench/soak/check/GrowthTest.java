@@ -16,6 +16,7 @@ class GrowthTest {
         script.add(new Began(1, minutes * MINUTE_MS, 0));
         for (long minute = 0; minute < minutes; minute++) {
             script.add(new Sampled(1, gauge, atMinute.applyAsLong(minute), isJudged));
+            script.add(new Sampled(2, Gauge.OPEN_FILES, 100, true));
             script.pass(MINUTE_MS);
         }
         return script;
@@ -71,5 +72,20 @@ class GrowthTest {
         script.add(new Began(1, 120 * MINUTE_MS, 0));
         script.add(new Sampled(1, Gauge.HEAP_KIB, 20_000, true));
         script.assertOnly(Kind.NO_WORK);
+    }
+
+    @Test
+    void aLongRunWithoutSamplesOfTheSteadyNodeFails() {
+        Script script = new Script();
+        script.add(new Began(1, 120 * MINUTE_MS, 0));
+        script.add(new Sampled(1, Gauge.HEAP_KIB, 20_000, false));
+
+        script.assertOnly(Kind.NO_WORK);
+    }
+
+    /** A metric or a folder with another name reads as 0. */
+    @Test
+    void aGaugeThatMeasuresNothingFails() {
+        run(120, Gauge.THREADS, true, minute -> 0).assertOnly(Kind.NO_WORK);
     }
 }

@@ -69,4 +69,24 @@ class KeysTest {
         script.acked(send(true, TRANSACTION), 1);
         script.assertOnly(Kind.LOST_WRITE, valueAck, scan(3));
     }
+
+    /** A transaction that hangs would hide all later records from the scans. */
+    @Test
+    void scansMustNotEndBeforeARecordForMinutes() {
+        script.pass(300_000);
+        scan(0);
+        script.pass(1);
+        long late = scan(0);
+        scan(0);
+        scan(1, 0, value);
+
+        script.assertOnly(Kind.NO_PROGRESS, valueAck, late);
+    }
+
+    @Test
+    void aLogWithoutScansFails() {
+        script.pass(300_001);
+
+        script.assertOnly(Kind.NO_PROGRESS, valueAck);
+    }
 }
