@@ -150,6 +150,8 @@ def main(checkout: Path, build: Step, steps: list[Step]) -> int:
     for name in options.names:
         if not any(is_named(step, name) for step in steps):
             parser.error(f"there is no step or group '{name}'; --list shows them")
+    if options.results.is_file():
+        parser.error(f"--results needs a folder, and {options.results} is a file")
     chosen = [step for step in steps if not options.names or any(is_named(step, name) for name in options.names)]
     run = Run(checkout, Journal(options.results.resolve()), build, options.seed)
     if options.list:

@@ -97,6 +97,10 @@ class Runner(unittest.TestCase):
         self.assertEqual(self.long("one/a", "on"), (2, []))
         self.assertIn("no step or group 'on'", self.output)
 
+    def test_a_file_is_refused_as_the_folder_of_results(self) -> None:
+        self.assertEqual(self.long("--results", "source"), (2, []))
+        self.assertIn("--results needs a folder", self.output)
+
     def test_a_failure_stops_no_other_step_and_keeps_its_seed(self) -> None:
         self.script("one/a", "echo the cause; exit 3")
         self.assertEqual(self.long(), (1, ["build", "one/a", "one/b", "two/c"]))
