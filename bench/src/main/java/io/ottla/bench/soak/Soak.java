@@ -20,11 +20,16 @@ import picocli.CommandLine.Spec;
 /** The command. Its exit code is 0 if the run has passed, 1 if it has failed, and 2 for a wrong use. */
 @Command(
         name = "bench/soak",
-        mixinStandardHelpOptions = true,
         description = "Runs three nodes with all features under faults, and checks what the clients saw.")
 public final class Soak implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "lists the options")
+    boolean help;
 
     @Option(names = "--time", description = "such as 90s, 20m or 2h; ${DEFAULT-VALUE} by default")
     private String time = "10m";
@@ -55,13 +60,13 @@ public final class Soak implements Callable<Integer> {
     }
 
     static CommandLine command() {
-        return new CommandLine(new Soak());
+        return new CommandLine(new Soak()).setCaseInsensitiveEnumValuesAllowed(true);
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (history != null) {
-            require(Files.isRegularFile(history), "--check names no file: " + history);
+            require(Files.isRegularFile(history), "--check names no file: " + history.toAbsolutePath());
             try {
                 return check(history);
             } catch (IllegalArgumentException unreadable) {
