@@ -17,8 +17,13 @@ public record AppendRequest(AppendOrigin origin, int leaderEpoch, long nowMs, lo
         this(origin, leaderEpoch, nowMs, Verification.NO_TICKET, (short) 0);
     }
 
-    /** True if the log assigns offsets and leader epoch. A replicated batch has them already. */
+    /** True if the log assigns the offsets. */
     boolean givesOffsets() {
+        return !origin.isCopy();
+    }
+
+    /** True if the log stamps its leader epoch into the batch. */
+    boolean givesEpoch() {
         return origin != AppendOrigin.REPLICATION;
     }
 

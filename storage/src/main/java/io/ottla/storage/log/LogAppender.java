@@ -159,7 +159,7 @@ final class LogAppender {
             rollBefore(firstOffset, request.nowMs());
         }
         batch.stampBaseOffset(firstOffset);
-        if (request.givesOffsets()) {
+        if (request.givesEpoch()) {
             batch.stampLeaderEpoch(request.leaderEpoch());
         }
         if (stampTime) {

@@ -107,6 +107,16 @@ public final class OffsetSearch {
         return Optional.empty();
     }
 
+    /** The header of the batch at the log's end; empty if the log is empty, or ends with a gap or damage. */
+    public Optional<RecordBatch> lastBatch() {
+        long last = log.logEndOffset - 1;
+        return last < log.localStartOffset()
+                ? Optional.empty()
+                : guard.runRepeatable(
+                        "searching",
+                        () -> log.segments.get(log.segments.floor(last)).headerAt(last));
+    }
+
     /** The largest timestamp in the last segment that has batches; -1 when there is none. */
     public long lastTimestamp() {
         return guard.runRepeatable("searching", () -> {

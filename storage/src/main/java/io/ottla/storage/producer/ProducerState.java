@@ -101,11 +101,42 @@ final class ProducerState {
 
     /** True if {@code records} are the next batch, with the same epoch and within the same transaction, if any. */
     boolean isContinuedBy(ProducerAppend.Records records) {
-        boolean hadMarker = coordinatorEpoch >= 0;
         return batches > 0
                 && records.producerEpoch() == epoch
                 && Sequence.follows(lastSequence(), records.firstSequence())
-                && (records.transactional() ? inTransaction() : !inTransaction() && !hadMarker);
+                && (records.transactional() ? inTransaction() : !inTransaction() && !hadMarker());
+    }
+
+    /**
+     * True if this state was copied from another cluster, and {@code records} are the first of another producer with
+     * the same id. Only the timestamp tells these from a retry of the copied producer's first batch.
+     */
+    boolean isOfAnotherCluster(ProducerAppend.Records records, long copiedEndOffset) {
+        if (batches == 0 || lastOffset() >= copiedEndOffset || inTransaction() || records.firstSequence() != 0) {
+            return false;
+        }
+        AppendedBatch earlier = find(0, records.lastSequence());
+        return earlier == null || earlier.timestampMs() != records.maxTimestampMs();
+    }
+
+    /**
+     * Forgets the batches of a copied producer once another producer has begun under its id. That producer's next
+     * batches would pass for retries of the copied ones.
+     */
+    void forgetReplaced(long copiedEndOffset) {
+        int copied = 0;
+        while (copied < batches && window[copied].lastOffset() < copiedEndOffset) {
+            copied++;
+        }
+        if (copied > 0 && copied < batches && window[copied].firstSequence() == 0) {
+            batches -= copied;
+            System.arraycopy(window, copied, window, 0, batches);
+            isRestored = false;
+        }
+    }
+
+    boolean hadMarker() {
+        return coordinatorEpoch >= 0;
     }
 
     /** Adds a marker; returns the first offset of the transaction that it ends. */

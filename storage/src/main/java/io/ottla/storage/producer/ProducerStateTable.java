@@ -39,6 +39,9 @@ public final class ProducerStateTable {
     private final UndoLog undoLog = new UndoLog();
     private ProducerSettings settings;
     private long endOffset;
+    /** The records before this offset were copied from another cluster. */
+    private long copiedEndOffset;
+
     private int thinnedAt = THINNED_FROM;
     /** The {@link #endOffset} when the table was last thinned out. */
     private long thinnedOffset;
@@ -107,6 +110,10 @@ public final class ProducerStateTable {
      */
     public AppendVerdict decide(ProducerAppend.Records records, AppendOrigin origin, long ticket) {
         ProducerState known = producers.get(records.producerId());
+        if (origin == AppendOrigin.CLIENT && known != null && copiedEndOffset > 0) {
+            known.forgetReplaced(copiedEndOffset);
+            known = known.isOfAnotherCluster(records, copiedEndOffset) ? null : known;
+        }
         if (origin == AppendOrigin.CLIENT && known != null && records.producerEpoch() == known.epoch()) {
             AppendedBatch earlier = known.find(records.firstSequence(), records.lastSequence());
             if (earlier != null) {
@@ -114,7 +121,7 @@ public final class ProducerStateTable {
             }
         }
         AppendVerdict.Rejected rejected = null;
-        if (origin != AppendOrigin.REPLICATION) {
+        if (!origin.isCopy()) {
             rejected = AppendRules.fenced(known, records, partition);
             if (rejected == null && isUnverified(known, records, ticket)) {
                 rejected = new AppendVerdict.Rejected(
@@ -149,7 +156,7 @@ public final class ProducerStateTable {
      * @param transactionVersion the version of the transaction protocol, from 0 to 2
      */
     public AppendVerdict decide(ProducerAppend.Marker marker, AppendOrigin origin, short transactionVersion) {
-        if (origin == AppendOrigin.REPLICATION) {
+        if (origin.isCopy()) {
             return AppendVerdict.Accepted.INSTANCE;
         }
         ProducerState known = producers.get(marker.producerId());
@@ -299,6 +306,24 @@ public final class ProducerStateTable {
     public boolean hasTransactionBefore(long producerId, int epoch) {
         ProducerState known = producers.get(producerId);
         return known != null && known.inTransaction() && known.epoch() < epoch;
+    }
+
+    /**
+     * Lets clients write after records that were copied from another cluster. Idempotent producers of that cluster stay
+     * known, so that their retries are recognised. Its transactional producers cannot go on here. They are forgotten,
+     * or they could fence a producer of this cluster with the same id. Each leader calls this.
+     *
+     * @param uniqueIdsFrom no id from here on belongs to producers of both clusters
+     */
+    public void takeOver(long copiedEndOffset, long uniqueIdsFrom) {
+        this.copiedEndOffset = copiedEndOffset;
+        producers
+                .values()
+                .removeIf(state -> state.producerId() < uniqueIdsFrom
+                        && state.hadMarker()
+                        && !state.inTransaction()
+                        && state.lastOffset() < copiedEndOffset);
+        count();
     }
 
     // Offsets.

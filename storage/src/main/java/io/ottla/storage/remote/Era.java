@@ -4,8 +4,9 @@ import io.ottla.storage.producer.ProducerSnapshot;
 import java.util.random.RandomGenerator;
 
 /**
- * A range of a million leader epochs. A new partition begins in the first, and each restore moves it to the next. So its
- * epochs exceed all that the lost cluster has used, even those that only clients remember.
+ * A range of a million leader epochs. A new partition begins in the first, and each restore moves it to the next.
+ * So do the start of a mirror and its promotion. The epochs then exceed all that the other cluster has used,
+ * even those that only clients remember.
  */
 public final class Era {
 
@@ -19,9 +20,14 @@ public final class Era {
         return leaderEpoch / EPOCHS * EPOCHS;
     }
 
+    /** The lowest epoch of the era after that of {@code leaderEpoch}. */
+    public static int startAfter(int leaderEpoch) {
+        return startOf(leaderEpoch) + EPOCHS;
+    }
+
     /** Chooses the first epoch of a restored partition. It is random, since two clusters may restore the same topic. */
     public static int epochAfter(int highestEpoch, RandomGenerator random) {
-        return startOf(highestEpoch) + EPOCHS + random.nextInt(EPOCHS / 10);
+        return startAfter(highestEpoch) + random.nextInt(EPOCHS / 10);
     }
 
     /**

@@ -143,7 +143,7 @@ final class ReferenceProducers {
             case CLIENT -> org.apache.kafka.storage.internals.log.AppendOrigin.CLIENT;
             case COORDINATOR -> org.apache.kafka.storage.internals.log.AppendOrigin.COORDINATOR;
             case RAFT -> org.apache.kafka.storage.internals.log.AppendOrigin.RAFT_LEADER;
-            case REPLICATION -> org.apache.kafka.storage.internals.log.AppendOrigin.REPLICATION;
+            case REPLICATION, MIRROR -> org.apache.kafka.storage.internals.log.AppendOrigin.REPLICATION;
         };
     }
 

@@ -28,6 +28,16 @@ public record TransactionMarker(boolean commit, int coordinatorEpoch) {
                 .flip();
     }
 
+    /** A new control batch with this marker. */
+    public ByteBuffer batch(long producerId, short producerEpoch, long nowMs) {
+        return new BatchBuilder()
+                .producer(producerId, producerEpoch, RecordBatch.NO_SEQUENCE)
+                .transactional()
+                .control()
+                .append(nowMs, key(), value())
+                .build();
+    }
+
     /** Reads a marker. Newer versions of the value start with the same fields. */
     public static TransactionMarker of(BatchRecord record) {
         ControlType type = ControlType.of(record);
