@@ -95,6 +95,16 @@ public final class BrokerConfigs {
         return given;
     }
 
+    /** True if any key belongs to a mirror. */
+    public boolean namesSources() {
+        for (String key : given.keySet()) {
+            if (key.startsWith(OttlaConfigKeys.OF_MIRRORS)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The dynamic values for all brokers. They are valid, except in a copy by {@link #proposing}. */
     public Map<String, String> dynamicOfAll() {
         return dynamicOfAll;

@@ -36,9 +36,10 @@ public final class DynamicBrokerCheck {
     /** Matches login settings, such as {@code sasl.jaas.config} and {@code listener.name.inside.sasl.jaas.config}. */
     private static final Pattern LOGIN_KEY = Pattern.compile("(listener\\.name\\.[^.]+\\.([^.]+\\.)?)?sasl\\..*");
 
-    /** Matches Ottla's own settings, which only a start reads. The other keys of balancing are marks that it leaves. */
+    /** Matches Ottla's own settings, which only a start reads. The others are left by the commands for balancing and mirrors. */
     private static final Pattern OWN_SETTING =
-            Pattern.compile("ottla\\.((?!balance\\.).+|balance\\.bytes\\.per\\.second)");
+            Pattern.compile("ottla\\.((?!balance\\.|mirror\\.[^.]+\\.(topics|groups|acls|throttle|cluster\\.id)$).+"
+                    + "|balance\\.bytes\\.per\\.second)");
 
     private DynamicBrokerCheck() {}
 

@@ -13,6 +13,15 @@ public final class OttlaConfigKeys {
     /** The same for values. */
     public static final String VALUE_VALIDATION = "ottla.value.schema.validation";
 
+    /** The beginning of all keys of mirrors, of topics and of brokers. */
+    public static final String OF_MIRRORS = "ottla.mirror.";
+    /** Of a topic that is or was a mirror: where its records come from. See {@link TopicMirror}. */
+    public static final String MIRROR_SOURCE = OF_MIRRORS + "source";
+    /** Of such a topic: {@code copying}, {@code promoting} or {@code promoted}. */
+    public static final String MIRROR_STATE = OF_MIRRORS + "state";
+    /** Of such a topic, a list: the partitions that are no longer copied, each as {@code partition:reason}. */
+    public static final String MIRROR_STOPPED = OF_MIRRORS + "stopped";
+
     private static final String NO_VALIDATION = "none";
 
     /** Of a share group, an int: the pause before a record's second delivery. It doubles with each further one. */
@@ -31,7 +40,12 @@ public final class OttlaConfigKeys {
 
     static ConfigKey[] ofTopic() {
         return new ConfigKey[] {
-            duration(DELIVERY_DELAY_MS, ConfigType.LONG, 0L), validation(KEY_VALIDATION), validation(VALUE_VALIDATION)
+            duration(DELIVERY_DELAY_MS, ConfigType.LONG, 0L),
+            validation(KEY_VALIDATION),
+            validation(VALUE_VALIDATION),
+            key(MIRROR_SOURCE, ConfigType.STRING, "", ConfigRule.ANY),
+            key(MIRROR_STATE, ConfigType.STRING, "", ConfigRule.ANY),
+            key(MIRROR_STOPPED, ConfigType.LIST, List.of(), ConfigRule.ANY)
         };
     }
 

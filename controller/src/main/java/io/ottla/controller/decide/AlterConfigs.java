@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * Controller command: replaces the whole configuration of each given resource. Keys that the request leaves out get
- * their defaults again. Clients from before KIP-339 use this command. Newer clients send {@link
+ * their defaults again, except those of a mirror. Clients from before KIP-339 use this command. Newer clients send {@link
  * IncrementalAlterConfigs}. The changes of one resource succeed or fail together. All successful changes become visible
  * at once.
  *
@@ -30,7 +30,9 @@ public record AlterConfigs(Map<ConfigResource, Map<String, Optional<String>>> co
         configs.forEach((resource, values) -> {
             SortedMap<String, Optional<String>> changes = new TreeMap<>(values);
             for (String key : input.image().configs().of(resource).keySet()) {
-                changes.putIfAbsent(key, Optional.empty());
+                if (!ConfigChange.isOfMirror(resource, key)) {
+                    changes.putIfAbsent(key, Optional.empty());
+                }
             }
             ConfigChange change =
                     ConfigChange.of(resource, changes, input).checkedBy(input.policy(), resource, values.keySet());

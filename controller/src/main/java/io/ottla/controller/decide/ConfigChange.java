@@ -1,5 +1,6 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.record.VersionedRecord;
@@ -75,10 +76,25 @@ record ConfigChange(List<VersionedRecord> records, Optional<ApiError> error) {
         if (error.isPresent()) {
             return new ConfigChange(List.of(), error);
         }
+        if (!resourceIsNew && (hasKeysOfMirrors(resource, before) || hasKeysOfMirrors(resource, after))) {
+            Optional<ApiError> refusal = MirrorChanges.refusal(before, after);
+            if (refusal.isPresent()) {
+                return new ConfigChange(List.of(), refusal);
+            }
+            records.addAll(MirrorChanges.records(resource.name(), before, after, input));
+        }
         if (changesMinInsyncReplicas(records) && input.image().features().hasEligibleLeaderReplicas()) {
             records.addAll(EligibleReplicas.cleared(resource, input));
         }
         return new ConfigChange(records, Optional.empty());
+    }
+
+    static boolean hasKeysOfMirrors(ConfigResource resource, Map<String, String> configs) {
+        return configs.keySet().stream().anyMatch(key -> isOfMirror(resource, key));
+    }
+
+    static boolean isOfMirror(ConfigResource resource, String key) {
+        return resource.type() == ConfigResource.Type.TOPIC && key.startsWith(OttlaConfigKeys.OF_MIRRORS);
     }
 
     /** Returns this change, or its refusal by the policy. As in Kafka, the policy sees only the {@code named} keys. */

@@ -1,13 +1,16 @@
 package io.ottla.controller.decide;
 
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.controller.placement.PlacementException;
 import io.ottla.controller.record.VersionedRecord;
+import io.ottla.storage.remote.Era;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -17,8 +20,9 @@ import java.util.OptionalInt;
  *
  * @param topics one entry for each topic
  * @param validateOnly checks the request and writes nothing
+ * @param followsSource true if mirrors grow because their sources have. Only this may change a read-only mirror
  */
-public record CreatePartitions(List<Growth> topics, boolean validateOnly)
+public record CreatePartitions(List<Growth> topics, boolean validateOnly, boolean followsSource)
         implements Mutation<List<CreatePartitions.Outcome>> {
 
     /**
@@ -34,6 +38,10 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly)
 
     public CreatePartitions {
         topics = List.copyOf(topics);
+    }
+
+    public CreatePartitions(List<Growth> topics, boolean validateOnly) {
+        this(topics, validateOnly, false);
     }
 
     /** The reply holds the outcomes in the order of the topics. */
@@ -52,13 +60,17 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly)
         return Decision.ifRoom(records, outcomes, validateOnly, input);
     }
 
-    private static Optional<ApiError> grow(
+    private Optional<ApiError> grow(
             Growth growth, DecisionInput input, Allowance allowance, List<VersionedRecord> records) {
         TopicImage topic = input.image().topics().topic(growth.topic());
         if (topic == null) {
             return Optional.of(new ApiError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
         }
-        Optional<ApiError> error = checkCount(growth, topic);
+        Map<String, String> configs = input.image().configs().ofTopic(topic.name());
+        boolean isMirror = configs.containsKey(OttlaConfigKeys.MIRROR_SOURCE);
+        Optional<ApiError> error = isMirror || followsSource
+                ? MirrorChanges.refusalOfGrowth(configs, followsSource).or(() -> checkCount(growth, topic))
+                : checkCount(growth, topic);
         if (error.isPresent()) {
             return error;
         }
@@ -73,9 +85,11 @@ public record CreatePartitions(List<Growth> topics, boolean validateOnly)
                 }
                 MetadataVersion version = input.version();
                 int id = topic.partitions().size();
+                int leaderEpoch = isMirror ? Era.startOf(topic.partition(0).leaderEpoch()) : 0;
                 for (PartitionRegistration partition : planned.partitions()) {
                     records.add(new VersionedRecord(
-                            partition.toRecord(topic.id(), id, version), version.partitionRecordVersion()));
+                            partition.toRecord(topic.id(), id, version).leaderEpoch(leaderEpoch),
+                            version.partitionRecordVersion()));
                     id++;
                 }
                 yield Optional.empty();

@@ -113,7 +113,13 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
         return total;
     }
 
-    /** Adds the records of one topic. It has an origin if it is restored. */
+    private static Optional<ApiError> refusalAsMirror(NewTopic topic, Optional<RestoreTopic.Origin> origin) {
+        return ConfigChange.hasKeysOfMirrors(ConfigResource.topic(topic.name()), topic.configs())
+                ? MirrorChanges.refusalOfNew(topic, origin)
+                : Optional.empty();
+    }
+
+    /** Adds the records of one topic. It has an origin if it is restored, or is a mirror. */
     static Outcome create(
             NewTopic topic,
             Optional<RestoreTopic.Origin> origin,
@@ -136,8 +142,9 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly)
                             "Null value not supported for topic configs: " + String.join(",", nullConfigs)));
         }
         ConfigChange configs = ConfigChange.ofNewTopic(ConfigResource.topic(topic.name()), topic.configs(), input);
-        if (configs.error().isPresent()) {
-            return new Failed(topic.name(), configs.error().get());
+        Optional<ApiError> badConfigs = configs.error().or(() -> refusalAsMirror(topic, origin));
+        if (badConfigs.isPresent()) {
+            return new Failed(topic.name(), badConfigs.get());
         }
         return switch (TopicLayout.of(topic, input)) {
             case TopicLayout.Refused refused -> new Failed(topic.name(), refused.error());

@@ -6,7 +6,7 @@ import io.ottla.wire.api.ErrorCode;
 import java.util.Map;
 import java.util.Optional;
 
-/** Stands in for a broker's rules in tests of the controller. Knows four topic keys, and refuses the value "bad". */
+/** Stands in for a broker's rules in tests of the controller. Knows a few topic keys, and refuses the value "bad". */
 public final class FakeConfigRules implements ConfigRules {
     private static final Map<String, String> TOPIC_DEFAULTS = Map.of(
             "cleanup.policy", "delete",
@@ -21,7 +21,9 @@ public final class FakeConfigRules implements ConfigRules {
             if (config.getValue().equals("bad")) {
                 return invalid("Invalid value bad for configuration " + config.getKey());
             }
-            if (resource.type() == ConfigResource.Type.TOPIC && !TOPIC_DEFAULTS.containsKey(config.getKey())) {
+            boolean isKnown = TOPIC_DEFAULTS.containsKey(config.getKey())
+                    || config.getKey().startsWith("ottla.mirror.");
+            if (resource.type() == ConfigResource.Type.TOPIC && !isKnown) {
                 return invalid("Unknown topic config name: " + config.getKey());
             }
         }
