@@ -422,6 +422,28 @@ groups:
             Consumers stop there. Check the key prefix, and that no rule of the bucket expires objects.
             See "When something is wrong" in docs/tiered-storage.md.
 
+      - alert: OttlaMirrorBehind
+        expr: max by (job, source) (ottla_mirror_lag_seconds) > 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The mirror of {{ $labels.source }} is {{ $value | humanizeDuration }} behind"
+          description: >-
+            A failover would lose the records of that time. 'ottla mirror status' names the cause.
+            See "Watch it" in docs/mirrors.md.
+
+      - alert: OttlaMirrorStopped
+        expr: sum by (job, source) (ottla_mirror_stopped_partitions) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} partitions are no longer copied from {{ $labels.source }}"
+          description: >-
+            They keep their records. 'ottla mirror status' names the reason.
+            See "A partition has stopped" in docs/mirrors.md.
+
       - alert: OttlaRequestsWait
         expr: max by (job, instance) (ottla_shard_queued_messages) > 1000
         for: 5m

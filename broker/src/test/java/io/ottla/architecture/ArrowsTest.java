@@ -31,6 +31,7 @@ class ArrowsTest {
             "testing",
             "node",
             "config",
+            "mirror",
             "api",
             "observe",
             "schemas",

@@ -20,6 +20,7 @@ public final class Commands {
             case "cluster" -> new ClusterProgram(launcher(), System.in, out, err).run(args);
             case "format", "random-uuid" -> FormatProgram.withoutLog(out, err).run(args);
             case "hot" -> new HotProgram(out, err).run(args);
+            case "mirror" -> new MirrorProgram(out, err).run(args);
             case "move-check" -> new MoveCheckProgram(out, err).run(args);
             case "profile" -> new ProfileProgram(profiles(), System.getenv(), out, err).run(args);
             case "remote" -> new RemoteProgram(out, err).run(args);

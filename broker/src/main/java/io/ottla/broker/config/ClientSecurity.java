@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** The TLS and the login of a command, from a file with the keys of Kafka's clients. */
+/** The TLS and the login of a command or a mirror, from the keys of Kafka's clients. */
 public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> login) {
     public static final ClientSecurity NONE = new ClientSecurity(Optional.empty(), Optional.empty());
 
@@ -34,13 +34,19 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> lo
     /** Like {@link #read}, for the keys that the caller has read from the file. */
     public static ClientSecurity of(GivenKeys given, Path file) {
         try {
-            return SettingsReader.withoutVariables(given.values(), System.getenv(), ClientSecurity::of);
+            return SettingsReader.withoutVariables(
+                    given.values(), System.getenv(), keys -> of(keys, TlsSettings.Use.FOR_CLIENTS));
         } catch (SettingsException e) {
             throw e.at(given.places().getOrDefault(e.key(), file.toString()));
         }
     }
 
-    private static ClientSecurity of(Map<String, String> given) {
+    /** Reads the keys by which a broker is the client of another cluster. Its certificate need not suit a server. */
+    static ClientSecurity ofBroker(Map<String, String> given) {
+        return of(given, TlsSettings.Use.TO_CONTROLLERS);
+    }
+
+    private static ClientSecurity of(Map<String, String> given, TlsSettings.Use use) {
         Map<String, String> keys = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         keys.putAll(given);
         String name = Spelling.plain(PROTOCOL, keys.getOrDefault(PROTOCOL, "PLAINTEXT"));
@@ -48,7 +54,7 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogin> lo
                 .orElseThrow(
                         () -> SettingsException.wrong(PROTOCOL, name, "PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL"));
         return new ClientSecurity(
-                protocol.encrypted() ? Optional.of(TlsReader.read(LISTENER, protocol, keys)) : Optional.empty(),
+                protocol.encrypted() ? Optional.of(TlsReader.read(LISTENER, protocol, keys, use)) : Optional.empty(),
                 protocol.authenticated() ? Optional.of(login(keys)) : Optional.empty());
     }
 

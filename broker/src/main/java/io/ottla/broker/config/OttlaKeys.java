@@ -2,6 +2,7 @@ package io.ottla.broker.config;
 
 import io.ottla.broker.data.partition.CompressionCheck;
 import io.ottla.broker.observe.console.action.Writes;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.driver.MetadataCheck;
 import io.ottla.controller.raft.RaftTimeouts;
 import io.ottla.plugin.PluginThreads;
@@ -74,7 +75,12 @@ final class OttlaKeys {
     }
 
     static boolean has(String key) {
-        return ALL.contains(key);
+        return ALL.contains(key) || ofSource(key).isPresent();
+    }
+
+    /** The key of a client within a key of {@link MirrorSettings}. */
+    static Optional<String> ofSource(String key) {
+        return key.startsWith(OttlaConfigKeys.OF_MIRRORS) ? MirrorSettings.clientKeyOf(key) : Optional.empty();
     }
 
     /** Reads {@value #COMPRESSION_CHECK}. Throws a {@link SettingsException} for an unknown value. */

@@ -26,9 +26,9 @@ public final class Secrets {
 
     private Secrets() {}
 
-    /** True for a known key whose value is a secret, also with the prefix of a listener. */
+    /** True for a known key whose value is a secret, also with the prefix of a listener or a source. */
     static boolean has(String key) {
-        String general = ListenerKey.generalOf(key);
+        String general = OttlaKeys.ofSource(key).orElse(ListenerKey.generalOf(key));
         return TierKeys.LOGIN.contains(general)
                 || ConfigDefinitions.broker()
                         .find(general)

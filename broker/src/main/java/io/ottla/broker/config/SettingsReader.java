@@ -169,6 +169,9 @@ final class SettingsReader {
         }
         PortWatchSettings.check(given);
         BalanceSettings.of(given);
+        if (configs.namesSources()) {
+            MirrorSettings.of(given);
+        }
         if (node.isBroker() && values.booleanValue(TierKeys.ENABLE)) {
             new TierReader(given, values).read();
         }

@@ -47,6 +47,7 @@ final class BrokerRole {
     private final RepairWiring repair;
     private final StallWiring stalls;
     private final TelemetryWiring telemetry;
+    private final Optional<MirrorWiring> mirrors;
 
     /** The parts get each image in this order. The network comes last, since it lets clients in. */
     private final List<BrokerPart> parts;
@@ -80,6 +81,9 @@ final class BrokerRole {
         var logReports = new LogReportWiring(node, service);
         var scrub = new ScrubWiring(node, service.partitions());
         telemetry = new TelemetryWiring(node);
+        mirrors = node.settings().configs().namesSources()
+                ? Optional.of(new MirrorWiring(node, network, service, replication.others()))
+                : Optional.empty();
         parts = List.of(
                 partitions,
                 tier,
@@ -103,6 +107,7 @@ final class BrokerRole {
                 logReports,
                 telemetry,
                 schemas,
+                mirrors.isPresent() ? mirrors.get() : new BrokerPart() {},
                 network);
     }
 
@@ -120,6 +125,9 @@ final class BrokerRole {
         parts.forEach(part -> part.follow(cluster));
         HandlerTable handlers = handlers(cluster, quorum);
         schemas.askThrough(handlers);
+        if (mirrors.isPresent()) {
+            mirrors.get().askThrough(handlers);
+        }
         network.serve(handlers, traffic.quotas());
         parts.forEach(part -> part.beforeJoin(cluster));
         FirstFolderReports folders = membership.join(cluster, partitions);
@@ -148,7 +156,11 @@ final class BrokerRole {
                 network.tls(),
                 node.mutations());
         handlers.add(DiscoveryHandlers.ofCluster(
-                cluster.controller()::image, network.nodeAddresses(), this::signs, stalls.notices()));
+                cluster.controller()::image,
+                network.nodeAddresses(),
+                this::signs,
+                stalls.notices(),
+                mirrors.isPresent() ? Optional.of(mirrors.get().question()) : Optional.empty()));
         parts.forEach(part -> handlers.add(part.handlers(cluster)));
         handlers.add(quorum.map(QuorumEndpoint::voterHandlers).orElseGet(QuorumHandlers::forLoneVoter));
         return handlers.table(cluster.link());

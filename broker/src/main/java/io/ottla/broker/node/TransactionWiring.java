@@ -17,6 +17,7 @@ import io.ottla.broker.data.logs.PartitionService;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.shard.Shards;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.TopicMirror;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -26,6 +27,7 @@ final class TransactionWiring implements BrokerPart {
     private final Node node;
     private final GroupWiring groups;
     private final TransactionParts transactions;
+    private final FreshProducerIds producerIds;
 
     /** Set by {@link #follow}, and read on other threads. */
     private volatile BrokerCommands commands;
@@ -41,7 +43,7 @@ final class TransactionWiring implements BrokerPart {
         this.groups = groups;
         LostMarkers lostMarkers = new LostMarkers();
         Markers markers = new Markers(partitions.partitions(), groups.coordinators(), lostMarkers);
-        FreshProducerIds producerIds = new FreshProducerIds(
+        producerIds = new FreshProducerIds(
                 shards.all().getFirst(), new ControllerProducerIds(() -> commands, node.id(), brokerEpoch));
         TransactionCoordinators coordinators = new TransactionCoordinators(
                 node.settings().transactions(),
@@ -77,6 +79,13 @@ final class TransactionWiring implements BrokerPart {
         commands = cluster.commands();
         TransactionCoordinators coordinators = transactions.coordinators();
         cluster.controller().addListener((before, after, delta) -> coordinators.clusterChanged(after, delta));
+        cluster.controller().addListener((before, after, delta) -> {
+            // The first mirror makes the ids jump. Lower ones may belong to producers of its source.
+            long lowest = TopicMirror.PRODUCER_ID_MIN;
+            if (before.nextProducerId() < lowest && after.nextProducerId() >= lowest) {
+                producerIds.skipTo(lowest);
+            }
+        });
         cluster.whenConfigured(node, this::configure);
     }
 

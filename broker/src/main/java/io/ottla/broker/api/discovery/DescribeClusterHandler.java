@@ -24,18 +24,25 @@ import java.util.function.Supplier;
  * DescribeCluster, versions 0 to 2: returns the cluster's id, and its brokers or its controllers. A broker's listener
  * describes only brokers, and a controller's listener only controllers.
  *
- * <p>A client that may describe the cluster can also ask for the broker's own faults: see {@link SignsField}.
+ * <p>A client that may describe the cluster can also ask for the broker's own faults: see {@link SignsField}, and
+ * {@link OwnQuestion} for mirrors.
  */
 final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest, DescribeClusterResponse> {
     private final ClusterMembers members;
     private final Supplier<List<Sign>> signs;
     private final Consumer<List<RawTaggedField>> notices;
+    private final Optional<OwnQuestion> question;
 
     /**
      * @param members the nodes that the listener describes
      * @param notices gets the tagged fields of a broker's request with one of the {@link HangNotices}
      */
-    DescribeClusterHandler(ClusterMembers members, Supplier<List<Sign>> signs, Consumer<List<RawTaggedField>> notices) {
+    DescribeClusterHandler(
+            ClusterMembers members,
+            Supplier<List<Sign>> signs,
+            Consumer<List<RawTaggedField>> notices,
+            Optional<OwnQuestion> question) {
+        this.question = question;
         this.notices = notices;
         this.members = members;
         this.signs = signs;
@@ -60,6 +67,12 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
         if (HangNotices.isIn(request.unknownTaggedFields()) && context.access().may(Operation.CLUSTER_ACTION)) {
             notices.accept(request.unknownTaggedFields());
         }
+        if (question.filter(own -> own.isIn(request.unknownTaggedFields())).isPresent()
+                && context.access().sees(Operation.DESCRIBE)) {
+            responder.offload(
+                    () -> context.access().run(() -> answerQuestion(context, request, responder), responder::fail));
+            return;
+        }
         if (!SignsField.isWanted(request.unknownTaggedFields())
                 || !context.access().sees(Operation.DESCRIBE)) {
             responder.send(answer(context, request));
@@ -68,6 +81,14 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
         // Each replica may have a sign, and each topic needs a check of the rights.
         Runnable answering = () -> responder.send(answer(context, request).unknownTaggedFields(signsFor(context)));
         responder.offload(() -> context.access().run(answering, responder::fail));
+    }
+
+    private void answerQuestion(
+            RequestContext context, DescribeClusterRequest request, Responder<DescribeClusterResponse> responder) {
+        DescribeClusterResponse response = answer(context, request);
+        var unused = question.orElseThrow()
+                .answer(request.unknownTaggedFields(), context.access())
+                .thenAccept(fields -> responder.send(response.unknownTaggedFields(fields)));
     }
 
     private List<RawTaggedField> signsFor(RequestContext context) {

@@ -29,14 +29,20 @@ public final class DiscoveryHandlers {
 
     /** @param signs the broker's own faults, which it tells with the brokers of the cluster */
     public static List<ApiHandler<?, ?>> ofCluster(
-            Supplier<ClusterImage> images, NodeAddresses addresses, Supplier<List<Sign>> signs, HangNotices notices) {
+            Supplier<ClusterImage> images,
+            NodeAddresses addresses,
+            Supplier<List<Sign>> signs,
+            HangNotices notices,
+            Optional<OwnQuestion> question) {
         return List.of(new DescribeClusterHandler(
                 new BrokerMembers(images, addresses),
                 signs,
-                fields -> notices.take(fields, id -> images.get().nodes().broker(id) != null)));
+                fields -> notices.take(fields, id -> images.get().nodes().broker(id) != null),
+                question));
     }
 
     public static List<ApiHandler<?, ?>> ofController(Controller controller) {
-        return List.of(new DescribeClusterHandler(new ControllerMembers(controller), List::of, fields -> {}));
+        return List.of(new DescribeClusterHandler(
+                new ControllerMembers(controller), List::of, fields -> {}, Optional.empty()));
     }
 }

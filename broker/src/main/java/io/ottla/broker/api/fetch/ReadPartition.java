@@ -40,7 +40,9 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
         FetchedRecords.Offsets offsets = offsets();
         ReadResult result = batches.read(maxBytes, atLeast);
         if (result instanceof ReadResult.OffsetOutOfRange) {
-            return FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_OUT_OF_RANGE);
+            return isAheadOfMirror()
+                    ? empty(Throttling.NONE)
+                    : FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_OUT_OF_RANGE);
         }
         LogSlice slice = (LogSlice) result;
         if (needsOutcomes() && batches.mayLackMarker(slice)) {
@@ -63,6 +65,13 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
                 slice.isFollowed() || lacksHighWatermark(offsets),
                 slice.isEmpty() && isAtEnd(offsets),
                 throttling);
+    }
+
+    /** A consumer may have read further at the source. It waits for the copy, since an error would reset it. */
+    private boolean isAheadOfMirror() {
+        return partition.settings().isReadOnly()
+                && !terms.fromFollower()
+                && asked.fetchOffset() > partition.log().logEndOffset();
     }
 
     /** A reader that waits for the end of a transaction is not at the end: its next fetch may have another isolation. */

@@ -68,7 +68,8 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
             return DeletedRecords.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
         // An empty cleanup.policy allows the request: nothing else deletes the topic's records then.
-        if (partition.settings().log().cleanup() == CleanupPolicy.COMPACT) {
+        if (partition.settings().log().cleanup() == CleanupPolicy.COMPACT
+                || partition.settings().isReadOnly()) {
             return DeletedRecords.failed(ErrorCode.POLICY_VIOLATION);
         }
         long offset = upTo == HIGH_WATERMARK ? partition.highWatermark() : upTo;

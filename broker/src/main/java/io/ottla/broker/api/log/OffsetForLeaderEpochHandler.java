@@ -1,5 +1,6 @@
 package io.ottla.broker.api.log;
 
+import io.ottla.broker.data.partition.MirrorOffsets;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
 import io.ottla.broker.data.partition.Partitions;
@@ -27,7 +28,7 @@ import java.util.Optional;
 /**
  * OffsetForLeaderEpoch, versions 2 to 4 (KIP-320): finds the offset where the records of a leader epoch end. If the log
  * does not know the epoch, the answer is the start of the next later epoch. If there is no later epoch, the answer is
- * -1.
+ * -1. A mirror also answers for the epochs of its source: see {@link MirrorOffsets}.
  */
 public final class OffsetForLeaderEpochHandler
         implements ApiHandler<OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse> {
@@ -49,9 +50,13 @@ public final class OffsetForLeaderEpochHandler
         @Override
         public Answer ask(Partition partition, Item item, ShardTurn turn) {
             ErrorCode error = partition.checkLeader(item.currentLeaderEpoch());
-            return error == ErrorCode.NONE
-                    ? new Answer(error, partition.log().endOffsetForEpoch(item.epoch()))
-                    : Answer.failed(error);
+            return error == ErrorCode.NONE ? new Answer(error, endOf(item.epoch(), partition)) : Answer.failed(error);
+        }
+
+        private static io.ottla.storage.epoch.EpochEndOffset endOf(int epoch, Partition partition) {
+            return partition.settings().mirror().isPresent()
+                    ? MirrorOffsets.endOfEpoch(partition, epoch)
+                    : partition.log().endOffsetForEpoch(epoch);
         }
 
         /**

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** CreatePartitions, versions 0 to 3: adds partitions to topics. */
+/** CreatePartitions, versions 0 to 3: adds partitions to topics. A {@link GrowthField} needs the right to alter the cluster, too. */
 final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsRequest, CreatePartitionsResponse> {
     /** The first version whose clients know the error THROTTLING_QUOTA_EXCEEDED. */
     private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 3;
@@ -44,6 +44,9 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
     @Override
     public Permit<CreatePartitionsRequest, CreatePartitionsResponse> permit(
             RequestContext context, CreatePartitionsRequest request) {
+        if (GrowthField.isIn(request) && !context.access().may(Operation.ALTER)) {
+            return new Permit.Refused<>(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+        }
         return Parted.topics(context, Operation.ALTER, request.topics(), CreatePartitionsTopic::name)
                 .permit(
                         request::topics,
@@ -72,7 +75,7 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
                 .map(CreatePartitionsHandler::growth)
                 .toList();
         var metered = new MeteredMutation<>(
-                new CreatePartitions(wanted, request.validateOnly()),
+                new CreatePartitions(wanted, request.validateOnly(), GrowthField.isIn(request)),
                 quotas.of(context, FIRST_VERSION_WITH_QUOTA_ERROR));
         controller.submit(
                 metered,

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ottla's own tagged field in a CreateTopics request for one topic, which makes it a restore.
+ * Ottla's own tagged field in a CreateTopics request for one topic, which makes it a restore or a mirror.
  *
  * <pre>
  *    0 topicId         uuid

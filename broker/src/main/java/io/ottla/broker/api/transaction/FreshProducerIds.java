@@ -38,6 +38,11 @@ public final class FreshProducerIds implements ProducerIdSource {
         }
     }
 
+    /** Drops the blocks below {@code id}, which the controller has left behind. */
+    public void skipTo(long id) {
+        owner.sendEvenIfFull(turn -> ids.skipTo(id));
+    }
+
     /** Called on the owner's thread. */
     private void serve() {
         for (ProducerIds.Grant<Consumer<OptionalLong>> grant : ids.grants()) {

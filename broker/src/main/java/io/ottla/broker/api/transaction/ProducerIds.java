@@ -23,6 +23,7 @@ final class ProducerIds<W> {
     private Block current = new Block(0, 0);
     private Block next;
     private long nextId;
+    private long lowestId;
     private boolean requested;
 
     /** Adds a producer to the queue. It leaves with an id by {@link #grants}, or without one by {@link #refused}. */
@@ -53,7 +54,14 @@ final class ProducerIds<W> {
     /** Adds the block that the controller has assigned. */
     void allotted(Block block) {
         requested = false;
-        next = block;
+        next = block.first() < lowestId ? null : block;
+    }
+
+    /** Gives out no more ids below {@code id}. The controller's next block must begin there or later. */
+    void skipTo(long id) {
+        lowestId = id;
+        next = next != null && next.first() < id ? null : next;
+        nextId = current.first() < id ? current.end() : nextId;
     }
 
     /** Called when the controller has assigned no block. Returns the waiting producers, which must get an error. */

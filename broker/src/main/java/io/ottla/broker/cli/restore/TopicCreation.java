@@ -2,6 +2,7 @@ package io.ottla.broker.cli.restore;
 
 import io.ottla.broker.api.topic.RestoreField;
 import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.storage.remote.SavedTopic;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.message.CreateTopicsRequest;
@@ -102,6 +103,8 @@ record TopicCreation(Target target, Target.Facts cluster, RandomGenerator random
         });
         // These name brokers of the former cluster.
         configs.keySet().removeIf(key -> key.endsWith(".replication.throttled.replicas"));
+        // A mirror comes back as if it had been promoted.
+        configs.keySet().removeIf(key -> key.startsWith(OttlaConfigKeys.OF_MIRRORS));
         if (topic.isTiered()) {
             configs.put(StoredTopic.TIERED, "true");
         }

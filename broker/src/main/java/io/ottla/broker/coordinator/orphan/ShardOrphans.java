@@ -54,7 +54,7 @@ final class ShardOrphans {
 
     /** See {@link Orphans#pursue}. */
     boolean pursue(Partition partition, long producerId, ShardTurn turn) {
-        if (!partition.leadership().leads()) {
+        if (!partition.leadership().leads() || partition.settings().isReadOnly()) {
             return false;
         }
         OpenTransaction orphan = identify(
@@ -98,7 +98,8 @@ final class ShardOrphans {
     private List<OpenTransaction> findOpen() {
         List<OpenTransaction> open = new ArrayList<>();
         for (Partition partition : table.allUnsorted()) {
-            if (partition.leadership().leads()) {
+            // The transactions of a mirror have their coordinators at its source.
+            if (partition.leadership().leads() && !partition.settings().isReadOnly()) {
                 for (ProducerView producer : partition.log().producers().inTransaction()) {
                     open.add(identify(partition, producer));
                 }

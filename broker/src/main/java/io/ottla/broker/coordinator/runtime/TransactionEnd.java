@@ -1,7 +1,5 @@
 package io.ottla.broker.coordinator.runtime;
 
-import io.ottla.wire.batch.BatchBuilder;
-import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.TransactionMarker;
 import java.nio.ByteBuffer;
 
@@ -14,11 +12,6 @@ public record TransactionEnd(long producerId, short producerEpoch, TransactionMa
 
     /** The control batch with the marker. Each call returns a new buffer, because the log stamps offsets into it. */
     public ByteBuffer batch(long nowMs) {
-        return new BatchBuilder()
-                .producer(producerId, producerEpoch, RecordBatch.NO_SEQUENCE)
-                .transactional()
-                .control()
-                .append(nowMs, marker.key(), marker.value())
-                .build();
+        return marker.batch(producerId, producerEpoch, nowMs);
     }
 }

@@ -54,6 +54,9 @@ public final class Partition {
     private long epochStartOffset;
     private Consumer<Partition> onNoRoom = partition -> {};
     private TrafficProbe probe = TrafficProbe.NONE;
+    /** Null until a client writes to a mirror that is read-only. */
+    private MirrorGate mirrorGate;
+
     private boolean inBurst;
     private int queuedCheckpoints;
 
@@ -312,6 +315,12 @@ public final class Partition {
         if (!leadership.leads()) {
             to.accept(refuse(ErrorCode.NOT_LEADER_OR_FOLLOWER, batch.remaining()));
             return;
+        }
+        if (mirrorGate != null || settings.isReadOnly()) {
+            mirrorGate = mirrorGate == null ? new MirrorGate(this) : mirrorGate;
+            if (mirrorGate.answers(batch, to)) {
+                return;
+            }
         }
         if (acks == ACKS_ALL && !isInSyncEnough()) {
             to.accept(refuse(ErrorCode.NOT_ENOUGH_REPLICAS, batch.remaining()));

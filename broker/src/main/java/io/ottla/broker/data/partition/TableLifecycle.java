@@ -61,6 +61,7 @@ final class TableLifecycle implements PartitionLifecycle {
         Hosted before = hosted.put(partition.name(), new Hosted.Online(partition));
         partition.log().producers().countIn(table.environment().budget());
         table.watchers().opened(partition);
+        takeOverIfPromoted(partition, turn);
         table.noteDelay(partition, turn);
         if (before instanceof Hosted.Opening opening) {
             opening.waiting().forEach(receiver -> table.find(partition.name(), receiver));
@@ -127,12 +128,22 @@ final class TableLifecycle implements PartitionLifecycle {
                 // No reader has seen the records that this broker copied as a follower.
                 partition.log().coldReads().distrust();
             }
+            Leadership before = partition.leadership();
             partition.lead(admit(partition.log(), settings, leadership), turn.steadyMs());
+            if (!before.leads() || before.epoch() != partition.leadership().epoch()) {
+                takeOverIfPromoted(partition, turn);
+            }
             table.replicated().note(partition, turn);
             table.watchers().led(partition, turn);
             table.early().led(name, partition.leadership().epoch());
             table.waits().changed(partition.name(), turn);
             table.touch(partition, turn);
+        }
+    }
+
+    private void takeOverIfPromoted(Partition partition, ShardTurn turn) {
+        if (partition.settings().mirror().isPresent() && !partition.settings().isReadOnly()) {
+            new MirrorTakeover(table, partition, partition.leadership().epoch(), turn).run();
         }
     }
 

@@ -2,6 +2,7 @@ package io.ottla.broker.data.partition;
 
 import io.ottla.controller.configdef.ConfigValues;
 import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.Moment;
 import io.ottla.storage.compaction.CompactionConfig;
 import io.ottla.storage.log.CleanupPolicy;
@@ -26,6 +27,7 @@ import java.util.Set;
  * @param deliveryDelayMs {@code ottla.delivery.delay.ms}; 0 for a topic that delivers at once
  * @param throttledLeaders {@code leader.replication.throttled.replicas}: each is {@code partition:broker} or {@code *}
  * @param schemas empty for a topic that takes records without schemas
+ * @param mirror empty for a topic that was never a mirror
  */
 public record TopicSettings(
         LogConfig log,
@@ -34,7 +36,8 @@ public record TopicSettings(
         boolean acceptsLoss,
         long deliveryDelayMs,
         Set<String> throttledLeaders,
-        Optional<SchemaRules> schemas) {
+        Optional<SchemaRules> schemas,
+        Optional<TopicMirror> mirror) {
     /** The reason why a broker {@linkplain ClusterView#canServe cannot serve} a replica, and the remedy. For its log. */
     public static final String WHY_TIERED_IS_OFFLINE =
             "its topic has remote.storage.enable=true, but tiered storage is off on this broker."
@@ -59,7 +62,13 @@ public record TopicSettings(
                 values.booleanValue("unclean.leader.election.enable"),
                 values.longValue(OttlaConfigKeys.DELIVERY_DELAY_MS),
                 Set.copyOf(values.list("leader.replication.throttled.replicas")),
-                OttlaConfigKeys.validates(values) ? Optional.of(SchemaRules.of(values)) : Optional.empty());
+                OttlaConfigKeys.validates(values) ? Optional.of(SchemaRules.of(values)) : Optional.empty(),
+                values.text(OttlaConfigKeys.MIRROR_SOURCE).isEmpty() ? Optional.empty() : TopicMirror.of(values));
+    }
+
+    /** True for a mirror before its promotion. */
+    public boolean isReadOnly() {
+        return mirror.isPresent() && !mirror.get().isPromoted();
     }
 
     /** {@code remote.storage.enable}. */

@@ -39,6 +39,18 @@ final class HelpTexts {
             entry("schema_subjects", "Subjects of the schema registry, soft-deleted ones included"),
             entry("schema_versions", "Versions in the schema registry, soft-deleted ones included"),
             entry("schema_heap_bytes", "An estimate of the heap that the schema registry's schemas and settings take"),
+            entry("mirror_bytes_total", "Bytes that this broker has fetched from a source of mirrors"),
+            entry("mirror_partitions", "Partitions of mirrors that this broker leads, and that are not promoted"),
+            entry(
+                    "mirror_stopped_partitions",
+                    "Partitions of mirrors that this broker leads, and that are no longer copied"),
+            entry(
+                    "mirror_lag_records",
+                    "Offsets that a source is known to have, and that the mirrors led by this broker lack"),
+            entry("mirror_lag_ms", "The longest time since a mirror led by this broker had all records of its source"),
+            entry(
+                    "mirror_missed_offsets",
+                    "Offsets that the source deleted before the present leaders could copy them"),
             entry("share_sessions", "Sessions that members of share groups have with this broker"),
             entry("partitions", "Partitions with a replica on this broker"),
             entry("partitions_led", "Partitions that this broker leads"),

@@ -17,6 +17,7 @@ public enum Kind {
     REPLICA_DAMAGED(Level.BAD, "docs/recovery.md#damaged-records"),
     TRANSACTION_HANGS(Level.BAD, "docs/recovery.md#a-transaction-hangs"),
     RECORDS_MISSING(Level.BAD, "docs/tiered-storage.md#when-something-is-wrong"),
+    MIRROR_STOPPED(Level.BAD, "docs/mirrors.md#a-partition-has-stopped"),
     MEMORY_SPENT(Level.BAD, "docs/limits.md#when-the-budget-is-spent"),
     CERTIFICATE_EXPIRED(Level.BAD, "docs/security.md#certificate-rotation"),
 
@@ -31,6 +32,9 @@ public enum Kind {
     STORE_FAILS(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
     UPLOADS_WAIT(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
     SCHEMAS_UNUSABLE(Level.WARNING, "docs/recovery.md#the-schema-registry-refuses-changes"),
+    MIRROR_BEHIND(Level.WARNING, "docs/mirrors.md#watch-it"),
+    MIRROR_INCOMPLETE(Level.WARNING, "docs/mirrors.md#watch-it"),
+    RECORDS_LEFT_AT_SOURCE(Level.WARNING, "docs/mirrors.md#after-the-promotion"),
     MEMORY_SHORT(Level.WARNING, "docs/limits.md#when-the-budget-is-spent"),
     RECORDS_CUT_OFF(Level.WARNING, "docs/recovery.md#records-that-were-cut-off"),
     TRANSACTION_OPEN(Level.WARNING, "docs/recovery.md#a-transaction-hangs"),
@@ -40,6 +44,7 @@ public enum Kind {
     UNCLEAN_ELECTIONS(Level.WARNING, "docs/recovery.md#records-that-were-cut-off"),
 
     TRANSACTION_ABORTED(Level.NOTE, "docs/recovery.md#a-transaction-hangs"),
+    MIRROR(Level.NOTE, "docs/mirrors.md#watch-it"),
     MOVES(Level.NOTE, "docs/cluster.md#rebalance-partitions"),
     MIN_INSYNC_LOW(Level.NOTE, "docs/cluster.md#replication-and-failover"),
     MIN_INSYNC_HIGH(Level.NOTE, "docs/cluster.md#replication-and-failover"),

@@ -12,9 +12,13 @@ import io.ottla.wire.message.ListOffsetsRequest;
 import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsPartition;
 import io.ottla.wire.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.ottla.wire.message.ListOffsetsResponse;
+import io.ottla.wire.message.OffsetForLeaderEpochRequest;
+import io.ottla.wire.message.OffsetForLeaderEpochResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,9 +90,19 @@ public final class PartitionReads {
     }
 
     public static ListOffsetsRequest request(List<TopicPartition> partitions, int leaderEpoch, long timestamp) {
+        return request(partitions, name -> leaderEpoch, timestamp);
+    }
+
+    /** @param leaderEpochs the partitions, each with the epoch in which its leader must be */
+    public static ListOffsetsRequest request(Map<TopicPartition, Integer> leaderEpochs, long timestamp) {
+        return request(leaderEpochs.keySet(), leaderEpochs::get, timestamp);
+    }
+
+    private static ListOffsetsRequest request(
+            Collection<TopicPartition> partitions, Function<TopicPartition, Integer> leaderEpochs, long timestamp) {
         Function<TopicPartition, ListOffsetsPartition> wanted = name -> new ListOffsetsPartition()
                 .partitionIndex(name.partition())
-                .currentLeaderEpoch(leaderEpoch)
+                .currentLeaderEpoch(leaderEpochs.apply(name))
                 .timestamp(timestamp);
         var topics = Parts.byTopic(
                 partitions,
@@ -110,17 +124,48 @@ public final class PartitionReads {
         return Reply.of(found, found.errorCode(), found.errorMessage());
     }
 
-    private static void addTo(Offsets offsets, ListOffsetsResponse answer) {
+    public static Map<TopicPartition, Reply<Long>> offsetsIn(ListOffsetsResponse answer) {
+        Map<TopicPartition, Reply<Long>> offsets = new LinkedHashMap<>();
         for (ListOffsetsResponse.ListOffsetsTopicResponse topic : answer.topics()) {
-            for (ListOffsetsResponse.ListOffsetsPartitionResponse partition : topic.partitions()) {
-                if (partition.errorCode() == ErrorCode.NONE.code()) {
-                    offsets.found()
-                            .put(new TopicPartition(topic.name(), partition.partitionIndex()), partition.offset());
-                } else if (partition.errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
-                    offsets.refusedTopics().add(topic.name());
-                }
-            }
+            topic.partitions()
+                    .forEach(each -> offsets.put(
+                            new TopicPartition(topic.name(), each.partitionIndex()),
+                            Reply.of(each.offset(), each.errorCode(), null)));
         }
+        return offsets;
+    }
+
+    /** Asks a leader where the records of {@code epoch}, and of all earlier epochs, end. Leaves out partitions with an error. */
+    public static Map<TopicPartition, Long> endsOfEpoch(
+            BrokerCalls brokers, int leader, Map<TopicPartition, Integer> leaderEpochs, int epoch) throws IOException {
+        var topics = Parts.byTopic(
+                leaderEpochs.keySet(),
+                name -> new OffsetForLeaderEpochRequest.OffsetForLeaderPartition()
+                        .partition(name.partition())
+                        .currentLeaderEpoch(leaderEpochs.get(name))
+                        .leaderEpoch(epoch),
+                (topic, own) -> new OffsetForLeaderEpochRequest.OffsetForLeaderTopic()
+                        .topic(topic)
+                        .partitions(own));
+        var request = new OffsetForLeaderEpochRequest().replicaId(-1).topics(topics);
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (var topic :
+                brokers.ask(leader, request, OffsetForLeaderEpochResponse.class).topics()) {
+            topic.partitions().stream()
+                    .filter(each -> each.errorCode() == ErrorCode.NONE.code())
+                    .forEach(each -> ends.put(new TopicPartition(topic.topic(), each.partition()), each.endOffset()));
+        }
+        return ends;
+    }
+
+    private static void addTo(Offsets offsets, ListOffsetsResponse answer) {
+        offsetsIn(answer).forEach((name, offset) -> {
+            if (offset.isOk()) {
+                offsets.found().put(name, offset.value());
+            } else if (offset.error() == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
+                offsets.refusedTopics().add(name.topic());
+            }
+        });
     }
 
     /**

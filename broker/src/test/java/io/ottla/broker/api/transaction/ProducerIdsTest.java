@@ -58,6 +58,21 @@ class ProducerIdsTest {
         assertThat(ids.grants()).containsExactly(new Grant<>("b", 0L));
     }
 
+    @Test
+    void blocksBelowAMirrorsJumpAreDropped() {
+        take(new Block(0, 100), 95);
+        assertThat(ids.takeRequest()).isTrue();
+
+        ids.skipTo(5_000);
+        ids.want("a");
+        ids.allotted(new Block(700, 100));
+
+        assertThat(ids.grants()).isEmpty();
+        assertThat(ids.takeRequest()).isTrue();
+        ids.allotted(new Block(6_000, 100));
+        assertThat(ids.grants()).containsExactly(new Grant<>("a", 6_000L));
+    }
+
     private void take(Block block, int count) {
         ids.takeRequest();
         ids.allotted(block);

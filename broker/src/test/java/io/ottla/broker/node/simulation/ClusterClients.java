@@ -2,6 +2,7 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.controller.configdef.TopicMirror;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +40,11 @@ final class ClusterClients {
         this.cluster = cluster;
     }
 
+    /** A writer's id comes from its address, and must differ from those that a mirror has copied. */
+    void skipAddresses(int count) {
+        addresses += count;
+    }
+
     int newAddress() {
         return FIRST_ADDRESS + addresses++;
     }
@@ -51,10 +57,16 @@ final class ClusterClients {
     /** Starts the clients of a partition. */
     void begin(CommittedRecords records) {
         readAgain(records);
-        if (records.id.topic().equals(PLAIN)) {
+        if (records.id.topic().equals(PLAIN) && !isReadOnly(records.id)) {
             writers.add(new SimulatedWriter(cluster, records.id));
             writers.add(new SimulatedWriter(cluster, records.id));
         }
+    }
+
+    private boolean isReadOnly(PartitionId id) {
+        return TopicMirror.of(cluster.metadata().image().configs().ofTopic(id.topic()))
+                .filter(mirror -> !mirror.isPromoted())
+                .isPresent();
     }
 
     /** Replaces the partition's consumer by one that reads from the beginning. */

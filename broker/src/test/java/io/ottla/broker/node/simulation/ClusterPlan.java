@@ -8,6 +8,7 @@ import io.ottla.broker.node.format.FirstVoters;
 import io.ottla.broker.node.format.FolderFormat;
 import io.ottla.broker.node.format.FormatOptions;
 import io.ottla.broker.node.format.InitialController;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.storage.dirs.DataFolderException;
 import io.ottla.storage.disk.Disk;
 import io.ottla.wire.io.Uuid;
@@ -85,6 +86,14 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
         return !has(Trait.NO_ELR) && !has(Trait.KAFKA_PEER);
     }
 
+    boolean hasMirrors() {
+        return more.apply(1).contains(OttlaConfigKeys.OF_MIRRORS);
+    }
+
+    private String clusterId() {
+        return hasMirrors() ? new Uuid(8, 8).toString() : CLUSTER_ID;
+    }
+
     boolean passesForKafka(int id) {
         return has(Trait.KAFKA_PEER) && id == 1;
     }
@@ -156,7 +165,7 @@ record ClusterPlan(Pace pace, int nodes, int minInSync, Set<Trait> traits, IntFu
                 : new FirstVoters.Listed(InitialController.parse(
                         voters(voter -> voter + "@" + quorumAddress(voter) + ":" + new Uuid(1, voter))));
         Map<String, String> features = Map.of("eligible.leader.replicas.version", has(Trait.NO_ELR) ? "0" : "1");
-        FormatOptions options = new FormatOptions(metadataDir(), CLUSTER_ID, voters, features, Optional.empty(), true);
+        FormatOptions options = new FormatOptions(metadataDir(), clusterId(), voters, features, Optional.empty(), true);
         FormatSettings node = new FormatSettings(
                 id,
                 true,

@@ -26,11 +26,28 @@ final class SimulatedCluster implements AutoCloseable {
     /** Holds the store of tiered storage, for all nodes. */
     final SimulatedDisk bucketDisk = new SimulatedDisk(0);
 
+    /** The other cluster, if one is the mirror of the other. Both take each step. */
+    private Optional<SimulatedCluster> otherSite = Optional.empty();
+
     SimulatedCluster(ClusterPlan plan, RandomGenerator random) {
         this.plan = plan;
         this.random = random;
         this.network = new SimulatedNetwork(random);
         this.log = new NodeLogs(network::nowMs);
+    }
+
+    /** A cluster whose brokers reach {@code source} when they copy. The end of the source is also its own. */
+    SimulatedCluster(ClusterPlan plan, SimulatedCluster source) {
+        this.plan = plan;
+        this.random = source.random;
+        this.network = source.network.atAnotherSite();
+        this.log = source.log;
+        this.otherSite = Optional.of(source);
+        source.otherSite = Optional.of(this);
+    }
+
+    SimulatedCluster otherSite() {
+        return otherSite.orElseThrow();
     }
 
     /** Formats and starts the nodes. */
@@ -155,9 +172,11 @@ final class SimulatedCluster implements AutoCloseable {
     /** Lets the clients send, lets time pass, and checks the cluster. */
     void step(long ms) {
         clients.step();
+        otherSite.ifPresent(other -> other.clients.step());
         network.advance(ms);
         log.check();
         checks.afterStep();
+        otherSite.ifPresent(other -> other.checks.afterStep());
     }
 
     void run(long ms) {
@@ -184,6 +203,7 @@ final class SimulatedCluster implements AutoCloseable {
     public void close() {
         try (log) {
             hosts.forEach(SimulatedHost::kill);
+            otherSite.ifPresent(other -> other.hosts.forEach(SimulatedHost::kill));
         }
     }
 }

@@ -66,6 +66,10 @@ final class SimulatedCommand implements BrokerCalls, ClientClock {
         return failure.orElseGet(output::getLast);
     }
 
+    boolean isOver() {
+        return code.isOver();
+    }
+
     void kill() {
         code.kill();
     }

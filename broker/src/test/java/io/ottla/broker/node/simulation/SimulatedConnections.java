@@ -23,6 +23,8 @@ final class SimulatedConnections implements PeerCalls {
     private static final Refusal CLOSED_PORT = new Refusal(Refusal.Cause.UNREACHABLE, "connection refused", 50);
 
     private final SimulatedLoop loop;
+    private final SimulatedCluster cluster;
+    private final int address;
     private final SimulatedNetwork network;
     private final List<Pending<?>> open = new ArrayList<>();
 
@@ -31,9 +33,12 @@ final class SimulatedConnections implements PeerCalls {
 
     private boolean isClosed;
 
-    SimulatedConnections(SimulatedLoop loop) {
+    /** @param address the loop's address in the network of {@code cluster}, whose nodes it calls */
+    SimulatedConnections(SimulatedLoop loop, SimulatedCluster cluster, int address) {
         this.loop = loop;
-        this.network = loop.process().cluster.network();
+        this.cluster = cluster;
+        this.address = address;
+        this.network = cluster.network();
     }
 
     @Override
@@ -80,7 +85,7 @@ final class SimulatedConnections implements PeerCalls {
 
         Pending(PeerAddress node, PeerCall<R> call, Consumer<Outcome<R>> then) {
             this.node = node;
-            this.port = loop.process().cluster.portAt(node);
+            this.port = cluster.portAt(node);
             this.call = call;
             this.version = call.versions().highest();
             this.then = then;
@@ -98,7 +103,7 @@ final class SimulatedConnections implements PeerCalls {
             Optional<SimulatedListener> connected = port.accepting();
             network.later(call.timeoutMs(), () -> end(new Outcome.TimedOut<>()));
             network.request(
-                    loop.address(),
+                    address,
                     port.address,
                     () -> port.connect(listener -> {
                         if (listener.isEmpty()) {
@@ -116,7 +121,7 @@ final class SimulatedConnections implements PeerCalls {
         }
 
         private void back(Runnable delivery) {
-            network.send(port.address, loop.address(), delivery, this::broken);
+            network.send(port.address, address, delivery, this::broken);
         }
 
         private void answer(ApiMessage response) {

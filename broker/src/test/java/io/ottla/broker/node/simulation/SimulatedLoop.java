@@ -1,5 +1,6 @@
 package io.ottla.broker.node.simulation;
 
+import io.ottla.broker.mirror.source.SourceCluster;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.PeerCalls;
 import io.ottla.broker.peer.PeerLoop;
@@ -33,7 +34,10 @@ record SimulatedLoop(SimulatedProcess process, TaskQueue tasks, int address) imp
 
     @Override
     public PeerCalls connections(PeerSettings settings, RandomGenerator random) {
-        return new SimulatedConnections(this);
+        return settings.clientId().equals(SourceCluster.CLIENT_ID)
+                ? new SimulatedConnections(
+                        this, process.cluster.otherSite(), SimulatedSites.addressAtSource(process.id))
+                : new SimulatedConnections(this, process.cluster, address);
     }
 
     @Override

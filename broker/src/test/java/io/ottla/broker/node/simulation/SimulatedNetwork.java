@@ -16,28 +16,42 @@ final class SimulatedNetwork {
     static final int LONG_DELAY_MAX_MS = 200;
 
     private final RandomGenerator random;
-    private final TaskQueue events = new TaskQueue(this::nowMs);
+    private final Time time;
     private final Set<Link> cuts = new HashSet<>();
     private final Set<Link> blocks = new HashSet<>();
 
     /** What becomes of the messages that wait at a cut. */
     private final List<Runnable> whenMended = new ArrayList<>();
 
-    private long nowMs = 1_000_000;
     private boolean isLossy;
 
     private record Link(int from, int to) {}
 
+    private static final class Time {
+        long nowMs = 1_000_000;
+        final TaskQueue events = new TaskQueue(() -> nowMs);
+    }
+
     SimulatedNetwork(RandomGenerator random) {
+        this(random, new Time());
+    }
+
+    private SimulatedNetwork(RandomGenerator random, Time time) {
         this.random = random;
+        this.time = time;
+    }
+
+    /** A network with its own addresses and faults, in the same time. */
+    SimulatedNetwork atAnotherSite() {
+        return new SimulatedNetwork(random, time);
     }
 
     long nowMs() {
-        return nowMs;
+        return time.nowMs;
     }
 
     void later(long delayMs, Runnable action) {
-        events.after(delayMs, action);
+        time.events.after(delayMs, action);
     }
 
     /** Sends a message. If it is lost, its connection breaks sooner or later, and {@code broken} runs instead. */
@@ -100,7 +114,7 @@ final class SimulatedNetwork {
     void mend() {
         cuts.clear();
         blocks.clear();
-        whenMended.forEach(events::execute);
+        whenMended.forEach(time.events::execute);
         whenMended.clear();
     }
 
@@ -117,11 +131,11 @@ final class SimulatedNetwork {
 
     /** Advances the clock from one event to the next. */
     void advance(long ms) {
-        long endMs = nowMs + ms;
-        while (events.workAtMs() <= endMs) {
-            nowMs = Math.max(nowMs, events.workAtMs());
-            events.work();
+        long endMs = time.nowMs + ms;
+        while (time.events.workAtMs() <= endMs) {
+            time.nowMs = Math.max(time.nowMs, time.events.workAtMs());
+            time.events.work();
         }
-        nowMs = endMs;
+        time.nowMs = endMs;
     }
 }

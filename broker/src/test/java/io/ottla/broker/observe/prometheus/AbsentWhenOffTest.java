@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker without the metrics endpoint, the console, the schema registry and OAUTHBEARER does not load the classes for them. */
+/** A broker without the metrics endpoint, the console, the schema registry, mirrors and OAUTHBEARER does not load the classes for them. */
 @Timeout(120)
 @Tag("full")
 class AbsentWhenOffTest {
@@ -44,6 +44,7 @@ class AbsentWhenOffTest {
                         || line.contains("io.ottla.broker.tier")
                         || line.contains("io.ottla.storage.remote")
                         || line.contains("io.ottla.storage.object")
+                        || line.matches(".*] io[.]ottla[.]\\S*[mM]irror.*")
                         || line.contains("io.prometheus")
                         || line.contains("httpserver")
                         || line.contains(".balance.")

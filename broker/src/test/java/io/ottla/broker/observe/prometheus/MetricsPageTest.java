@@ -88,6 +88,7 @@ class MetricsPageTest {
                 .temporaryData()
                 .set("ottla.metrics.listener", "localhost:0")
                 .set("ottla.schemas.listener", ":0")
+                .set("ottla.mirror.old.bootstrap.servers", "localhost:" + controllerPort)
                 .build();
         try (Ottla broker = Ottla.start(settings)) {
             Traffic.produce(broker);

@@ -25,10 +25,10 @@ record SignRules(int brokerId, Sign sign) {
                 .toList();
     }
 
-    /** Returns null for a sign that {@link NodeRules} or {@link DiskRules} judges. */
+    /** Returns null for a sign that {@link NodeRules}, {@link DiskRules} or {@link MirrorRules} judges. */
     private Finding finding() {
         return switch (sign.type()) {
-            case DISK_HANGS, UNREACHED, DISK_SLOW, DISK_FILLS, REPLICA_FULL, REPLICA_SLOW -> null;
+            case DISK_HANGS, UNREACHED, DISK_SLOW, DISK_FILLS, REPLICA_FULL, REPLICA_SLOW, MIRROR_LAG -> null;
             case REPLICA_DAMAGED -> damaged();
             case REPLICA_STALE -> stale();
             case REPLICA_REPAIRING -> repairing();
@@ -43,6 +43,9 @@ record SignRules(int brokerId, Sign sign) {
             case UPLOAD_WAITS -> uploadWaits();
             case CERTIFICATE -> certificate();
             case SCHEMAS -> schemas();
+            case MIRROR_STOPPED -> mirrorStopped();
+            case MIRROR_INCOMPLETE -> mirrorIncomplete();
+            case MIRROR_LEFT_RECORDS -> leftRecords();
         };
     }
 
@@ -166,6 +169,31 @@ record SignRules(int brokerId, Sign sign) {
         return of(Kind.SCHEMAS_UNUSABLE, "The schema registry of " + broker() + " cannot use the topic _schemas")
                 .because(said(sign.detail()))
                 .remedy("Correct the topic's settings, its replicas or the brokers' rights. No restart is needed.");
+    }
+
+    private Finding mirrorStopped() {
+        return of(Kind.MIRROR_STOPPED, "The mirror no longer copies " + partitions())
+                .because("It is " + sign.detail() + ".")
+                .remedy("Save the records that only the mirror has. Then delete its topic, which is copied anew.");
+    }
+
+    private Finding mirrorIncomplete() {
+        return of(Kind.MIRROR_INCOMPLETE, "Some topics, settings or offsets of " + sign.detail() + " are not copied")
+                .because(
+                        "A right is missing, a name is taken, a group has members here, or the source is out of reach.")
+                .remedy("To see which, run:", "mirror", "status", CONNECTION);
+    }
+
+    private Finding leftRecords() {
+        return of(
+                        Kind.RECORDS_LEFT_AT_SOURCE,
+                        "Promoted topics lack " + some(sign.amount(), "record") + " of " + sign.detail())
+                .because("A producer has written to the source after the copying ended.")
+                .remedy(
+                        "Move that producer, and send those records again. To see the topics, run:",
+                        "mirror",
+                        "status",
+                        CONNECTION);
     }
 
     private Finding certificate() {

@@ -23,6 +23,7 @@ public record Status(ClusterState state, List<Finding> findings) {
                         DiskRules.apply(state),
                         ReplicaRules.apply(state),
                         SignRules.apply(state),
+                        MirrorRules.apply(state),
                         ClientRules.apply(state),
                         SettingRules.apply(state))
                 .flatMap(List::stream)

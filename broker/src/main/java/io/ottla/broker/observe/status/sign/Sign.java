@@ -52,7 +52,15 @@ public record Sign(Type type, Optional<TopicPartition> partition, long amount, S
         /** The detail names the listener. The amount is the milliseconds left, and negative after the end. */
         CERTIFICATE,
         /** The detail tells why the schema registry cannot use its topic. */
-        SCHEMAS
+        SCHEMAS,
+        /** The amount is a mirror's lag in milliseconds. The detail has its source, a blank, and the lag in records. */
+        MIRROR_LAG,
+        /** The detail is the reason. */
+        MIRROR_STOPPED,
+        /** Counts the problems with a mirror's topics, settings and offsets. The detail is the source. */
+        MIRROR_INCOMPLETE,
+        /** Counts the records of promoted topics that only the source has. The detail is the source. */
+        MIRROR_LEFT_RECORDS
     }
 
     public static Sign ofBroker(Type type, long amount, String detail) {

@@ -1,0 +1,134 @@
+package io.ottla.broker.cli.mirror;
+
+import io.ottla.broker.mirror.report.MirrorField;
+import io.ottla.broker.mirror.report.SourceReport;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.wire.message.IncrementalAlterConfigsRequest;
+import io.ottla.wire.message.IncrementalAlterConfigsResponse;
+import io.ottla.wire.message.MetadataResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The cluster that has the mirrors. A request may be repeated after any {@link IOException} but a refusal. For one thread. */
+public record MirrorCluster(BrokerCalls calls, ClientClock clock) {
+    static final long POLL_MS = 200;
+    private static final long PATIENCE_MS = 60_000;
+
+    /** A promotion writes a record for each partition, and the controller takes up to 10,000 at once. */
+    private static final int RECORDS_OF_REQUEST_MAX = 9_000;
+
+    private static final List<String> KEYS = List.of(
+            OttlaConfigKeys.MIRROR_SOURCE,
+            OttlaConfigKeys.MIRROR_STATE,
+            OttlaConfigKeys.MIRROR_STOPPED,
+            OttlaConfigKeys.DELIVERY_DELAY_MS);
+
+    /** @param delayMs the time for which the topic hides new records from consumers */
+    record Topic(String name, int partitions, TopicMirror mirror, long delayMs) {}
+
+    /** All topics that are or were mirrors, and that the user may see, in the order of their names. */
+    List<Topic> topics() throws IOException {
+        Map<String, Integer> sizes = new TreeMap<>();
+        Topics.all(calls)
+                .topics()
+                .forEach(topic -> sizes.put(topic.name(), topic.partitions().size()));
+        List<Topic> topics = new ArrayList<>();
+        for (var reply : Configs.describe(
+                calls, sizes.keySet().stream().map(ConfigResource::topic).toList(), KEYS)) {
+            String name = reply.value().resource().name();
+            Map<String, String> keys = reply.value().values();
+            long delayMs = Long.parseLong(keys.getOrDefault(OttlaConfigKeys.DELIVERY_DELAY_MS, "0"));
+            TopicMirror.of(keys).ifPresent(mirror -> topics.add(new Topic(name, sizes.get(name), mirror, delayMs)));
+        }
+        return topics;
+    }
+
+    Survey survey() throws IOException {
+        MetadataResponse metadata = Topics.all(calls);
+        Map<Integer, List<SourceReport>> byBroker = new TreeMap<>();
+        for (var broker : metadata.brokers()) {
+            try {
+                byBroker.put(broker.nodeId(), MirrorField.reports(calls.preferring(broker.nodeId())));
+            } catch (IOException silent) {
+                // Its partitions have no report.
+            }
+        }
+        return new Survey(metadata, byBroker);
+    }
+
+    /** Changes the state of all topics by one decision of the controller, unless they have too many partitions. */
+    void move(List<Topic> topics, TopicMirror.State state) throws IOException {
+        List<IncrementalAlterConfigsRequest.AlterConfigsResource> some = new ArrayList<>();
+        int records = 0;
+        for (Topic topic : topics) {
+            records += 1 + topic.partitions();
+            if (records > RECORDS_OF_REQUEST_MAX) {
+                send(some);
+                some = new ArrayList<>();
+                records = 1 + topic.partitions();
+            }
+            some.add(new IncrementalAlterConfigsRequest.AlterConfigsResource()
+                    .resourceType(ConfigResource.Type.TOPIC.id())
+                    .resourceName(topic.name())
+                    .configs(List.of(Configs.Edit.SET.of(OttlaConfigKeys.MIRROR_STATE, state.id()))));
+        }
+        send(some);
+    }
+
+    private void send(List<IncrementalAlterConfigsRequest.AlterConfigsResource> changes) throws IOException {
+        if (!changes.isEmpty()) {
+            var request = new IncrementalAlterConfigsRequest().resources(changes);
+            for (var result : calls.askOnce(BrokerCalls.ANY, request, IncrementalAlterConfigsResponse.class)
+                    .responses()) {
+                check("change the topic " + result.resourceName(), Reply.of(result.errorCode(), result.errorMessage()));
+            }
+        }
+    }
+
+    /** Changes the dynamic settings of all brokers. */
+    void configure(List<IncrementalAlterConfigsRequest.AlterableConfig> edits) throws IOException {
+        var all = new ConfigResource(ConfigResource.Type.BROKER, "");
+        check("change the cluster's settings", Configs.change(calls, all, edits, false));
+    }
+
+    static <T> T check(String action, Reply<T> reply) throws IOException {
+        String message = "cannot " + action + " (" + reply.reason() + ")";
+        if (reply.isOk() || reply.error().isRetriable()) {
+            return reply.orThrow(passing -> message);
+        }
+        throw new RefusedException(
+                reply.isForbidden()
+                        ? message + "; the user needs AlterConfigs on the cluster and on the topics"
+                        : message);
+    }
+
+    interface Requests {
+        void send() throws IOException;
+    }
+
+    /** Repeats requests for up to a minute, until they succeed. */
+    void patiently(Requests requests) throws IOException, InterruptedException {
+        long endMs = clock.steadyMs() + PATIENCE_MS;
+        while (true) {
+            try {
+                requests.send();
+                return;
+            } catch (IOException e) {
+                if (e instanceof RefusedException || clock.steadyMs() >= endMs) {
+                    throw e;
+                }
+                clock.sleep(POLL_MS);
+            }
+        }
+    }
+}

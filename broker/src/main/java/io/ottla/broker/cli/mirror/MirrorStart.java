@@ -1,0 +1,113 @@
+package io.ottla.broker.cli.mirror;
+
+import io.ottla.broker.mirror.report.KeeperReport;
+import io.ottla.broker.mirror.report.MirrorField;
+import io.ottla.broker.mirror.report.MirrorPlan;
+import io.ottla.broker.mirror.report.SourceReport;
+import io.ottla.broker.mirror.source.MirrorChoice;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.Nodes;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The command {@code ottla mirror start}. It checks the brokers and the source, and stores the user's choice. */
+public record MirrorStart(MirrorCluster cluster, String source, Consumer<String> say) {
+    private static final int NAMES_SHOWN_MAX = 20;
+
+    /** @param choice without a cluster id */
+    public MirrorPlan run(MirrorChoice choice, boolean isDryRun) throws IOException, InterruptedException {
+        int brokerId = checkBrokers();
+        var wish = new MirrorPlan.Wish(source, choice.topics().orElseThrow(), choice.acls());
+        MirrorPlan plan = MirrorField.plan(cluster.calls().preferring(brokerId), wish)
+                .orElseThrow(() -> new IOException("the user needs AlterConfigs on the cluster"));
+        if (!plan.problems().isEmpty()) {
+            throw new IOException(
+                    "cannot mirror " + source + ", and nothing was changed: " + String.join("; ", plan.problems()));
+        }
+        describe(plan, wish);
+        if (isDryRun) {
+            say.accept("Nothing was changed.");
+            return plan;
+        }
+        var pinned = new MirrorChoice(
+                choice.topics(),
+                choice.groups(),
+                choice.acls(),
+                choice.bytesPerSecond(),
+                Optional.of(plan.clusterId()));
+        cluster.patiently(() -> cluster.configure(pinned.edits(source)));
+        cluster.patiently(() -> awaitTopics(plan.topics().keySet()));
+        say.accept("The brokers copy now, and add new topics that match. 'ottla mirror status' shows the lag.");
+        return plan;
+    }
+
+    /** Returns any broker. One that knew no mirrors would let clients write, and one without the source would copy nothing. */
+    private int checkBrokers() throws IOException {
+        var registered = MirrorCluster.check("describe the cluster", Nodes.registered(cluster.calls(), false))
+                .brokers();
+        Survey survey = cluster.survey();
+        for (var broker : registered) {
+            List<SourceReport> sources = survey.byBroker().get(broker.brokerId());
+            if (sources == null) {
+                throw new IOException("broker " + broker.brokerId() + " does not answer; start all brokers first");
+            }
+            if (sources.stream().noneMatch(report -> report.name().equals(source))) {
+                String others = sources.stream().map(SourceReport::name).collect(Collectors.joining(", "));
+                throw new IOException("broker " + broker.brokerId() + " tells of no source named " + source
+                        + (others.isEmpty() ? ". It needs" : ", but of " + others + ". A new source needs") + " "
+                        + MirrorChoice.key(source, "bootstrap.servers")
+                        + " in the settings of each broker, and a restart"
+                        + (others.isEmpty()
+                                ? " with a release that has mirrors. The user needs Describe on the cluster"
+                                : ""));
+            }
+        }
+        return registered.getFirst().brokerId();
+    }
+
+    private void describe(MirrorPlan plan, MirrorPlan.Wish wish) {
+        long partitions =
+                plan.topics().values().stream().mapToLong(Long::longValue).sum();
+        if (plan.topics().isEmpty()) {
+            say.accept("No topic of " + source + " matches yet. '" + wish.topics()
+                    + "' must match a whole name, as 'orders.*' does,"
+                    + " and the brokers' user there needs Describe on the topics.");
+        } else {
+            say.accept("The source " + source + " is the cluster " + plan.clusterId() + ". It has "
+                    + Words.some(plan.topics().size(), "matching topic") + " with "
+                    + Words.some(partitions, "partition") + ": "
+                    + shown(plan.topics().keySet()));
+        }
+        if (!plan.users().isEmpty()) {
+            say.accept("Passwords cannot be copied. The ACLs name these users, who need a login here: "
+                    + String.join(", ", plan.users()));
+        }
+    }
+
+    static String shown(Collection<String> names) {
+        String first = names.stream().limit(NAMES_SHOWN_MAX).map(Words::name).collect(Collectors.joining(", "));
+        return names.size() > NAMES_SHOWN_MAX ? first + ", and " + (names.size() - NAMES_SHOWN_MAX) + " more" : first;
+    }
+
+    private void awaitTopics(Set<String> wanted) throws IOException {
+        Survey survey = cluster.survey();
+        Set<String> missing = new TreeSet<>(wanted);
+        survey.metadata().topics().forEach(topic -> missing.remove(topic.name()));
+        if (!missing.isEmpty()) {
+            List<String> problems =
+                    survey.keeper(source).map(KeeperReport::problems).orElse(List.of());
+            throw new IOException("the choice is stored, and the brokers go on trying, but these topics are missing: "
+                    + shown(missing)
+                    + problems.stream()
+                            .findFirst()
+                            .map(first -> ". They say: " + first)
+                            .orElse(""));
+        }
+    }
+}

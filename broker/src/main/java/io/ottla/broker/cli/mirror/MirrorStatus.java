@@ -1,0 +1,153 @@
+package io.ottla.broker.cli.mirror;
+
+import io.ottla.broker.mirror.report.KeeperReport;
+import io.ottla.broker.mirror.report.MirrorSums;
+import io.ottla.broker.mirror.report.PartitionReport;
+import io.ottla.broker.mirror.report.SourceReport;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.storage.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The answer of {@code ottla mirror status}: the state of each source and of its topics. */
+public final class MirrorStatus {
+    private final Survey survey;
+    private final Map<String, List<MirrorCluster.Topic>> bySource = new TreeMap<>();
+    private final Map<String, List<PartitionReport>> byTopic = new HashMap<>();
+
+    private MirrorStatus(List<MirrorCluster.Topic> topics, Survey survey) {
+        this.survey = survey;
+        survey.byBroker().values().stream().flatMap(List::stream).forEach(report -> topicsOf(report.name()));
+        topics.forEach(topic -> topicsOf(topic.mirror().source().name()).add(topic));
+        survey.partitions()
+                .forEach((name, report) -> byTopic.computeIfAbsent(name.topic(), any -> new ArrayList<>())
+                        .add(report));
+    }
+
+    /** @param source empty for all */
+    public static MirrorStatus of(MirrorCluster cluster, Optional<String> source) throws IOException {
+        MirrorStatus status = new MirrorStatus(cluster.topics(), cluster.survey());
+        if (source.isPresent() && !status.bySource.containsKey(source.get())) {
+            throw new IOException("the cluster has no source named " + source.get());
+        }
+        source.ifPresent(name -> status.bySource.keySet().retainAll(Set.of(name)));
+        return status;
+    }
+
+    private List<MirrorCluster.Topic> topicsOf(String source) {
+        return bySource.computeIfAbsent(source, any -> new ArrayList<>());
+    }
+
+    private List<PartitionReport> reportsOf(MirrorCluster.Topic topic) {
+        return topic.mirror().isPromoted() ? List.of() : byTopic.getOrDefault(topic.name(), List.of());
+    }
+
+    private Optional<String> patternOf(String source) {
+        return survey.of(source)
+                .map(SourceReport::pattern)
+                .filter(pattern -> !pattern.isEmpty())
+                .findFirst();
+    }
+
+    public List<String> lines() {
+        if (bySource.isEmpty()) {
+            return List.of("The cluster has no mirrors, and its brokers tell of no source.");
+        }
+        List<String> lines = new ArrayList<>();
+        bySource.forEach((source, topics) -> {
+            Optional<KeeperReport> keeper = survey.keeper(source);
+            lines.add("Source " + source + ": " + Words.some(topics.size(), "topic")
+                    + patternOf(source)
+                            .map(pattern -> ", and new ones that match '" + pattern + "'")
+                            .orElse("") + "."
+                    + keeper.map(MirrorStatus::ageOfOffsets).orElse(""));
+            lines.addAll(
+                    table(source, topics, keeper.map(KeeperReport::leftRecords).orElse(Map.of())));
+            keeper.map(KeeperReport::problems).orElse(List.of()).forEach(problem -> lines.add("  Problem: " + problem));
+        });
+        return lines;
+    }
+
+    static String ageOfOffsets(KeeperReport keeper) {
+        return keeper.roundAgeMs() < 0
+                ? " The age of the groups' offsets is unknown."
+                : " The groups' offsets are " + Words.span(keeper.roundAgeMs()) + " old.";
+    }
+
+    private List<String> table(String source, List<MirrorCluster.Topic> topics, Map<String, Long> left) {
+        int width = topics.stream().mapToInt(topic -> topic.name().length()).reduce("TOPIC".length(), Math::max);
+        String format = "  %-" + width + "s  %-9s  %10s  %13s  %11s  %s";
+        List<String> lines = new ArrayList<>();
+        for (MirrorCluster.Topic topic : topics) {
+            MirrorSums sums = MirrorSums.of(reportsOf(topic));
+            boolean hasLag = sums.partitions() > sums.stopped();
+            lines.add(String.format(
+                            Locale.ROOT,
+                            format,
+                            topic.name(),
+                            topic.mirror().state().id(),
+                            topic.partitions(),
+                            hasLag ? sums.lagRecords() : "-",
+                            hasLag ? sums.lagMs() / 1000 : "-",
+                            note(source, topic, left.getOrDefault(topic.name(), 0L)))
+                    .stripTrailing());
+        }
+        if (!topics.isEmpty()) {
+            lines.addFirst(
+                    String.format(Locale.ROOT, format, "TOPIC", "STATE", "PARTITIONS", "LAG (RECORDS)", "LAG (S)", "")
+                            .stripTrailing());
+        }
+        return lines;
+    }
+
+    private String note(String source, MirrorCluster.Topic topic, long leftRecords) {
+        if (topic.mirror().isPromoted()) {
+            return leftRecords == 0 ? "" : "the source has " + Words.some(leftRecords, "more record");
+        }
+        List<PartitionReport> reports = reportsOf(topic);
+        List<PartitionReport> troubled = reports.stream()
+                .filter(one -> one.trouble().isPresent())
+                .sorted(Comparator.comparing(one -> one.stopped().isEmpty()))
+                .toList();
+        if (!troubled.isEmpty()) {
+            PartitionReport first = troubled.getFirst();
+            return "partition " + Words.firstOf(first.partition().partition(), troubled.size()) + ": "
+                    + first.trouble().orElseThrow();
+        }
+        if (reports.size() < topic.partitions()) {
+            return "a partition is not copied: " + Survey.whyUnreported(source);
+        }
+        long missed = MirrorSums.of(reports).missedOffsets();
+        return missed == 0 ? "" : "the source deleted " + Words.some(missed, "offset") + " before they were copied";
+    }
+
+    public JsonObject toJson() {
+        return new JsonObject().put("sources", bySource.keySet(), source -> {
+            KeeperReport keeper = survey.keeper(source).orElse(KeeperReport.BEFORE_FIRST_ROUND);
+            return new JsonObject()
+                    .put("name", source)
+                    .put("pattern", patternOf(source).orElse(null))
+                    .putKnown("offsetsAgeMs", keeper.roundAgeMs())
+                    .putTexts("activeGroups", keeper.activeGroups())
+                    .putTexts("problems", keeper.problems())
+                    .put(
+                            "topics",
+                            bySource.get(source),
+                            topic -> new JsonObject()
+                                    .put("name", topic.name())
+                                    .put("state", topic.mirror().state().id())
+                                    .put("partitionCount", topic.partitions())
+                                    .put("leftRecords", (long)
+                                            keeper.leftRecords().getOrDefault(topic.name(), 0L))
+                                    .put("partitions", reportsOf(topic), PartitionReport::toJson));
+        });
+    }
+}

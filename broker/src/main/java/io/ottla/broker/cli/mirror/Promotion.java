@@ -1,0 +1,214 @@
+package io.ottla.broker.cli.mirror;
+
+import io.ottla.broker.mirror.report.KeeperReport;
+import io.ottla.broker.mirror.report.PartitionReport;
+import io.ottla.broker.mirror.source.MirrorChoice;
+import io.ottla.broker.observe.status.Words;
+import io.ottla.broker.peer.client.ClientClock;
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.storage.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The command {@code ottla mirror promote}. An instance serves one run. */
+public final class Promotion {
+    /** The cause of a wait is told at most this often. It changes all the time while producers write. */
+    private static final long TELL_EVERY_MS = 5_000;
+
+    /** The topics' keys are read again after this time. */
+    private static final long TOPICS_EVERY_MS = 2_000;
+
+    private final MirrorCluster cluster;
+    private final ClientClock clock;
+    private final String source;
+    private final Set<String> named;
+    private final Consumer<String> say;
+    private final Set<String> changed = new TreeSet<>();
+    private List<PartitionReport> lastReports = List.of();
+    private KeeperReport lastRound = KeeperReport.BEFORE_FIRST_ROUND;
+    private String told = "";
+    private long toldMs;
+
+    /** @param named the topics; empty for all of the source */
+    public Promotion(MirrorCluster cluster, String source, Set<String> named, Consumer<String> say) {
+        this.cluster = cluster;
+        this.clock = cluster.clock();
+        this.source = source;
+        this.named = named;
+        this.say = say;
+    }
+
+    /** Makes producers wait in place of an error, so that they can move before the promotion. */
+    public void prepare() throws IOException, InterruptedException {
+        moveAll(TopicMirror.State.PROMOTING);
+        say.accept("Producers of " + Words.some(changed.size(), "topic")
+                + " are told to retry now. Move them, and promote" + " before their delivery.timeout.ms has passed.");
+    }
+
+    public void cancel() throws IOException, InterruptedException {
+        moveAll(TopicMirror.State.COPYING);
+        say.accept(
+                changed.isEmpty()
+                        ? "All topics are promoted already, which cannot be undone."
+                        : "The copying of " + Words.some(changed.size(), "topic")
+                                + " goes on, and producers get an error.");
+    }
+
+    private void moveAll(TopicMirror.State state) throws IOException, InterruptedException {
+        check();
+        cluster.patiently(() -> move(open(), state));
+    }
+
+    /** Promotes at once, and says what is lost. */
+    public void now() throws IOException, InterruptedException {
+        check();
+        cluster.patiently(this::endChoice);
+        cluster.patiently(() -> {
+            List<MirrorCluster.Topic> topics = open();
+            if (!topics.isEmpty() && lastReports.isEmpty()) {
+                Survey survey = cluster.survey();
+                remember(survey, topics);
+                Losses.of(topics, survey, source, clock.nowMs()).forEach(say);
+            }
+            move(topics, TopicMirror.State.PROMOTED);
+        });
+        tellEnd();
+    }
+
+    /** Promotes when the mirrors have all records and offsets. Waits as long as that takes. */
+    public void planned(long quietMs) throws IOException, InterruptedException {
+        check();
+        Readiness readiness = new Readiness(source, named.isEmpty());
+        for (boolean isOver = false; !isOver; ) {
+            try {
+                isOver = advance(readiness, quietMs);
+            } catch (RefusedException refused) {
+                throw refused;
+            } catch (IOException passing) {
+                tellWait(passing.getMessage());
+                clock.sleep(MirrorCluster.POLL_MS);
+            }
+        }
+        if (!lastRound.activeGroups().isEmpty()) {
+            say.accept("These groups still have members at the source: " + MirrorStart.shown(lastRound.activeGroups())
+                    + ". Their offsets are copied until they have members here.");
+        }
+        tellEnd();
+    }
+
+    /** Reads the topics, and watches them for a while. Returns true if none is left to promote. */
+    private boolean advance(Readiness readiness, long quietMs) throws IOException, InterruptedException {
+        List<MirrorCluster.Topic> topics = openBesidesChanged();
+        if (topics.isEmpty()) {
+            endChoice();
+            // The brokers may have added a topic meanwhile.
+            return openBesidesChanged().isEmpty();
+        }
+        cluster.move(
+                topics.stream()
+                        .filter(topic -> topic.mirror().state() == TopicMirror.State.COPYING)
+                        .toList(),
+                TopicMirror.State.PROMOTING);
+        // A delayed topic hides its newest records from the mirror.
+        long waitMs = quietMs
+                + topics.stream().mapToLong(MirrorCluster.Topic::delayMs).max().orElseThrow();
+        for (long endMs = clock.steadyMs() + TOPICS_EVERY_MS; clock.steadyMs() < endMs; ) {
+            long askedMs = clock.steadyMs();
+            Survey survey = cluster.survey();
+            Optional<String> obstacle = readiness.obstacle(survey, namesOf(topics), waitMs, askedMs, clock.steadyMs());
+            if (obstacle.isEmpty()) {
+                remember(survey, topics);
+                move(topics, TopicMirror.State.PROMOTED);
+                return false;
+            }
+            tellWait(obstacle.get());
+            clock.sleep(MirrorCluster.POLL_MS);
+        }
+        return false;
+    }
+
+    private void check() throws IOException {
+        Set<String> all = namesOf(ofSource());
+        if (all.isEmpty()) {
+            throw new RefusedException("no topic is a mirror of " + source
+                    + "; 'ottla mirror status' lists the sources. The user needs DescribeConfigs on the topics");
+        }
+        for (String name : named) {
+            if (!all.contains(name)) {
+                throw new RefusedException("the topic " + name + " is no mirror of " + source);
+            }
+        }
+    }
+
+    private List<MirrorCluster.Topic> ofSource() throws IOException {
+        return cluster.topics().stream()
+                .filter(topic -> topic.mirror().source().name().equals(source))
+                .toList();
+    }
+
+    private List<MirrorCluster.Topic> open() throws IOException {
+        return ofSource().stream()
+                .filter(topic -> !topic.mirror().isPromoted() && (named.isEmpty() || named.contains(topic.name())))
+                .toList();
+    }
+
+    /** The asked broker may not know of the promotion yet. */
+    private List<MirrorCluster.Topic> openBesidesChanged() throws IOException {
+        return open().stream().filter(topic -> !changed.contains(topic.name())).toList();
+    }
+
+    private static Set<String> namesOf(List<MirrorCluster.Topic> topics) {
+        return topics.stream().map(MirrorCluster.Topic::name).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private void move(List<MirrorCluster.Topic> topics, TopicMirror.State state) throws IOException {
+        cluster.move(topics, state);
+        changed.addAll(namesOf(topics));
+    }
+
+    /** Ends the adding of new topics, after a promotion of the whole source. */
+    private void endChoice() throws IOException {
+        if (named.isEmpty()) {
+            cluster.configure(List.of(Configs.Edit.DELETE.of(MirrorChoice.key(source, MirrorChoice.TOPICS), null)));
+        }
+    }
+
+    private void remember(Survey survey, List<MirrorCluster.Topic> topics) {
+        Set<String> names = namesOf(topics);
+        lastReports = survey.partitions().values().stream()
+                .filter(one -> names.contains(one.partition().topic()))
+                .toList();
+        lastRound = survey.keeper(source).orElse(KeeperReport.BEFORE_FIRST_ROUND);
+    }
+
+    private void tellWait(String cause) {
+        if (!cause.equals(told) && (told.isEmpty() || clock.steadyMs() - toldMs >= TELL_EVERY_MS)) {
+            told = cause;
+            toldMs = clock.steadyMs();
+            say.accept("Waiting: " + cause);
+        }
+    }
+
+    private void tellEnd() {
+        say.accept(
+                changed.isEmpty()
+                        ? "All topics are promoted."
+                        : "Promoted " + Words.some(changed.size(), "topic") + ": " + MirrorStart.shown(changed)
+                                + ". Clients can write here now.");
+    }
+
+    /** The topics that this run has changed, and their state just before a promotion. */
+    public JsonObject toJson() {
+        return new JsonObject()
+                .putTexts("topics", changed)
+                .put("partitions", lastReports, PartitionReport::toJson)
+                .putKnown("offsetsAgeMs", lastRound.roundAgeMs())
+                .putTexts("activeGroups", lastRound.activeGroups());
+    }
+}

@@ -1,0 +1,81 @@
+package io.ottla.broker.config;
+
+import io.ottla.controller.configdef.ConfigDefinitions;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A cluster to copy from: the keys {@code ottla.mirror.NAME.*}, which are those of a client of Kafka. */
+public record MirrorSettings(String name, List<Endpoint> bootstrapServers, ClientSecurity security) {
+    private static final Pattern KEY = Pattern.compile("ottla\\.mirror\\.([\\w-]{1,64})\\.(.+)");
+    private static final String SERVERS = "bootstrap.servers";
+    private static final Set<String> OF_CLIENTS_ONLY = Set.of(SERVERS, "security.protocol", "sasl.mechanism");
+
+    /** @throws SettingsException when a source lacks its address, or has a wrong value */
+    public static List<MirrorSettings> of(Map<String, String> given) {
+        Map<String, Map<String, String>> bySource = new TreeMap<>();
+        given.forEach((key, value) -> {
+            Matcher parts = KEY.matcher(key);
+            if (parts.matches()) {
+                bySource.computeIfAbsent(parts.group(1), any -> new TreeMap<>()).put(parts.group(2), value);
+            }
+        });
+        return bySource.entrySet().stream()
+                .map(each -> read(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    /** The client's key within a key of a source; empty for any other, and for a key that a mirror has no use for. */
+    static Optional<String> clientKeyOf(String key) {
+        Matcher parts = KEY.matcher(key);
+        return parts.matches() ? Optional.of(parts.group(2)).filter(MirrorSettings::isUsed) : Optional.empty();
+    }
+
+    private static boolean isUsed(String clientKey) {
+        return OF_CLIENTS_ONLY.contains(clientKey)
+                || (isOfSecurity(clientKey)
+                        && ConfigDefinitions.broker().find(clientKey).isPresent());
+    }
+
+    private static boolean isOfSecurity(String clientKey) {
+        return clientKey.startsWith("ssl.") || clientKey.startsWith("sasl.");
+    }
+
+    private static MirrorSettings read(String name, Map<String, String> keys) {
+        String prefix = OttlaConfigKeys.OF_MIRRORS + name + ".";
+        if (!keys.containsKey(SERVERS)) {
+            String given = prefix + keys.keySet().iterator().next();
+            throw SettingsException.about(given, given + " is set, but the source lacks " + prefix + SERVERS);
+        }
+        for (String key : keys.keySet()) {
+            if (key.startsWith("ssl.") && !isUsed(key)) {
+                throw SettingsException.about(
+                        prefix + key,
+                        "unknown key " + prefix + key + "; a misspelt key could leave TLS less strict than you want");
+            }
+        }
+        try {
+            return new MirrorSettings(name, servers(keys.get(SERVERS)), ClientSecurity.ofBroker(keys));
+        } catch (SettingsException e) {
+            throw SettingsException.about(prefix + e.key(), "the keys " + prefix + "* are wrong: " + e.getMessage());
+        }
+    }
+
+    private static List<Endpoint> servers(String text) {
+        List<Optional<Endpoint>> servers = Stream.of(text.split(",", -1))
+                .filter(each -> !each.isBlank())
+                .map(each -> Endpoint.parse(each.strip().replaceFirst("^\\w+://", ""))
+                        .filter(found -> !found.host().isEmpty() && found.port() > 0))
+                .toList();
+        if (servers.isEmpty() || servers.contains(Optional.empty())) {
+            throw SettingsException.wrong(SERVERS, text, "host:port, or several of them with commas between");
+        }
+        return servers.stream().flatMap(Optional::stream).toList();
+    }
+}

@@ -1,0 +1,208 @@
+package io.ottla.broker.mirror.copy;
+
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.mirror.report.StopReason;
+import io.ottla.storage.log.StageResult;
+import io.ottla.storage.producer.AppendOrigin;
+import io.ottla.storage.producer.ProducerView;
+import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.BatchCursor;
+import io.ottla.wire.batch.LegacyBatch;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.batch.TransactionMarker;
+import io.ottla.wire.io.MalformedMessage;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks the batches of a source's partition, and stages them in the mirror's log. Owned by a {@link Copy}. */
+final class CopiedBatches {
+    private static final Logger LOG = LoggerFactory.getLogger(CopiedBatches.class);
+
+    /** An empty batch spans at most this many offsets, so that a segment has room for records after it. */
+    private static final int FILLER_OFFSETS_MAX = 1 << 30;
+
+    /** Each of them may begin a segment. A wider gap is filled over several answers. */
+    private static final int FILLERS_MAX = 64;
+
+    private final Partition partition;
+    private final Lag lag;
+
+    /** True until the log has its first record. */
+    private boolean isFresh;
+
+    /** The last time at which the log had no record that a tombstone could concern. */
+    private long emptyMs = Long.MIN_VALUE / 2;
+
+    private long missedOffsets;
+
+    CopiedBatches(Partition partition, Lag lag) {
+        this.partition = partition;
+        this.lag = lag;
+        this.isFresh = partition.log().logEndOffset() == 0;
+    }
+
+    long missedOffsets() {
+        return missedOffsets;
+    }
+
+    boolean compacts() {
+        return partition.settings().log().cleanup().compacts();
+    }
+
+    private long end() {
+        return partition.log().stagedEndOffset();
+    }
+
+    /** Compares the mirror's last batch with the first of {@code records}, which were fetched at its last offset. */
+    Optional<Setback> compare(RecordBatch own, ByteBuffer records) {
+        try {
+            BatchCursor cursor = new BatchCursor(records);
+            if (!cursor.advance() || !LegacyBatch.isIntact(cursor.batch())) {
+                return damaged(own.baseOffset(), "it is incomplete, or its CRC is wrong");
+            }
+            boolean isLegacy = cursor.batch().magic() != RecordBatch.MAGIC;
+            RecordBatch theirs = LegacyBatch.upgraded(cursor.batch());
+            boolean isEqual = theirs.crc() == own.crc() && theirs.baseOffset() == own.baseOffset();
+            return isEqual || (compacts() && (isLegacy || mayBeCompacted(own, theirs)))
+                    ? Optional.empty()
+                    : Setback.diverged("the mirror ends with " + own + ", but the source has " + theirs);
+        } catch (MalformedMessage malformed) {
+            return damaged(own.baseOffset(), malformed.getMessage());
+        }
+    }
+
+    /** True if compaction, on either side, can explain the difference. It keeps the offsets and the producer of a batch. */
+    private static boolean mayBeCompacted(RecordBatch own, RecordBatch theirs) {
+        return theirs.baseOffset() > own.lastOffset()
+                || (theirs.baseOffset() == own.baseOffset()
+                        && theirs.lastOffset() == own.lastOffset()
+                        && theirs.producerId() == own.producerId()
+                        && theirs.producerEpoch() == own.producerEpoch()
+                        && theirs.baseSequence() == own.baseSequence()
+                        && (theirs.recordCount() != own.recordCount() || theirs.maxTimestamp() == own.maxTimestamp()));
+    }
+
+    /** Stages the batches after the log's end. The first may begin before the offset that was asked for. */
+    Optional<Setback> stage(ByteBuffer records, long sourceStart, long sourceEnd, long nowMs) {
+        BatchCursor cursor = new BatchCursor(records);
+        Optional<Setback> setback = Optional.empty();
+        try {
+            while (setback.isEmpty() && cursor.advance()) {
+                RecordBatch batch = LegacyBatch.upgraded(cursor.batch());
+                // The CRC leaves out the offset, so a wrong one shows only beside its neighbours.
+                long limit = cursor.remaining() < Long.BYTES
+                        ? sourceEnd
+                        : Math.min(sourceEnd, records.getLong(records.limit() - cursor.remaining()));
+                if (!batch.isCrcValid() || batch.nextOffset() > limit) {
+                    setback = damaged(batch.baseOffset(), "its CRC or its offset is wrong");
+                } else if (batch.nextOffset() > end()) {
+                    setback = stage(batch, sourceStart, nowMs);
+                }
+            }
+        } catch (MalformedMessage malformed) {
+            return damaged(end(), malformed.getMessage());
+        }
+        return setback;
+    }
+
+    private static Optional<Setback> damaged(long offset, String defect) {
+        return Setback.fault("the source's batch at offset " + offset + " is damaged: " + defect);
+    }
+
+    private Optional<Setback> stage(RecordBatch batch, long sourceStart, long nowMs) {
+        if (batch.baseOffset() < end()) {
+            return Setback.diverged("the mirror ends at offset " + end() + ", within the source's " + batch);
+        }
+        if (isFresh || partition.log().logStartOffset() == end()) {
+            emptyMs = nowMs;
+        }
+        Optional<Setback> setback = skipTo(Math.min(sourceStart, batch.baseOffset()), nowMs);
+        if (setback.isEmpty() && batch.nextOffset() - end() > batch.recordCount()) {
+            // A start takes a gap in a log without compaction for damage.
+            setback = compacts() ? refusalOfGap(nowMs) : fill(batch.baseOffset(), nowMs);
+        }
+        isFresh &= setback.isPresent();
+        return setback.or(() -> append(batch.bytes(), batch.isControl(), nowMs));
+    }
+
+    /**
+     * Refuses to pass offsets that compaction has emptied, if they may have held the tombstone or the marker for a record
+     * of the mirror. Those stay for {@code delete.retention.ms}. Half of it counts, which leaves room for clocks that differ.
+     */
+    private Optional<Setback> refusalOfGap(long nowMs) {
+        long patienceMs = partition.settings().log().compaction().deleteRetentionMs() / 2;
+        boolean isRecent = emptyMs == nowMs
+                || Math.abs(nowMs - emptyMs) < patienceMs
+                || Math.abs(nowMs - lag.completeMs()) < patienceMs
+                || Math.abs(nowMs - partition.log().search().lastTimestamp()) < patienceMs;
+        return isRecent
+                ? Optional.empty()
+                : Optional.of(new Setback.Stop(StopReason.STALE, "records after offset " + end() + " are gone"));
+    }
+
+    /** Moves the log's end past compacted offsets at the source's end. */
+    Optional<Setback> closeGap(long sourceEnd, long nowMs) {
+        return refusalOfGap(nowMs).or(() -> fill(sourceEnd, nowMs));
+    }
+
+    /** Moves the log's end past offsets that the source has deleted. The mirror's earlier records are deleted next. */
+    Optional<Setback> skipTo(long offset, long nowMs) {
+        long before = end();
+        if (offset <= before) {
+            return Optional.empty();
+        }
+        Optional<Setback> setback = Optional.empty();
+        // Their markers may have been among those offsets, and would never come.
+        for (ProducerView open : partition.log().producers().inTransaction()) {
+            if (setback.isEmpty() && end() < offset) {
+                setback = abort(open, nowMs);
+            }
+        }
+        setback = setback.or(() -> fill(offset, nowMs));
+        emptyMs = nowMs;
+        if (!isFresh && end() > before) {
+            missedOffsets += end() - before;
+            LOG.warn(
+                    "{} lacks the offsets {} to {}: the source deleted them before they were copied",
+                    partition,
+                    before,
+                    end() - 1);
+        }
+        return setback;
+    }
+
+    private Optional<Setback> abort(ProducerView open, long nowMs) {
+        var marker = new TransactionMarker(false, Math.max(0, open.coordinatorEpoch()));
+        ByteBuffer bytes = marker.batch(open.producerId(), open.producerEpoch(), nowMs);
+        RecordBatch.at(bytes, 0).stampBaseOffset(end());
+        return append(bytes, true, nowMs);
+    }
+
+    /** Appends batches without records up to {@code offset}. Unlike a gap, they reach the followers. */
+    private Optional<Setback> fill(long offset, long nowMs) {
+        Optional<Setback> setback = Optional.empty();
+        for (int count = 0; setback.isEmpty() && end() < offset; count++) {
+            ByteBuffer filler = new BatchBuilder()
+                    .baseOffset(end())
+                    .lastOffset(Math.min(offset, end() + FILLER_OFFSETS_MAX) - 1)
+                    .maxTimestamp(RecordBatch.NO_TIMESTAMP)
+                    .build();
+            setback = count < FILLERS_MAX
+                    ? append(filler, false, nowMs)
+                    : Setback.fault("it is on its way to offset " + offset);
+        }
+        return setback;
+    }
+
+    private Optional<Setback> append(ByteBuffer batch, boolean isMarker, long nowMs) {
+        if (!partition.admits(batch.remaining(), isMarker, nowMs)) {
+            return Setback.fault("the mirror's data folder has too little room");
+        }
+        int epoch = partition.leadership().epoch();
+        return partition.log().stage(batch, AppendOrigin.MIRROR, epoch, nowMs) instanceof StageResult.Rejected rejected
+                ? Setback.fault("the mirror's log refuses a batch: " + rejected.message())
+                : Optional.empty();
+    }
+}

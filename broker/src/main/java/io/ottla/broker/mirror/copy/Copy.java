@@ -1,0 +1,237 @@
+package io.ottla.broker.mirror.copy;
+
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.mirror.report.PartitionReport;
+import io.ottla.broker.mirror.report.StopReason;
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.message.FetchResponse;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The copying of one partition, in one epoch of its leader here. Owned by the partition's shard.
+ *
+ * <pre>
+ *   LOCATE ──the source's start is known──► CHECK ──its batch at our end equals ours──► COPY
+ *     ▲                └─────────there is no batch to compare──────────────────────────▲ │
+ *     └───────────────any error, another leader at the source, a new connection───────────┘
+ * </pre>
+ */
+final class Copy {
+    /** A broker that is cut off from the source's controller may answer with a shorter log, or an older topic. */
+    private static final long DOUBT_MS = 30_000;
+
+    /** A new leader's guess of the lag counts after this time. The source usually answers sooner. */
+    private static final long GUESS_AFTER_MS = 10_000;
+
+    /** With more bytes uncommitted, the copying waits for the mirror's own followers. */
+    private static final long UNCOMMITTED_BYTES_MAX = 16 << 20;
+
+    private static final int BARREN_ANSWERS_MIN = 3;
+    private static final long NONE = -1;
+
+    private enum Step {
+        LOCATE,
+        CHECK,
+        COPY
+    }
+
+    final Partition partition;
+    final TopicMirror.Source source;
+
+    /** The reason in the topic's keys when this object was made, or empty. */
+    final String storedStop;
+
+    private final int ownEpoch;
+    private final long begunMs;
+    private final Lag lag;
+    private final CopiedBatches batches;
+    private Step step = Step.LOCATE;
+    private String stopped;
+    private String fault = "";
+    private int failures;
+
+    /** Null while the source's leader is unknown. */
+    SourceFetcher fetcher;
+
+    int sourceEpoch;
+    private long sourceStart;
+    private long sourceEnd = NONE;
+
+    /** The mirror's last batch, during the step {@code CHECK}. */
+    private RecordBatch last;
+
+    private long outOfRangeOffset = NONE;
+    private long doubtedMs = NONE;
+    private int barrenAnswers;
+    private long awaitedOffset;
+    private long uncommittedBytes;
+
+    /** @param lastTimestampMs that of the log's last records, or -1 */
+    Copy(Partition partition, TopicMirror mirror, long lastTimestampMs, long nowMs) {
+        this.partition = partition;
+        this.source = mirror.source();
+        this.storedStop = stopIn(mirror, partition);
+        this.stopped = storedStop;
+        this.ownEpoch = partition.leadership().epoch();
+        this.begunMs = nowMs;
+        this.lag = new Lag(Math.max(source.createdMs(), lastTimestampMs <= nowMs ? lastTimestampMs : NONE));
+        this.batches = new CopiedBatches(partition, lag);
+    }
+
+    private static String stopIn(TopicMirror mirror, Partition partition) {
+        return mirror.stopped().getOrDefault(partition.name().partition(), "");
+    }
+
+    TopicPartition name() {
+        return partition.name();
+    }
+
+    /** False if a change of the partition needs a new object. */
+    boolean fits(Partition now, TopicMirror mirror) {
+        return now == partition
+                && now.leadership().epoch() == ownEpoch
+                && stopIn(mirror, now).equals(storedStop);
+    }
+
+    String stopped() {
+        return stopped;
+    }
+
+    void stop(StopReason reason) {
+        stopped = reason.id();
+    }
+
+    /** Goes back to the first step, and returns the number of failures in a row. */
+    int fail(String reason) {
+        step = Step.LOCATE;
+        fault = reason;
+        barrenAnswers = 0;
+        return ++failures;
+    }
+
+    boolean hasFailedAgain() {
+        return failures > 1;
+    }
+
+    /** Notes a sign of divergence that an outdated broker could also give. It counts once it has lasted. */
+    Optional<Setback> doubt(String sign, long steadyMs) {
+        doubtedMs = doubtedMs == NONE ? steadyMs : doubtedMs;
+        return steadyMs - doubtedMs < DOUBT_MS ? Setback.fault(sign) : Setback.diverged(sign);
+    }
+
+    /** Notes the source's first offset. */
+    Optional<Setback> located(long startOffset, long steadyMs) {
+        sourceStart = startOffset;
+        boolean endsEarlier = outOfRangeOffset >= startOffset;
+        outOfRangeOffset = NONE;
+        if (endsEarlier) {
+            return doubt(
+                    "the source's log ends before offset " + partition.log().logEndOffset(), steadyMs);
+        }
+        Optional<RecordBatch> own = partition.log().search().lastBatch();
+        if (partition.log().hasStaged()
+                || (own.isEmpty() && partition.log().health().isDamaged())) {
+            return Setback.fault("the end of the mirror's log cannot be read yet");
+        }
+        last = own.filter(batch -> batch.recordCount() > 0 && batch.lastOffset() >= startOffset)
+                .orElse(null);
+        step = last == null ? Step.COPY : Step.CHECK;
+        return Optional.empty();
+    }
+
+    /** The offset to fetch. */
+    long position() {
+        return step == Step.CHECK ? last.lastOffset() : Math.max(partition.log().stagedEndOffset(), sourceStart);
+    }
+
+    /** Takes the source's answer for {@link #position}. */
+    Optional<Setback> take(FetchResponse.PartitionData answer, ByteBuffer records, long nowMs) {
+        ErrorCode error = ErrorCode.forCode(answer.errorCode());
+        if (error != ErrorCode.NONE) {
+            outOfRangeOffset = error == ErrorCode.OFFSET_OUT_OF_RANGE ? position() : NONE;
+            return Setback.fault("the source answers " + error);
+        }
+        sourceEnd = answer.highWatermark();
+        barrenAnswers = records.hasRemaining() ? 0 : barrenAnswers;
+        uncommittedBytes += records.remaining();
+        if (step == Step.CHECK && !records.hasRemaining()) {
+            fault = sourceEnd <= last.lastOffset() ? "the source has not committed the mirror's last records" : fault;
+            return Optional.empty();
+        }
+        Optional<Setback> setback = step == Step.CHECK ? batches.compare(last, records) : Optional.empty();
+        if (setback.isPresent()) {
+            return setback;
+        }
+        step = Step.COPY;
+        doubtedMs = NONE;
+        setback = records.hasRemaining()
+                ? batches.stage(records, sourceStart, sourceEnd, nowMs)
+                : batches.skipTo(Math.min(sourceStart, sourceEnd), nowMs);
+        sourceStart = Math.max(sourceStart, answer.logStartOffset());
+        return noting(setback);
+    }
+
+    private Optional<Setback> noting(Optional<Setback> setback) {
+        if (setback.isEmpty()) {
+            fault = "";
+            failures = 0;
+        }
+        return setback;
+    }
+
+    /**
+     * Notes an answer that had room for this partition's records, and has none. Before Kafka 4.0, compaction may remove
+     * the last batch of a log. The mirror would then never reach its source's end.
+     */
+    boolean seemsToEndInGap() {
+        boolean lacksRecords = step != Step.LOCATE && position() < sourceEnd && batches.compacts();
+        barrenAnswers = lacksRecords ? barrenAnswers + 1 : 0;
+        return barrenAnswers >= BARREN_ANSWERS_MIN;
+    }
+
+    Optional<Setback> closeGap(long nowMs) {
+        step = Step.COPY;
+        return noting(batches.closeGap(sourceEnd, nowMs));
+    }
+
+    /** True while the mirror's disk or followers are too far behind for more records. */
+    boolean mustWait() {
+        if (partition.highWatermark() >= awaitedOffset) {
+            awaitedOffset = partition.log().stagedEndOffset();
+            uncommittedBytes = 0;
+        }
+        return partition.log().hasStaged() || uncommittedBytes > UNCOMMITTED_BYTES_MAX;
+    }
+
+    /** Deletes the records that the source has deleted. Returns false if there are none. */
+    boolean followStart() {
+        long start = Math.min(sourceStart, partition.highWatermark());
+        return step == Step.COPY
+                && stopped.isEmpty()
+                && start > partition.log().logStartOffset()
+                && partition.log().advanceLogStartOffset(start);
+    }
+
+    /** @param seenMs the time of day at which the last answered request was sent, if that was about this partition */
+    PartitionReport report(OptionalLong seenMs, long nowMs) {
+        if (step == Step.COPY && failures == 0 && sourceEnd != NONE && seenMs.isPresent()) {
+            lag.see(sourceEnd, seenMs.getAsLong(), partition.highWatermark());
+        }
+        long lagMs = Math.max(0, nowMs - lag.completeMs());
+        long ageMs = Math.abs(nowMs - begunMs);
+        return new PartitionReport(
+                name(),
+                partition.highWatermark(),
+                sourceEnd,
+                ageMs < GUESS_AFTER_MS && sourceEnd == NONE ? Math.min(lagMs, ageMs) : lagMs,
+                partition.log().producers().inTransaction().size(),
+                batches.missedOffsets(),
+                stopped,
+                fault.isEmpty() && uncommittedBytes > UNCOMMITTED_BYTES_MAX ? "it waits for its own replicas" : fault);
+    }
+}

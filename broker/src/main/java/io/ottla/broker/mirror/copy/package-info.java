@@ -1,0 +1,14 @@
+/**
+ * Copies the records of mirrors. The leader of each partition fetches from the source as a consumer that reads
+ * uncommitted records, and its followers copy from it as usual.
+ *
+ * <pre>
+ *   ShardCopier      one for each shard and source: finds the source's leaders, and reports
+ *    └ SourceFetcher one for each of those leaders: one request at a time, in a SourceSession
+ *       └ Copy       one for each partition: where to ask, and what an answer means
+ *          └ CopiedBatches  checks the batches, and stages them
+ * </pre>
+ *
+ * <p>The only stored position is the log's end. Nothing here truncates a log.
+ */
+package io.ottla.broker.mirror.copy;

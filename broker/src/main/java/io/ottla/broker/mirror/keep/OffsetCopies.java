@@ -1,0 +1,109 @@
+package io.ottla.broker.mirror.keep;
+
+import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.broker.peer.client.GroupOffsets;
+import io.ottla.broker.peer.client.Groups;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.storage.TopicPartition;
+import io.ottla.wire.api.ErrorCode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Gives groups the offsets that they have at the source, without the source's leader epochs. An offset only rises, and
+ * never passes the copied records. A group with members here is left alone. For one thread.
+ */
+final class OffsetCopies {
+    /** Unchanged offsets are committed again this often, so that they expire no sooner than at the source. */
+    private static final long RENEWAL_MS = 600_000;
+
+    /** The last offset that was dealt with, for each group and partition that the source had in the last round. */
+    private Map<String, Map<ReplicaId, Long>> copied = new HashMap<>();
+
+    private long renewedMs;
+
+    void copy(Round round, long steadyMs) {
+        List<SourceGroups.Group> groups = SourceGroups.read(round);
+        Map<TopicPartition, Long> ends = new LogEnds(round).compare();
+        boolean renews = steadyMs - renewedMs >= RENEWAL_MS;
+        renewedMs = renews ? steadyMs : renewedMs;
+        Map<String, Map<ReplicaId, Long>> before = copied;
+        copied = new HashMap<>();
+        for (SourceGroups.Group group : groups) {
+            Map<ReplicaId, Long> known = before.getOrDefault(group.id(), new HashMap<>());
+            copied.put(group.id(), known);
+            List<GroupOffsets.Offset> due = group.offsets().stream()
+                    .filter(offset -> ends.containsKey(offset.partition()))
+                    .map(offset -> capped(offset, ends.get(offset.partition())))
+                    .filter(offset -> !Long.valueOf(offset.next()).equals(known.get(idOf(offset)))
+                            || (renews && !isPromoted(offset, round)))
+                    .toList();
+            try {
+                if (!due.isEmpty() && store(group, due, known, round)) {
+                    due.forEach(offset -> known.put(idOf(offset), offset.next()));
+                }
+            } catch (IOException e) {
+                round.problem("cannot copy the offsets of the group " + group.id() + ": " + e.getMessage());
+                due.forEach(
+                        offset -> round.unsettledTopics.add(offset.partition().topic()));
+            }
+        }
+    }
+
+    private static GroupOffsets.Offset capped(GroupOffsets.Offset offset, long end) {
+        return new GroupOffsets.Offset(
+                offset.partition(), offset.topicId(), Math.min(offset.next(), end), offset.metadata());
+    }
+
+    private static ReplicaId idOf(GroupOffsets.Offset offset) {
+        return new ReplicaId(offset.topicId(), offset.partition().partition());
+    }
+
+    private static boolean isPromoted(GroupOffsets.Offset offset, Round round) {
+        return round.mirrors.get(offset.partition().topic()).isPromoted();
+    }
+
+    /** Returns false if the group has members here, so that the next round tries again. */
+    private boolean store(
+            SourceGroups.Group group, List<GroupOffsets.Offset> due, Map<ReplicaId, Long> known, Round round)
+            throws IOException {
+        int coordinator = Groups.coordinatorOf(round.own, group.id()).orThrow(Reply::reason);
+        GroupOffsets here = new GroupOffsets(round.own, coordinator, group.id(), group.isShare());
+        Reply<List<GroupOffsets.Offset>> present = here.read(false);
+        Map<ReplicaId, Long> own = new HashMap<>();
+        if (present.error() != ErrorCode.GROUP_ID_NOT_FOUND) {
+            present.orThrow(Reply::reason).stream()
+                    .filter(offset -> offset.next() >= 0)
+                    .forEach(offset -> own.put(idOf(offset), offset.next()));
+        }
+        List<GroupOffsets.Offset> rising = new ArrayList<>();
+        for (GroupOffsets.Offset offset : due) {
+            Long next = own.get(idOf(offset));
+            // After the promotion, an operator may have set the group back. Only a new commit at the source overrides
+            // that.
+            boolean isNews = !isPromoted(offset, round) || known.containsKey(idOf(offset));
+            // A share group would forget which later records are done.
+            if (next == null || (isNews && (offset.next() > next || (offset.next() == next && !group.isShare())))) {
+                rising.add(offset);
+            }
+        }
+        if (rising.isEmpty()) {
+            return true;
+        }
+        GroupOffsets.Stored stored = here.store(rising);
+        if (stored.hasMembers()) {
+            if (rising.stream().anyMatch(offset -> !isPromoted(offset, round))) {
+                round.problem("the group " + group.id() + " has members here, so its offsets are not copied");
+            }
+            return false;
+        }
+        stored.whole().orThrow(Reply::reason);
+        for (Reply<Void> outcome : stored.partitions()) {
+            outcome.orThrow(Reply::reason);
+        }
+        return true;
+    }
+}

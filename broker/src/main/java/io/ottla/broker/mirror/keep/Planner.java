@@ -1,0 +1,80 @@
+package io.ottla.broker.mirror.keep;
+
+import io.ottla.broker.data.partition.ClusterView;
+import io.ottla.broker.mirror.report.MirrorPlan;
+import io.ottla.broker.mirror.source.MirrorChoice;
+import io.ottla.broker.mirror.source.SourceCalls;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.controller.access.Operation;
+import io.ottla.wire.message.CreateAclsRequest;
+import io.ottla.wire.message.MetadataResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.PatternSyntaxException;
+
+/** Tries a source with a user's choice, before anything is stored: the login, the rights, and the names of the topics. */
+public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
+    public MirrorPlan plan(MirrorPlan.Wish wish) {
+        try {
+            MetadataResponse metadata = source.describe(Optional.empty(), true);
+            Round round = new Round(wish.source(), view, own, source, metadata);
+            checkCluster(round);
+            var choice = new MirrorChoice(
+                    Optional.of(wish.topics()), "", wish.acls(), OptionalLong.empty(), Optional.empty());
+            Predicate<String> isWanted = choice.wantedTopics();
+            Map<String, Long> topics = new TreeMap<>();
+            round.sourceTopics().stream()
+                    .filter(topic -> isWanted.test(topic.name()))
+                    .forEach(topic -> {
+                        topics.put(topic.name(), (long) topic.partitions().size());
+                        check(topic, round);
+                    });
+            return new MirrorPlan(
+                    metadata.clusterId(), topics, wish.acls() ? users(topics.keySet()) : List.of(), round.problems());
+        } catch (IOException | PatternSyntaxException e) {
+            return MirrorPlan.failed(e.getMessage());
+        }
+    }
+
+    private void checkCluster(Round round) throws IOException {
+        String clusterId = round.metadata.clusterId();
+        if (clusterId == null || clusterId.equals(view.image().clusterId())) {
+            throw new IOException("the source's address leads to this cluster, or to one with the same id");
+        }
+        for (var mirror : round.mirrors.entrySet()) {
+            String formerId = mirror.getValue().source().clusterId();
+            if (!mirror.getValue().isPromoted() && !formerId.equals(clusterId)) {
+                throw new IOException("the source is the cluster " + clusterId + " now, but " + mirror.getKey()
+                        + " is copied from " + formerId + ". Give the new source another name");
+            }
+        }
+    }
+
+    private static void check(MetadataResponse.MetadataResponseTopic topic, Round round) {
+        if (round.topic(topic.name()) != null && !round.mirrors.containsKey(topic.name())) {
+            round.problem(TopicCopies.describeClash(topic.name()));
+        }
+        int needed = Operation.READ.bit() | Operation.DESCRIBE_CONFIGS.bit();
+        int rights = topic.topicAuthorizedOperations();
+        // Kafka before 2.3 does not tell.
+        if (rights != Integer.MIN_VALUE && (rights & needed) != needed) {
+            round.problem(
+                    "the brokers' user at the source needs Read and DescribeConfigs on the topic " + topic.name());
+        }
+    }
+
+    private List<String> users(Set<String> topics) throws IOException {
+        AclCopies.all(own, "here");
+        return AclCopies.ofSource(source, topics).stream()
+                .map(CreateAclsRequest.AclCreation::principal)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}

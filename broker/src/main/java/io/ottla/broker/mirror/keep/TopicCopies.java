@@ -1,0 +1,150 @@
+package io.ottla.broker.mirror.keep;
+
+import io.ottla.broker.api.topic.GrowthField;
+import io.ottla.broker.api.topic.RestoreField;
+import io.ottla.broker.mirror.source.SourceCluster;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Configs;
+import io.ottla.broker.peer.client.Reply;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.controller.decide.Ids;
+import io.ottla.controller.decide.RestoreTopic;
+import io.ottla.controller.image.ConfigResource;
+import io.ottla.storage.remote.Era;
+import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.message.CreatePartitionsRequest;
+import io.ottla.wire.message.CreatePartitionsResponse;
+import io.ottla.wire.message.MetadataResponse;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the mirrors of new topics, and gives all mirrors the partitions and the settings of their sources. */
+record TopicCopies(Round round, RandomGenerator random, long nowMs) {
+    private static final Logger LOG = LoggerFactory.getLogger(TopicCopies.class);
+
+    /** Random gaps between later blocks of producer ids need room up to 2^52. */
+    private static final long FIRST_PRODUCER_ID_MAX = 1L << 51;
+
+    static String describeClash(String topic) {
+        return "the topic " + topic + " exists here, and is no mirror of this source";
+    }
+
+    void addMissing() throws IOException {
+        Predicate<String> isWanted = round.choice.wantedTopics();
+        Map<String, MetadataResponse.MetadataResponseTopic> missing = new TreeMap<>();
+        for (var topic : round.sourceTopics()) {
+            if (!isWanted.test(topic.name()) || round.mirrors.containsKey(topic.name())) {
+                continue;
+            }
+            if (round.topic(topic.name()) != null) {
+                round.problem(describeClash(topic.name()));
+            } else {
+                missing.put(topic.name(), topic);
+            }
+        }
+        round.unsettledTopics.addAll(missing.keySet());
+        for (var settings : settingsOf(missing.keySet()).entrySet()) {
+            create(missing.get(settings.getKey()), settings.getValue());
+        }
+        for (String name : round.followedTopics()) {
+            grow(name, round.originOf(name).orElseThrow().partitions().size());
+        }
+    }
+
+    void copySettings() throws IOException {
+        for (var settings : settingsOf(round.followedTopics()).entrySet()) {
+            String name = settings.getKey();
+            var edits = CopiedSettings.edits(round.view.image().configs().ofTopic(name), settings.getValue());
+            if (!edits.isEmpty()) {
+                check(
+                        "change the settings of " + name,
+                        Configs.change(round.own, ConfigResource.topic(name), edits, false));
+            }
+        }
+    }
+
+    private Map<String, Map<String, String>> settingsOf(Collection<String> names) throws IOException {
+        Map<String, Map<String, String>> settings = new TreeMap<>();
+        for (var reply : Configs.describe(
+                round.source, names.stream().map(ConfigResource::topic).toList(), null)) {
+            String name = reply.value().resource().name();
+            if (check("read the settings of " + name + " at the source", reply)) {
+                settings.put(name, CopiedSettings.of(reply.value()));
+            }
+        }
+        return settings;
+    }
+
+    /** The mirror gets a new id. With the source's, a leftover folder of an earlier mirror would pass for a replica. */
+    private void create(MetadataResponse.MetadataResponseTopic topic, Map<String, String> settings) throws IOException {
+        if (topic.partitions().isEmpty()) {
+            return;
+        }
+        int highestEpoch =
+                topic.partitions().stream().mapToInt(each -> each.leaderEpoch()).reduce(0, Math::max);
+        var source = new TopicMirror.Source(
+                round.sourceName, Era.startAfter(highestEpoch), nowMs, topic.topicId(), round.metadata.clusterId());
+        settings.put(OttlaConfigKeys.MIRROR_SOURCE, source.text());
+        settings.put(OttlaConfigKeys.MIRROR_STATE, TopicMirror.State.COPYING.id());
+        long nextProducerId = round.view.image().nextProducerId() >= TopicMirror.PRODUCER_ID_MIN
+                ? TopicMirror.PRODUCER_ID_MIN
+                : random.nextLong(TopicMirror.PRODUCER_ID_MIN, FIRST_PRODUCER_ID_MAX);
+        int partitions = topic.partitions().size();
+        var request = new RestoreField(
+                        new RestoreTopic.Origin(Ids.random(random), source.firstEpoch(), nextProducerId), partitions)
+                .requestFor(new Topics.NewTopic(topic.name(), partitions, replicasFor(topic), settings).toMessage())
+                .timeoutMs(SourceCluster.TIMEOUT_MS);
+        Reply<?> created = Topics.create(round.own, request);
+        // This broker may not have heard of its own earlier creation yet.
+        if (created.error() != ErrorCode.TOPIC_ALREADY_EXISTS
+                && check("create the mirror of " + topic.name(), created)) {
+            LOG.info("Created {} as a mirror of {}, with {} partitions", topic.name(), round.sourceName, partitions);
+        }
+    }
+
+    /** As many as the source has, or as this cluster gives new topics, if there are enough brokers. */
+    private int replicasFor(MetadataResponse.MetadataResponseTopic topic) {
+        int atSource = topic.partitions().stream()
+                .mapToInt(each -> each.replicaNodes().size())
+                .min()
+                .orElse(1);
+        int byDefault = (Integer) round.view.brokerConfigs().get("default.replication.factor");
+        return Math.min(
+                Math.max(atSource, byDefault),
+                round.view.image().nodes().allBrokers().size());
+    }
+
+    private void grow(String name, int count) throws IOException {
+        if (count > round.topic(name).partitions().size()) {
+            round.unsettledTopics.add(name);
+            var topic = new CreatePartitionsRequest.CreatePartitionsTopic()
+                    .name(name)
+                    .count(count)
+                    .assignments(null);
+            var request = new CreatePartitionsRequest().topics(List.of(topic)).timeoutMs(SourceCluster.TIMEOUT_MS);
+            var result = round.own
+                    .askOnce(BrokerCalls.ANY, GrowthField.addTo(request), CreatePartitionsResponse.class)
+                    .results()
+                    .getFirst();
+            if (result.errorCode() != ErrorCode.INVALID_PARTITIONS.code()) {
+                check("add partitions to " + name, Reply.of(result.errorCode(), result.errorMessage()));
+            }
+        }
+    }
+
+    private boolean check(String action, Reply<?> reply) {
+        if (!reply.isOk()) {
+            round.problem("cannot " + action + ": " + reply.reason());
+        }
+        return reply.isOk();
+    }
+}

@@ -1,0 +1,6 @@
+/**
+ * Copies all of a source but its records: topics, partitions, settings, the offsets of groups, and ACLs. The active
+ * broker with the lowest id does this in rounds, as a client of both clusters. Each step can be repeated, so two brokers
+ * may do it at once for a moment. Start with {@link io.ottla.broker.mirror.keep.Keeper}.
+ */
+package io.ottla.broker.mirror.keep;

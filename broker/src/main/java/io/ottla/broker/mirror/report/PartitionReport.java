@@ -1,0 +1,64 @@
+package io.ottla.broker.mirror.report;
+
+import io.ottla.storage.TopicPartition;
+import io.ottla.storage.json.JsonFields;
+import io.ottla.storage.json.JsonObject;
+import java.util.Optional;
+
+/**
+ * The state of one partition of a mirror, as its leader sees it.
+ *
+ * @param endOffset the mirror's high watermark
+ * @param sourceEndOffset the source's, when it last answered; -1 if it has not answered this leader
+ * @param lagMs the mirror has all that the source had committed this long ago
+ * @param missedOffsets the offsets that the source deleted before this leader could copy them
+ * @param stopped the id of a {@link StopReason}, or empty
+ * @param fault why the copying waits at present, or empty
+ */
+public record PartitionReport(
+        TopicPartition partition,
+        long endOffset,
+        long sourceEndOffset,
+        long lagMs,
+        int openTransactions,
+        long missedOffsets,
+        String stopped,
+        String fault) {
+
+    public long lagRecords() {
+        return Math.max(0, sourceEndOffset - endOffset);
+    }
+
+    /** The words for {@link #stopped} or {@link #fault}; empty if the copying works. */
+    public Optional<String> trouble() {
+        return stopped.isEmpty()
+                ? Optional.of(fault).filter(text -> !text.isEmpty())
+                : Optional.of("stopped as " + StopReason.describe(stopped));
+    }
+
+    public JsonObject toJson() {
+        return new JsonObject()
+                .put("topic", partition.topic())
+                .put("partition", partition.partition())
+                .put("endOffset", endOffset)
+                .putKnown("sourceEndOffset", sourceEndOffset)
+                .put("lagRecords", lagRecords())
+                .put("lagMs", lagMs)
+                .put("openTransactions", openTransactions)
+                .put("missedOffsets", missedOffsets)
+                .put("stopped", stopped.isEmpty() ? null : stopped)
+                .put("fault", fault.isEmpty() ? null : fault);
+    }
+
+    static PartitionReport of(JsonFields json) {
+        return new PartitionReport(
+                new TopicPartition(json.text("topic"), json.integer("partition")),
+                json.number("endOffset"),
+                json.values().get("sourceEndOffset") instanceof Long known ? known : -1,
+                json.number("lagMs"),
+                json.integer("openTransactions"),
+                json.number("missedOffsets"),
+                json.values().get("stopped") instanceof String reason ? reason : "",
+                json.values().get("fault") instanceof String reason ? reason : "");
+    }
+}

@@ -1,0 +1,136 @@
+package io.ottla.broker.node;
+
+import io.ottla.broker.BrokerStartException;
+import io.ottla.broker.api.discovery.OwnQuestion;
+import io.ottla.broker.config.MirrorSettings;
+import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
+import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.dispatch.HandlerTable;
+import io.ottla.broker.dispatch.OwnCall;
+import io.ottla.broker.metrics.RequestErrors;
+import io.ottla.broker.mirror.Mirrors;
+import io.ottla.broker.mirror.keep.Keeper;
+import io.ottla.broker.mirror.source.SourceCluster;
+import io.ottla.broker.net.tls.TlsEndpoint;
+import io.ottla.broker.net.tls.TlsEndpoints;
+import io.ottla.broker.net.tls.TlsException;
+import io.ottla.broker.net.tls.TlsSettings;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.peer.PeerAddress;
+import io.ottla.broker.peer.PeerCalls;
+import io.ottla.broker.peer.PeerSettings;
+import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.NodeClient;
+import io.ottla.broker.security.sasl.ClientLogin;
+import io.ottla.broker.shard.Waiting;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+
+/** The copying from other clusters. Loaded only if the settings name a source. */
+final class MirrorWiring implements BrokerPart {
+    private static final long STOP_PATIENCE_MS = 30_000;
+
+    private final Node node;
+    private final NetworkWiring network;
+    private final Optional<OtherBrokers> others;
+    private final Optional<PeerCalls> toOwnCluster;
+    private final Mirrors mirrors;
+
+    /** Set before clients are let in. */
+    private volatile HandlerTable handlers;
+
+    MirrorWiring(Node node, NetworkWiring network, PartitionService service, Optional<OtherBrokers> others) {
+        this.node = node;
+        this.network = network;
+        this.others = others;
+        // Under this name, a group that refuses its offsets is not shown as the error of a client.
+        toOwnCluster =
+                others.map(any -> network.connections(network.toBrokers().named(RequestErrors.CONSOLE_CLIENT_ID)));
+        toOwnCluster.ifPresent(peers -> node.parts().add("The connections of mirrors", peers::close));
+        var keeping = new Keeper.Environment(
+                service.views()::current, node.clockMs(), node.machine()::steadyMs, node.random());
+        mirrors = new Mirrors(
+                MirrorSettings.of(node.settings().configs().given()).stream()
+                        .map(this::sourceOf)
+                        .toList(),
+                new Mirrors.Environment(service.partitions(), keeping, this::ownCluster, node.threads()::startWaiter));
+    }
+
+    private SourceCluster sourceOf(MirrorSettings source) {
+        Optional<ClientLogin> login = source.security().login();
+        login.ifPresent(own -> node.parts().add("The login at " + source.name(), own::stop));
+        PeerSettings peers = PeerSettings.defaults(SourceCluster.CLIENT_ID)
+                .over(source.security().tls().map(tls -> open(source.name(), tls)))
+                .withLogin(login);
+        return new SourceCluster(
+                source.name(),
+                source.bootstrapServers().stream()
+                        .map(each -> new PeerAddress(each.host(), each.port()))
+                        .toList(),
+                () -> network.connections(peers));
+    }
+
+    private TlsEndpoint open(String source, TlsSettings settings) {
+        try {
+            TlsEndpoints opened = TlsEndpoints.open(List.of(settings));
+            node.parts().add("The TLS to " + source, opened::close);
+            return opened.of(settings.listener()).orElseThrow();
+        } catch (TlsException e) {
+            String cause = e.getMessage().replace("listener " + settings.listener() + ": ", "");
+            throw new BrokerStartException(
+                    "the keys " + OttlaConfigKeys.OF_MIRRORS + source + ".ssl.* are wrong: " + cause, e);
+        }
+    }
+
+    /** A single node asks itself, since it has no login of its own. */
+    private BrokerCalls ownCluster(Waiting waiting) {
+        if (others.isPresent()) {
+            return new NodeClient(
+                            toOwnCluster.orElseThrow(), others.get()::addressOf, SourceCluster.TIMEOUT_MS, waiting)
+                    .preferring(node.id());
+        }
+        String listener = node.settings().network().interBrokerListenerName();
+        return (brokerId, call) -> {
+            var answer = OwnCall.begin(
+                    handlers, listener, call.newest(), node.machine().nowMs());
+            try {
+                waiting.await(answer, SourceCluster.TIMEOUT_MS);
+                return answer.join();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException("this broker stops", e);
+            } catch (ExecutionException | TimeoutException e) {
+                throw new IOException(
+                        "this broker does not answer " + call.api().apiName(), e);
+            }
+        };
+    }
+
+    OwnQuestion question() {
+        return mirrors;
+    }
+
+    void askThrough(HandlerTable own) {
+        handlers = own;
+    }
+
+    @Override
+    public void begin() {
+        mirrors.start(node.metrics());
+        node.parts().add("The mirrors", () -> {
+            CompletableFuture<Void> ended = mirrors.stop();
+            toOwnCluster.ifPresent(PeerCalls::close);
+            node.threads().await(ended, STOP_PATIENCE_MS);
+        });
+    }
+
+    @Override
+    public List<Sign> signs() {
+        return mirrors.signs();
+    }
+}
