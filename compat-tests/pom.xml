@@ -127,7 +127,7 @@
       </build>
     </profile>
     <profile>
-      <!-- A real plug-in, and the older releases of Kafka from which a cluster is moved. -->
+      <!-- A real plug-in, and the older releases of Kafka from which a cluster is moved or mirrored. -->
       <id>long</id>
       <dependencies>
         <dependency>
@@ -141,6 +141,19 @@
           <artifactId>kafka-oauth-client</artifactId>
           <version>${strimzi-oauth.version}</version>
           <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.ottla</groupId>
+          <artifactId>ottla-reference-2.8</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <dependency>
           <groupId>io.ottla</groupId>

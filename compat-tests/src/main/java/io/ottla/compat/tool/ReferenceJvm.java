@@ -25,6 +25,8 @@ public enum ReferenceJvm {
     /** The same with Kafka 3.9, which only {@code -Plong} downloads. */
     KAFKA_3_9("kafka-3.9"),
 
+    /** The same with Kafka 2.8, which needs ZooKeeper, and which only {@code -Plong} downloads. */
+    KAFKA_2_8("kafka-2.8"),
     /** The options of Kafka's own start scripts, for measurements. */
     STOCK("") {
         @Override

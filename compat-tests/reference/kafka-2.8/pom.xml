@@ -1,0 +1,17 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.ottla</groupId>
+    <artifactId>ottla-reference</artifactId>
+    <version>1.0.0</version>
+  </parent>
+  <artifactId>ottla-reference-2.8</artifactId>
+  <packaging>pom</packaging>
+  <name>Ottla :: Kafka 2.8</name>
+  <description>Kafka 2.8 with ZooKeeper, for the long test that mirrors it.</description>
+
+  <properties>
+    <kafka.version>2.8.2</kafka.version>
+  </properties>
+</project>
