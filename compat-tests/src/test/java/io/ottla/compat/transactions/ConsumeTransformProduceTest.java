@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -92,8 +92,7 @@ class ConsumeTransformProduceTest extends OnBothTargets {
         String topic = newTopic("aborted", 1);
         TopicPartition partition = new TopicPartition(topic, 0);
         try (Producer<String, String> producer = Transactional.ready(target, topic);
-                Consumer<String, String> nobody = Clients.consumer(target, Map.of("group.id", topic));
-                Admin admin = Clients.admin(target)) {
+                Consumer<String, String> nobody = Clients.consumer(target, Map.of("group.id", topic))) {
             List<Long> seen = new ArrayList<>();
             for (long offset = 1; offset <= 4; offset++) {
                 producer.beginTransaction();
@@ -104,17 +103,11 @@ class ConsumeTransformProduceTest extends OnBothTargets {
                 } else {
                     producer.commitTransaction();
                 }
-                seen.add(committed(admin, topic, partition));
+                // A consumer waits for the marker. The admin client would leave the partition out until then.
+                seen.add(nobody.committed(Set.of(partition)).get(partition).offset());
             }
             assertThat(seen).containsExactly(1L, 1L, 3L, 3L);
         }
-    }
-
-    private static long committed(Admin admin, String group, TopicPartition partition) {
-        ListConsumerGroupOffsetsOptions stable = new ListConsumerGroupOffsetsOptions().requireStable(true);
-        return Clients.get(admin.listConsumerGroupOffsets(group, stable).partitionsToOffsetAndMetadata())
-                .get(partition)
-                .offset();
     }
 
     private void fill(String topic) {

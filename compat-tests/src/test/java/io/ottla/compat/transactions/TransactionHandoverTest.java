@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.TransactionState;
@@ -150,11 +151,13 @@ class TransactionHandoverTest {
     }
 
     private static long committedOffset(Admin admin) {
-        return Clients.get(admin.listConsumerGroupOffsets(
-                                "group", new ListConsumerGroupOffsetsOptions().requireStable(true))
-                        .partitionsToOffsetAndMetadata())
-                .get(OFFSET)
-                .offset();
+        var stable = new ListConsumerGroupOffsetsOptions().requireStable(true);
+        Supplier<OffsetAndMetadata> committed = () -> Clients.get(
+                        admin.listConsumerGroupOffsets("group", stable).partitionsToOffsetAndMetadata())
+                .get(OFFSET);
+        // The admin client leaves the partition out until the marker has arrived.
+        Await.until(Transactional.SOON, () -> "a stable offset", () -> committed.get() != null);
+        return committed.get().offset();
     }
 
     private void assertWide(Target target) {
