@@ -31,12 +31,19 @@ class ClonedBrokerTest {
                 BrokerRegistration original = cluster.metadata().image().nodes().broker(id);
                 keepAsking(cluster, copyOf(original));
 
+                boolean isWatched = true;
                 for (int restart = 0; restart < RESTARTS && activeController(cluster) != id; restart++) {
-                    restart(cluster, cluster.host(activeController(cluster)));
+                    int restarted = activeController(cluster);
+                    restart(cluster, cluster.host(restarted));
+                    // A controller that leads at once after its start cannot know that the original still runs.
+                    isWatched &= activeController(cluster) != restarted;
                 }
 
-                assertThat(cluster.metadata().image().nodes().broker(id).epoch())
-                        .isEqualTo(original.epoch());
+                BrokerRegistration last = cluster.metadata().image().nodes().broker(id);
+                assertThat(last.incarnationId()).isEqualTo(original.incarnationId());
+                if (isWatched) {
+                    assertThat(last.epoch()).isEqualTo(original.epoch());
+                }
             }
         });
     }
