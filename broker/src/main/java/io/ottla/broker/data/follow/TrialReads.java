@@ -36,16 +36,21 @@ public record TrialReads(
         FollowSettings settings,
         LongSupplier brokerEpoch) {
 
+    public sealed interface Answer {}
+
     /** The leader has sent sound batches up to {@code endOffset}, which is excluded. */
-    public record Delivered(long endOffset, long highWatermark) {}
+    public record Delivered(long endOffset, long highWatermark) implements Answer {}
+
+    /** The leader of this epoch cannot read the records from its disk. */
+    public record Unreadable(int leaderEpoch) implements Answer {}
 
     /**
      * Fetches once. Called on the partition's shard.
      *
      * @param offset must be below the high watermark. Otherwise the leader takes the replica for caught up
-     * @param then called on the shard; gets nothing after an error
+     * @param then called on the shard; gets nothing after any other error
      */
-    public void read(Partition partition, long offset, Consumer<Optional<Delivered>> then) {
+    public void read(Partition partition, long offset, Consumer<Optional<Answer>> then) {
         int leaderEpoch = partition.leadership().epoch();
         FetchPartition wanted = new FetchPartition()
                 .partition(partition.name().partition())
@@ -71,11 +76,14 @@ public record TrialReads(
         }
         return answer.response().responses().stream()
                 .flatMap(topic -> topic.partitions().stream())
-                .filter(data -> data.errorCode() == ErrorCode.NONE.code())
                 .findFirst();
     }
 
-    private static Optional<Delivered> check(PartitionData data, long offset, int leaderEpoch) {
+    private static Optional<Answer> check(PartitionData data, long offset, int leaderEpoch) {
+        if (data.errorCode() != ErrorCode.NONE.code()) {
+            boolean isUnreadable = data.errorCode() == ErrorCode.KAFKA_STORAGE_ERROR.code();
+            return isUnreadable ? Optional.of(new Unreadable(leaderEpoch)) : Optional.empty();
+        }
         ByteBuffer records = data.records() instanceof BufferRecords sent ? sent.buffer() : ByteBuffer.allocate(0);
         BatchCursor batches = new BatchCursor(records);
         long endOffset = offset;

@@ -71,6 +71,11 @@ public final class ColdReadGate {
         return null;
     }
 
+    /** Notes that the other replicas seem to lack the records that this leader cannot read. */
+    public void othersLackDamaged(Partition leader, long steadyMs) {
+        skipped.endWait(leader, steadyMs);
+    }
+
     private static ColdRead.Check checkOf(Partition partition) {
         return partition.leadership().replicated() ? ColdRead.Check.REPLICA : ColdRead.Check.RECORDS;
     }

@@ -54,6 +54,17 @@ final class SkippedDamage {
         return decision == Decision.SKIP;
     }
 
+    /**
+     * Ends the wait in this epoch, since the other replicas have had their turn. Replicas with the same damage pass the
+     * lead on so often that none of them might see the wait end.
+     */
+    void endWait(Partition leader, long steadyMs) {
+        int epoch = leader.leadership().epoch();
+        Refusal last = refusals.get(leader.id());
+        Decision told = last == null ? Decision.WAIT : last.told();
+        refusals.put(leader.id(), new Refusal(epoch, leader.log().health().damage(), steadyMs - PATIENCE_MS, told));
+    }
+
     private static void tell(Partition partition, Decision decision, List<OffsetRange> damage) {
         if (decision == Decision.SKIP) {
             LOG.warn(

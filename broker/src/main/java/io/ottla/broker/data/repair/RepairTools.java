@@ -3,6 +3,7 @@ package io.ottla.broker.data.repair;
 import io.ottla.broker.data.follow.ShardFollower;
 import io.ottla.broker.data.follow.TrialReads;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.data.partition.ColdReadGate;
 import io.ottla.broker.data.partition.PartitionFailures;
 import io.ottla.broker.data.partition.PartitionWrites;
 
@@ -11,6 +12,7 @@ record RepairTools(
         PartitionService service,
         PartitionFailures failures,
         PartitionWrites writes,
+        ColdReadGate coldReads,
         ShardFollower follower,
         TrialReads reads,
         RepairNews news) {}

@@ -22,6 +22,10 @@ final class SourceCheck {
 
     private long nextOffset;
     private boolean isReading;
+    /** The leaders that could not read {@link #nextOffset}, counted once in each epoch. */
+    private int refusals;
+
+    private int refusedInEpoch = -1;
 
     SourceCheck(Partition partition, TrialReads reads, Absence absence) {
         this.partition = partition;
@@ -39,6 +43,12 @@ final class SourceCheck {
         return firstOffset <= partition.log().cuts().repairOffset();
     }
 
+    /** True if the lead has had time to go round twice, and no leader could read the first record of this log's damage. */
+    boolean isRefusedByAll(int replicas) {
+        return refusals >= 2 * replicas
+                && partition.log().coldReads().damageAt(nextOffset).isPresent();
+    }
+
     /** Lets the next check begin anew. */
     void forget() {
         firstOffset = Long.MAX_VALUE;
@@ -53,6 +63,7 @@ final class SourceCheck {
         if (!coversCut()) {
             firstOffset = log.cuts().repairOffset();
             nextOffset = firstOffset;
+            refusals = 0;
         }
         // The leader may have uploaded records only in the bucket.
         nextOffset = Math.max(nextOffset, log.tier().tieredOffset());
@@ -63,8 +74,13 @@ final class SourceCheck {
         isReading = true;
         reads.read(partition, offset, answer -> {
             isReading = false;
-            if (answer.isPresent()) {
-                delivered(offset, answer.get(), turn);
+            switch (answer.orElse(null)) {
+                case TrialReads.Delivered sound -> delivered(offset, sound, turn);
+                case TrialReads.Unreadable(int epoch) -> {
+                    refusals += epoch == refusedInEpoch ? 0 : 1;
+                    refusedInEpoch = epoch;
+                }
+                case null -> {}
             }
         });
     }
@@ -72,6 +88,7 @@ final class SourceCheck {
     private void delivered(long fromOffset, TrialReads.Delivered answer, ShardTurn turn) {
         if (answer.endOffset() > nextOffset) {
             nextOffset = answer.endOffset();
+            refusals = 0;
             absence.progressed(turn.steadyMs());
         }
         if (absence.stage() != Absence.Stage.CHECKING) {

@@ -123,6 +123,9 @@ final class TroubledReplica {
             return;
         }
         Situation now = new Situation(view.nodeId(), known, minInSync(), damage(mayRepair), room());
+        if (now.leads() && check.isRefusedByAll(known.replicas().size())) {
+            tools.coldReads().othersLackDamaged(partition, turn.steadyMs());
+        }
         Stage before = absence.stage();
         if (takesReports(view) && absence.step(now, turn.steadyMs())) {
             tools.news().moved(partition, before, absence, now.damage(), check.nextOffset(), turn);

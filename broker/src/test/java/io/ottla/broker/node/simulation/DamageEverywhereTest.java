@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.storage.log.PartitionLog;
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
 import io.ottla.wire.batch.RecordBatch;
 import java.util.List;
 import java.util.Set;
@@ -18,9 +20,14 @@ class DamageEverywhereTest {
     private static final int PATIENCE_S = 900;
 
     @Test
-    void allReplicasBecomeSoundOnceTheLossIsAccepted() {
+    @Seeded(4)
+    void allReplicasBecomeSoundOnceTheLossIsAccepted(Seeds seeds) {
+        seeds.forEach(DamageEverywhereTest::run);
+    }
+
+    private static void run(long seed) {
         try (SimulatedCluster cluster =
-                new SimulatedCluster(new ClusterPlan(Pace.USUAL, 3, 2, Set.of()), new SplittableRandom(1))) {
+                new SimulatedCluster(new ClusterPlan(Pace.USUAL, 3, 2, Set.of()), new SplittableRandom(seed))) {
             cluster.found();
             cluster.run(5_000);
             cluster.network().advance(2_000);
