@@ -169,9 +169,12 @@ final class Copy {
         }
         step = Step.COPY;
         doubtedMs = NONE;
-        setback = records.hasRemaining()
-                ? batches.stage(records, sourceStart, sourceEnd, nowMs)
-                : batches.skipTo(Math.min(sourceStart, sourceEnd), nowMs);
+        if (records.hasRemaining()) {
+            setback = batches.stage(records, sourceStart, sourceEnd, nowMs);
+        } else if (sourceStart >= sourceEnd) {
+            // A source with records may start within a batch, so only that batch tells how far to skip.
+            setback = batches.skipTo(sourceEnd, nowMs);
+        }
         sourceStart = Math.max(sourceStart, answer.logStartOffset());
         return noting(setback);
     }
@@ -196,7 +199,7 @@ final class Copy {
 
     Optional<Setback> closeGap(long nowMs) {
         step = Step.COPY;
-        return noting(batches.closeGap(sourceEnd, nowMs));
+        return noting(batches.skipTo(sourceStart, nowMs).or(() -> batches.closeGap(sourceEnd, nowMs)));
     }
 
     /** True while the mirror's disk or followers are too far behind for more records. */
