@@ -5,24 +5,27 @@ import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.Sequence;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 
 /** Keeps the batches of clients and coordinators out of a mirror until its promotion. Owned by the partition's shard. */
 final class MirrorGate {
     private static final int HELD_MAX = 10_000;
 
+    /** A batch that is not sent again for this long has gone elsewhere, as to the source after a cancelled promotion. */
+    private static final int HELD_MS = 30_000;
+
     private final Partition partition;
 
     /**
      * The first batch that each producer was told to retry. A log takes any sequence from a producer that it does not
-     * know. So a later batch that arrives just after the promotion could overtake this one.
+     * know. So a later batch that arrives just after the promotion could overtake this one. The oldest comes first.
      */
-    private final Map<Long, Held> held = new HashMap<>();
+    private final SequencedMap<Long, Held> held = new LinkedHashMap<>();
 
-    private record Held(short epoch, int sequence) {
+    private record Held(short epoch, int sequence, long refusedMs) {
         boolean precedes(RecordBatch batch) {
             int distance = Sequence.minus(batch.baseSequence(), sequence);
             return batch.producerEpoch() == epoch && distance > 0 && distance < Integer.MAX_VALUE / 2;
@@ -34,7 +37,10 @@ final class MirrorGate {
     }
 
     /** Answers a batch that must not be appended. Returns false for any other. */
-    boolean answers(ByteBuffer bytes, Consumer<AppendReply> to) {
+    boolean answers(ByteBuffer bytes, long nowMs, Consumer<AppendReply> to) {
+        while (!held.isEmpty() && Math.abs(nowMs - held.firstEntry().getValue().refusedMs()) > HELD_MS) {
+            held.pollFirstEntry();
+        }
         RecordBatch batch = RecordBatch.at(bytes, bytes.position());
         if (!partition.settings().isReadOnly()) {
             return waitsForEarlier(batch, to);
@@ -44,7 +50,7 @@ final class MirrorGate {
             // All records of this transaction were refused. Its coordinator would repeat a refused marker for ever.
             to.accept(new AppendReply.Acknowledged(AppendReply.NONE, AppendReply.NONE, AppendReply.NONE));
         } else if (mirror.state() == TopicMirror.State.PROMOTING) {
-            hold(batch);
+            hold(batch, nowMs);
             refuse(batch, ErrorCode.NOT_ENOUGH_REPLICAS, "The topic is a mirror that is being promoted. Try again", to);
         } else {
             String name = mirror.source().name();
@@ -55,11 +61,11 @@ final class MirrorGate {
         return true;
     }
 
-    private void hold(RecordBatch batch) {
+    private void hold(RecordBatch batch, long nowMs) {
         Held first = held.get(batch.producerId());
         boolean isFirst = first == null ? held.size() < HELD_MAX : !first.precedes(batch);
         if (batch.hasProducerId() && !batch.isControl() && isFirst) {
-            held.put(batch.producerId(), new Held(batch.producerEpoch(), batch.baseSequence()));
+            held.putLast(batch.producerId(), new Held(batch.producerEpoch(), batch.baseSequence(), nowMs));
         }
     }
 

@@ -318,7 +318,7 @@ public final class Partition {
         }
         if (mirrorGate != null || settings.isReadOnly()) {
             mirrorGate = mirrorGate == null ? new MirrorGate(this) : mirrorGate;
-            if (mirrorGate.answers(batch, to)) {
+            if (mirrorGate.answers(batch, request.nowMs(), to)) {
                 return;
             }
         }
