@@ -180,9 +180,12 @@ final class EmptyLeaders implements LeadGate, PartitionWatcher {
         /**
          * These transactions had ended before the upload, and their markers are lost. A producer's next commit would take in
          * their records, even aborted ones. Those of an earlier era are left to the restore, which reports them.
+         * A mirror gets the markers from its source.
          */
         private void abortOpenTransactions(LogPast past) {
-            if (past.epochs().isEmpty() || past.epochs().getLast().epoch() < Era.startOf(leaderEpoch)) {
+            if (partition.settings().isReadOnly()
+                    || past.epochs().isEmpty()
+                    || past.epochs().getLast().epoch() < Era.startOf(leaderEpoch)) {
                 return;
             }
             for (ProducerSnapshot.Entry producer : past.producers().entries()) {

@@ -1,16 +1,21 @@
 package io.ottla.broker.node.simulation;
 
 import io.ottla.controller.CommandReply;
+import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.controller.decide.Command;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.decide.DeleteTopics;
 import io.ottla.controller.decide.IncrementalAlterConfigs;
+import io.ottla.controller.decide.RestoreTopic;
 import io.ottla.controller.decide.UnregisterBroker;
 import io.ottla.controller.decide.partition.AlterPartitionReassignments;
 import io.ottla.controller.decide.partition.ElectLeaders;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.controller.image.PartitionRegistration;
+import io.ottla.storage.remote.Era;
+import io.ottla.wire.io.Uuid;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -76,6 +81,20 @@ record Operator(SimulatedCluster cluster) {
     void createTopic(String name, List<Integer> replicas) {
         List<CreateTopics.Assignment> assignments = List.of(new CreateTopics.Assignment(0, replicas));
         submit(new CreateTopics(List.of(new CreateTopics.NewTopic(name, -1, (short) -1, assignments, CONFIGS)), false));
+    }
+
+    /** Creates a mirror with one partition, and a source that no broker knows. */
+    void createMirror(String name, List<Integer> replicas, Map<String, String> settings) {
+        var source = new TopicMirror.Source("old", Era.startAfter(0), 0, Uuid.ZERO, "other");
+        Map<String, String> configs = new TreeMap<>(CONFIGS);
+        configs.putAll(settings);
+        configs.put(OttlaConfigKeys.MIRROR_SOURCE, source.text());
+        configs.put(OttlaConfigKeys.MIRROR_STATE, TopicMirror.State.COPYING.id());
+        List<CreateTopics.Assignment> assignments = List.of(new CreateTopics.Assignment(0, replicas));
+        submit(new RestoreTopic(
+                new CreateTopics.NewTopic(name, -1, (short) -1, assignments, configs),
+                new RestoreTopic.Origin(new Uuid(9, 9), source.firstEpoch(), TopicMirror.PRODUCER_ID_MIN),
+                false));
     }
 
     /** Creates a topic whose replicas the controller places. */

@@ -10,6 +10,7 @@ import io.ottla.storage.remote.RemotePartition;
 import io.ottla.wire.batch.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +71,24 @@ class TieredSoleReplicaTest {
                 .forEach(cluster.bucket()::remove);
 
         assertThat(startAtLead()).isEqualTo(3);
+    }
+
+    /** The source still has the marker. One from this broker would take the offset of another record. */
+    @Test
+    void anEmptyMirrorLeavesOpenTransactionsToItsSource() {
+        cluster.operator().deleteTopic(KeyedWriter.TOPIC);
+        cluster.operator().createMirror(KeyedWriter.TOPIC, List.of(NODE), Map.of());
+        cluster.run(1_000);
+        partition.append(partition.batch("open").producer(7, (short) 0, 0).transactional());
+        partition.fill(3);
+        partition.append(partition.abort(7));
+        upload(3);
+        cluster.host(NODE).kill();
+        new DiskFaults(cluster).empty(cluster.host(NODE));
+
+        startAtLead();
+
+        assertThat(partition.log(NODE).stagedEndOffset()).isEqualTo(3);
     }
 
     /** A power failure can take a segment, and leave the next. */
