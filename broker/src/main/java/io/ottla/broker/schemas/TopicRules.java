@@ -2,6 +2,7 @@ package io.ottla.broker.schemas;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.TopicSettings;
+import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.CreateTopics;
 import io.ottla.controller.image.TopicImage;
 import io.ottla.schemas.topic.SchemaTopic;
@@ -70,5 +71,13 @@ public final class TopicRules {
         return settings.deliveryDelayMs() > 0
                 ? Optional.of("it delays its records. Remove its ottla.delivery.delay.ms")
                 : Optional.empty();
+    }
+
+    /** Unlike a flaw, this is normal at a second site. A write waits for a promotion that has begun. */
+    static Optional<String> whyReadOnly(ClusterView view) {
+        return TopicMirror.of(view.image().configs().ofTopic(SchemaTopic.NAME))
+                .filter(mirror -> mirror.state() == TopicMirror.State.COPYING)
+                .map(mirror -> "it is a mirror. Send them to its source, or run 'ottla mirror promote "
+                        + mirror.source().name() + "'");
     }
 }

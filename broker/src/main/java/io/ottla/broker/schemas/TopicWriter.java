@@ -118,7 +118,7 @@ final class TopicWriter {
         }
 
         private void checkTopic(ClusterView view) throws UnavailableException {
-            Optional<String> flaw = TopicRules.flaw(view);
+            Optional<String> flaw = TopicRules.flaw(view).or(() -> TopicRules.whyReadOnly(view));
             if (flaw.isPresent()) {
                 throw new Refusal(
                         Reason.NOT_PERMITTED,

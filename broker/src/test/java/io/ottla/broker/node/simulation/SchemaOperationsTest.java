@@ -92,6 +92,20 @@ class SchemaOperationsTest {
     }
 
     @Test
+    void aMirroredTopicTakesChangesOnlyAfterItsPromotion() {
+        start();
+        cluster.operator().createMirror(SchemaTopic.NAME, List.of(1, 2, 3), Map.of("cleanup.policy", "compact"));
+        cluster.run(500);
+
+        assertThat(registry.ask(1, get("/subjects")).body()).isEqualTo("[]");
+        assertThat(registry.ask(1, registration("a", "a")).body()).contains("ottla mirror promote old");
+
+        cluster.operator().configure(SchemaTopic.NAME, "ottla.mirror.state", "promoted");
+        cluster.run(500);
+        assertThat(idAt(1, "a")).isOne();
+    }
+
+    @Test
     void aWriterWhoseClockIsAheadIsServed() {
         start();
         idAt(1, "a");
