@@ -17,6 +17,9 @@ public interface Access {
     /** The rights of every client on a broker without an authorizer. */
     Access UNLIMITED = new Unlimited();
 
+    /** The rights of a broker that has an authorizer, and asks itself. It may do everything, and ACLs are in force. */
+    Access OWN = new Unlimited();
+
     /** True if the broker has no authorizer. Then every client may do everything. */
     default boolean isUnlimited() {
         return false;
@@ -89,7 +92,7 @@ public interface Access {
 
         @Override
         public boolean isUnlimited() {
-            return true;
+            return this == UNLIMITED;
         }
 
         @Override

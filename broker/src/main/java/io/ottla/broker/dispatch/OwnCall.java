@@ -24,14 +24,20 @@ public final class OwnCall<R> implements Responder<R> {
     /** Sends a request in the newest version. */
     public static CompletableFuture<ApiMessage> begin(
             HandlerTable handlers, String listener, ApiMessage request, long nowMs) {
-        return begin(handlers.find(ApiKey.find(request.apiKey())), listener, request, nowMs)
+        return begin(handlers, listener, request, Access.UNLIMITED, nowMs);
+    }
+
+    /** @param access {@link Access#OWN} for requests about ACLs, which handlers refuse without an authorizer */
+    public static CompletableFuture<ApiMessage> begin(
+            HandlerTable handlers, String listener, ApiMessage request, Access access, long nowMs) {
+        return begin(handlers.find(ApiKey.find(request.apiKey())), listener, request, access, nowMs)
                 .thenApply(answer -> answer);
     }
 
     // The caller has found the handler by the request's API.
     @SuppressWarnings("unchecked")
     private static <Q extends ApiMessage, R extends ApiMessage> CompletableFuture<R> begin(
-            ApiHandler<Q, R> handler, String listener, ApiMessage request, long nowMs) {
+            ApiHandler<Q, R> handler, String listener, ApiMessage request, Access access, long nowMs) {
         RequestContext context = new RequestContext(
                 new ConnectionInfo(-1, listener, HERE, HERE),
                 Principal.ANONYMOUS,
@@ -40,7 +46,7 @@ public final class OwnCall<R> implements Responder<R> {
                 "ottla-own",
                 0,
                 nowMs,
-                Access.UNLIMITED);
+                access);
         OwnCall<R> call = new OwnCall<>();
         PermittedCall.handle(handler, context, (Q) request, call);
         return call.answer;

@@ -1,6 +1,7 @@
 package io.ottla.broker.node;
 
 import io.ottla.broker.config.Settings;
+import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.Authorizer;
 import io.ottla.broker.security.acl.AclAuthorizer;
 import io.ottla.controller.Controller;
@@ -15,6 +16,11 @@ public final class Authorizers {
     static Authorizer of(Settings settings, Controller controller, Optional<PluginWiring> plugins) {
         Authorizer builtIn = builtIn(settings, controller);
         return plugins.isPresent() ? plugins.get().around(builtIn) : builtIn;
+    }
+
+    /** The rights of a node that asks itself. They reach no ACLs that a plug-in keeps. */
+    static Access ownAccess(Settings settings) {
+        return AccessKeys.policy(settings.configs().given()).isPresent() ? Access.OWN : Access.UNLIMITED;
     }
 
     private static Authorizer builtIn(Settings settings, Controller controller) {

@@ -5,6 +5,7 @@ import io.ottla.broker.api.discovery.OwnQuestion;
 import io.ottla.broker.config.MirrorSettings;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.logs.PartitionService;
+import io.ottla.broker.dispatch.Access;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.dispatch.OwnCall;
 import io.ottla.broker.metrics.RequestErrors;
@@ -95,9 +96,10 @@ final class MirrorWiring implements BrokerPart {
                     .preferring(node.id());
         }
         String listener = node.settings().network().interBrokerListenerName();
+        Access access = Authorizers.ownAccess(node.settings());
         return (brokerId, call) -> {
             var answer = OwnCall.begin(
-                    handlers, listener, call.newest(), node.machine().nowMs());
+                    handlers, listener, call.newest(), access, node.machine().nowMs());
             try {
                 waiting.await(answer, SourceCluster.TIMEOUT_MS);
                 return answer.join();
