@@ -26,9 +26,8 @@ final class AclCopies {
 
     private AclCopies() {}
 
-    static void copy(Round round) throws IOException {
-        Set<CreateAclsRequest.AclCreation> missing =
-                new LinkedHashSet<>(ofSource(round.source, round.followedTopics()));
+    static void copy(Round round, Collection<String> topics) throws IOException {
+        Set<CreateAclsRequest.AclCreation> missing = new LinkedHashSet<>(ofSource(round.source, topics));
         missing.removeAll(Set.copyOf(all(round.own, "here")));
         for (var some : Parts.ofAtMost(ACLS_OF_REQUEST_MAX, List.copyOf(missing))) {
             var answer = round.own.askOnce(

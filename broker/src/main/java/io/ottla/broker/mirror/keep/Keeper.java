@@ -164,7 +164,7 @@ public final class Keeper {
         try {
             new TopicCopies(round, environment.random(), environment.nowMs().getAsLong()).copySettings();
             if (round.choice.acls() && round.choice.topics().isPresent()) {
-                AclCopies.copy(round);
+                AclCopies.copy(round, round.followedTopics());
             }
         } catch (IOException e) {
             round.problem(e.getMessage());

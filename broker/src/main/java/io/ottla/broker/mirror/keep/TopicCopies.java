@@ -52,11 +52,26 @@ record TopicCopies(Round round, RandomGenerator random, long nowMs) {
             }
         }
         round.unsettledTopics.addAll(missing.keySet());
-        for (var settings : settingsOf(missing.keySet()).entrySet()) {
-            create(missing.get(settings.getKey()), settings.getValue());
+        if (!missing.isEmpty() && copyAclsOf(missing.keySet())) {
+            for (var settings : settingsOf(missing.keySet()).entrySet()) {
+                create(missing.get(settings.getKey()), settings.getValue());
+            }
         }
         for (String name : round.followedTopics()) {
             grow(name, round.originOf(name).orElseThrow().partitions().size());
+        }
+    }
+
+    /** Returns false if the topics must wait. Without its ACLs, a mirror could be open to users that the source refuses. */
+    private boolean copyAclsOf(Collection<String> names) {
+        try {
+            if (round.choice.acls()) {
+                AclCopies.copy(round, names);
+            }
+            return true;
+        } catch (IOException e) {
+            round.problem(e.getMessage());
+            return false;
         }
     }
 

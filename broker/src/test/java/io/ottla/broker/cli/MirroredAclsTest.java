@@ -1,0 +1,48 @@
+package io.ottla.broker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests {@code ottla mirror start --acls}. */
+@Tag("full")
+@Timeout(120)
+class MirroredAclsTest {
+    private static final Map<String, String> GUARDED = Map.of(
+            "authorizer.class.name",
+            "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "super.users",
+            "User:ANONYMOUS");
+
+    @Test
+    void aMirrorNeverExistsWithoutItsAcls() throws Exception {
+        var denial = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "salaries", PatternType.LITERAL),
+                new AccessControlEntry("User:eve", "*", AclOperation.READ, AclPermissionType.DENY));
+        try (MirrorSites sites = new MirrorSites(GUARDED, Map.of(), GUARDED)) {
+            sites.source.admin.createAcls(List.of(denial)).all().get();
+            sites.source.create("salaries", Map.of());
+
+            sites.succeed("start", "old", "--topics", "salaries", "--acls");
+
+            assertThat(sites.mirror
+                            .admin
+                            .describeAcls(AclBindingFilter.ANY)
+                            .values()
+                            .get())
+                    .containsExactly(denial);
+        }
+    }
+}
