@@ -20,6 +20,11 @@ public final class CopyLimit {
         this.bytes = bytes;
     }
 
+    /** The size for the next answer. It is worth half a second, since the pause after it holds up all partitions. */
+    long answerBytesMax() {
+        return Math.max(1, bytesPerSecond.get().orElse(Long.MAX_VALUE) / 2);
+    }
+
     /** Notes an answer, and returns the pause before the next request. */
     long pauseAfter(long fetchedBytes, long nowMs) {
         bytes.add(fetchedBytes);

@@ -166,6 +166,10 @@ public final class ShardCopier implements PartitionWatcher {
         peers.freeAnswers(address);
     }
 
+    long answerBytesMax() {
+        return limit.answerBytesMax();
+    }
+
     long pauseAfter(long fetchedBytes) {
         return limit.pauseAfter(fetchedBytes, turn.nowMs());
     }

@@ -106,7 +106,7 @@ final class SourceFetcher {
             copier.freeAnswers(address);
             copier.call(
                     address,
-                    session.next(waiting.isEmpty() ? WAIT_MS : SHORT_WAIT_MS),
+                    session.next(waiting.isEmpty() ? WAIT_MS : SHORT_WAIT_MS, copier.answerBytesMax()),
                     outcome -> fetched(outcome, sentMs));
         }
     }

@@ -66,9 +66,9 @@ final class SourceSession {
 
     /** Adds a partition again, or notes that its position may have changed. */
     void include(Copy copy) {
-        wanted.remove(copy.name());
-        wanted.put(copy.name(), copy);
         if (!isAsked(copy)) {
+            wanted.remove(copy.name());
+            wanted.put(copy.name(), copy);
             changed.add(copy);
         }
     }
@@ -90,7 +90,7 @@ final class SourceSession {
                 .filter(this::isAsked);
     }
 
-    PeerCall<FetchResponse> next(int waitMs) {
+    PeerCall<FetchResponse> next(int waitMs, long bytesMax) {
         if (epoch == 0 || needsNewSession) {
             epoch = 0;
             needsNewSession = false;
@@ -102,7 +102,7 @@ final class SourceSession {
         FetchRequest request = new FetchRequest()
                 .maxWaitMs(waitMs)
                 .minBytes(1)
-                .maxBytes(ANSWER_BYTES)
+                .maxBytes((int) Math.min(ANSWER_BYTES, bytesMax))
                 .sessionId(id)
                 .sessionEpoch(epoch)
                 .topics(changedTopics())
