@@ -20,7 +20,8 @@ final class Losses {
         List<String> lines = new ArrayList<>();
         for (MirrorCluster.Topic topic : topics) {
             List<PartitionReport> own = reports.getOrDefault(topic.name(), List.of());
-            lines.add(topic.name() + ": " + of(own, topic.partitions(), nowMs));
+            // The source hides the records of a delayed topic until they are due.
+            lines.add(topic.name() + ": " + of(own, topic.partitions(), nowMs - topic.delayMs()));
         }
         lines.add(
                 MirrorStatus.ageOfOffsets(survey.keeper(source).orElse(KeeperReport.BEFORE_FIRST_ROUND))
