@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.testkit.Await;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +107,69 @@ class MirrorTest {
                         .get("orders")
                         .partitions())
                 .hasSize(2);
+    }
+
+    @Test
+    void aGroupThatWasDeletedHereGetsItsOffsetsAgainAtThePromotion() throws Exception {
+        source.create("rehearsed", Map.of());
+        source.send("rehearsed", "a");
+        source.commit("rehearsal", "rehearsed", new OffsetAndMetadata(0));
+        mirror("rehearsed");
+        // Another choice begins the next round at once.
+        sites.succeed("start", "old", "--topics", "rehearsed.*");
+        Await.until(() -> mirror.committed("rehearsal", "rehearsed") != null);
+
+        mirror.admin.deleteConsumerGroups(List.of("rehearsal")).all().get();
+        promote("rehearsed");
+
+        assertThat(mirror.committed("rehearsal", "rehearsed")).isEqualTo(new OffsetAndMetadata(0));
+    }
+
+    /** The group has read other records at these offsets. */
+    @Test
+    void aDivergedPartitionGetsNoMoreOffsets() throws Exception {
+        for (String topic : List.of("split", "split-not")) {
+            source.create(topic, Map.of());
+            source.send(topic, "a");
+        }
+        sites.succeed("start", "old", "--topics", "split.*");
+        sites.awaitCopy("split");
+        mirror.configure("split", "ottla.mirror.stopped", "0:diverged");
+
+        source.commit("split", "split", new OffsetAndMetadata(1));
+        promote("split-not");
+
+        assertThat(mirror.committed("split", "split")).isNull();
+        sites.succeed("promote", "old", "--topic", "split", "--now");
+    }
+
+    @Test
+    void theLossOfADelayedTopicBeginsOneDelayEarlier() throws Exception {
+        source.create("late", Map.of("ottla.delivery.delay.ms", "86400000"));
+        source.send("late", "not due");
+        mirror("late");
+        Await.until(() -> sites.succeed("status").matches("(?s).*late +copying +1 +0 .*"));
+
+        String out = sites.succeed("promote", "old", "--topic", "late", "--now");
+
+        assertThat(Instant.parse(out.replaceFirst("(?s).*complete up to (\\S+Z).*", "$1")))
+                .isBefore(Instant.now().minusSeconds(86_400));
+    }
+
+    @Test
+    void aThrottledMirrorCopiesInSmallSteps() throws Exception {
+        source.create("slow", Map.of());
+        try (var producer = source.producer(Map.of())) {
+            for (int i = 0; i < 200; i++) {
+                var unused = producer.send(new ProducerRecord<>("slow", "x".repeat(10_000)));
+            }
+        }
+
+        sites.succeed("start", "old", "--topics", "slow", "--throttle", "20kB");
+
+        Await.until(() -> mirror.end("slow") > 0);
+        assertThat(mirror.end("slow")).isLessThan(200);
+        mirror("slow");
     }
 
     @Test

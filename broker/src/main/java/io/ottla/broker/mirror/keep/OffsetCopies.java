@@ -1,9 +1,11 @@
 package io.ottla.broker.mirror.keep;
 
 import io.ottla.broker.data.replica.ReplicaId;
+import io.ottla.broker.mirror.report.StopReason;
 import io.ottla.broker.peer.client.GroupOffsets;
 import io.ottla.broker.peer.client.Groups;
 import io.ottla.broker.peer.client.Reply;
+import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.storage.TopicPartition;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
@@ -21,29 +23,32 @@ final class OffsetCopies {
     private static final long RENEWAL_MS = 600_000;
 
     /** The last offset that was dealt with, for each group and partition that the source had in the last round. */
-    private Map<String, Map<ReplicaId, Long>> copied = new HashMap<>();
+    private Map<String, Map<ReplicaId, Copied>> copied = new HashMap<>();
 
     private long renewedMs;
+
+    private record Copied(long next, TopicMirror.State state) {}
 
     void copy(Round round, long steadyMs) {
         List<SourceGroups.Group> groups = SourceGroups.read(round);
         Map<TopicPartition, Long> ends = new LogEnds(round).compare();
         boolean renews = steadyMs - renewedMs >= RENEWAL_MS;
         renewedMs = renews ? steadyMs : renewedMs;
-        Map<String, Map<ReplicaId, Long>> before = copied;
+        Map<String, Map<ReplicaId, Copied>> before = copied;
         copied = new HashMap<>();
         for (SourceGroups.Group group : groups) {
-            Map<ReplicaId, Long> known = before.getOrDefault(group.id(), new HashMap<>());
+            Map<ReplicaId, Copied> known = before.getOrDefault(group.id(), new HashMap<>());
             copied.put(group.id(), known);
             List<GroupOffsets.Offset> due = group.offsets().stream()
-                    .filter(offset -> ends.containsKey(offset.partition()))
+                    .filter(offset -> ends.containsKey(offset.partition()) && !hasDiverged(offset, round))
                     .map(offset -> capped(offset, ends.get(offset.partition())))
-                    .filter(offset -> !Long.valueOf(offset.next()).equals(known.get(idOf(offset)))
-                            || (renews && !isPromoted(offset, round)))
+                    .filter(offset -> isDue(offset, known.get(idOf(offset)), renews, round))
                     .toList();
             try {
                 if (!due.isEmpty() && store(group, due, known, round)) {
-                    due.forEach(offset -> known.put(idOf(offset), offset.next()));
+                    due.forEach(offset -> known.put(
+                            idOf(offset),
+                            new Copied(offset.next(), mirrorOf(offset, round).state())));
                 }
             } catch (IOException e) {
                 round.problem("cannot copy the offsets of the group " + group.id() + ": " + e.getMessage());
@@ -51,6 +56,14 @@ final class OffsetCopies {
                         offset -> round.unsettledTopics.add(offset.partition().topic()));
             }
         }
+    }
+
+    /** The beginning of a promotion also renews an offset, since its group may have been deleted or set back here. */
+    private static boolean isDue(GroupOffsets.Offset offset, Copied last, boolean renews, Round round) {
+        TopicMirror mirror = mirrorOf(offset, round);
+        return last == null
+                || last.next() != offset.next()
+                || (!mirror.isPromoted() && (renews || last.state() != mirror.state()));
     }
 
     private static GroupOffsets.Offset capped(GroupOffsets.Offset offset, long end) {
@@ -62,13 +75,24 @@ final class OffsetCopies {
         return new ReplicaId(offset.topicId(), offset.partition().partition());
     }
 
+    private static TopicMirror mirrorOf(GroupOffsets.Offset offset, Round round) {
+        return round.mirrors.get(offset.partition().topic());
+    }
+
     private static boolean isPromoted(GroupOffsets.Offset offset, Round round) {
-        return round.mirrors.get(offset.partition().topic()).isPromoted();
+        return mirrorOf(offset, round).isPromoted();
+    }
+
+    /** The source's offsets then count other records, and would skip those that only the mirror has. */
+    private static boolean hasDiverged(GroupOffsets.Offset offset, Round round) {
+        return StopReason.DIVERGED
+                .id()
+                .equals(mirrorOf(offset, round).stopped().get(offset.partition().partition()));
     }
 
     /** Returns false if the group has members here, so that the next round tries again. */
     private boolean store(
-            SourceGroups.Group group, List<GroupOffsets.Offset> due, Map<ReplicaId, Long> known, Round round)
+            SourceGroups.Group group, List<GroupOffsets.Offset> due, Map<ReplicaId, Copied> known, Round round)
             throws IOException {
         int coordinator = Groups.coordinatorOf(round.own, group.id()).orThrow(Reply::reason);
         GroupOffsets here = new GroupOffsets(round.own, coordinator, group.id(), group.isShare());
