@@ -1,8 +1,10 @@
 package io.ottla.broker.config;
 
+import io.ottla.broker.text.Typos;
 import io.ottla.controller.configdef.ConfigDefinitions;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,19 +13,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A cluster to copy from: the keys {@code ottla.mirror.NAME.*}, which are those of a client of Kafka. */
+/**
+ * A cluster to copy from: the keys {@code ottla.mirror.NAME.*}, which are those of a client of Kafka.
+ *
+ * @param name in lower case, since a variable cannot give any other
+ */
 public record MirrorSettings(String name, List<Endpoint> bootstrapServers, ClientSecurity security) {
     private static final Pattern KEY = Pattern.compile("ottla\\.mirror\\.([\\w-]{1,64})\\.(.+)");
     private static final String SERVERS = "bootstrap.servers";
-    private static final Set<String> OF_CLIENTS_ONLY = Set.of(SERVERS, "security.protocol", "sasl.mechanism");
+    private static final String PROTOCOL = "security.protocol";
+    private static final Set<String> OF_CLIENTS_ONLY = Set.of(SERVERS, PROTOCOL, "sasl.mechanism");
 
     /** @throws SettingsException when a source lacks its address, or has a wrong value */
     public static List<MirrorSettings> of(Map<String, String> given) {
         Map<String, Map<String, String>> bySource = new TreeMap<>();
         given.forEach((key, value) -> {
             Matcher parts = KEY.matcher(key);
+            checkName(key);
             if (parts.matches()) {
-                bySource.computeIfAbsent(parts.group(1), any -> new TreeMap<>()).put(parts.group(2), value);
+                checkUnused(key, parts.group(2));
+                bySource.computeIfAbsent(parts.group(1).toLowerCase(Locale.ROOT), any -> new TreeMap<>())
+                        .put(parts.group(2), value);
             }
         });
         return bySource.entrySet().stream()
@@ -47,18 +57,33 @@ public record MirrorSettings(String name, List<Endpoint> bootstrapServers, Clien
         return clientKey.startsWith("ssl.") || clientKey.startsWith("sasl.");
     }
 
+    private static void checkName(String key) {
+        if (key.startsWith(OttlaConfigKeys.OF_MIRRORS)
+                && key.endsWith(SERVERS)
+                && clientKeyOf(key).isEmpty()) {
+            throw SettingsException.about(
+                    key,
+                    key + " needs a source's name of up to 64 letters, digits, - and _, as in "
+                            + OttlaConfigKeys.OF_MIRRORS + "old." + SERVERS
+                            + ". In a variable, a single _ stands for a dot, and ___ for a hyphen");
+        }
+    }
+
+    private static void checkUnused(String key, String clientKey) {
+        if (!isUsed(clientKey)
+                && (clientKey.startsWith("ssl.")
+                        || Typos.closest(clientKey.toLowerCase(Locale.ROOT), Stream.of(PROTOCOL))
+                                .isPresent())) {
+            throw SettingsException.about(
+                    key, "unknown key " + key + "; a misspelt key could leave TLS off, or less strict than you want");
+        }
+    }
+
     private static MirrorSettings read(String name, Map<String, String> keys) {
         String prefix = OttlaConfigKeys.OF_MIRRORS + name + ".";
         if (!keys.containsKey(SERVERS)) {
             String given = prefix + keys.keySet().iterator().next();
             throw SettingsException.about(given, given + " is set, but the source lacks " + prefix + SERVERS);
-        }
-        for (String key : keys.keySet()) {
-            if (key.startsWith("ssl.") && !isUsed(key)) {
-                throw SettingsException.about(
-                        prefix + key,
-                        "unknown key " + prefix + key + "; a misspelt key could leave TLS less strict than you want");
-            }
         }
         try {
             return new MirrorSettings(name, servers(keys.get(SERVERS)), ClientSecurity.ofBroker(keys));

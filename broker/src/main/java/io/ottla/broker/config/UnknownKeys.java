@@ -27,6 +27,9 @@ public final class UnknownKeys {
             Map.entry("jmx[.]", "OTTLA_REMOTE_JMX=true turns on JMX; ottla.metrics.listener offers metrics over HTTP"),
             Map.entry(TierKeys.OF_PLUGIN, "only plug-ins of Kafka know them"),
             Map.entry("rlmm[.]config[.]", "Ottla keeps the list of remote segments in the bucket"),
+            Map.entry(
+                    "ottla[.]mirror[.]",
+                    "a source has only bootstrap.servers, security.protocol, ssl.* and sasl.*, and 'ottla mirror start' chooses its topics"),
             Map.entry("confluent[.]", "only Confluent's own server knows them"));
 
     /** Kafka reads these keys, although its list of a broker's keys lacks them. */

@@ -33,7 +33,31 @@ class MirrorSettingsTest {
         assertThat(settings.warnings())
                 .singleElement()
                 .asString()
-                .contains("unknown key " + OLD + "session.timeout.ms");
+                .contains("unknown key " + OLD + "session.timeout.ms", "a source has only");
+    }
+
+    @Test
+    void aNameMeansTheSameInCapitals() {
+        Settings settings = Settings.builder(KafkaVariables.read(
+                        Map.of("KAFKA_OTTLA_MIRROR_DC___1_BOOTSTRAP_SERVERS", "one:9092", "KAFKA_LOG_DIRS", "/data")))
+                .set("ottla.mirror.DC-1.security.protocol", "SSL")
+                .set("ottla.mirror.Dc-1.client.id", "pasted")
+                .build();
+
+        assertThat(MirrorSettings.of(settings.configs().given()))
+                .singleElement()
+                .satisfies(source -> {
+                    assertThat(source.name()).isEqualTo("dc-1");
+                    assertThat(source.security().tls()).isPresent();
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KAFKA_OTTLA_MIRROR_DC_1_BOOTSTRAP_SERVERS", "KAFKA_OTTLA_MIRROR_BOOTSTRAP_SERVERS"})
+    void aSourceNeedsANameWithoutDots(String variable) {
+        GivenKeys keys = KafkaVariables.read(Map.of(variable, "one:9092", "KAFKA_LOG_DIRS", "/data"));
+
+        assertThatThrownBy(() -> Settings.builder(keys).build()).hasMessageContainingAll(variable, "___ for a hyphen");
     }
 
     @ParameterizedTest
@@ -51,6 +75,7 @@ class MirrorSettingsTest {
     @CsvSource({
         "bootstrap.servers, one, host:port",
         "security.protocol, TLS, PLAINTEXT",
+        "security.protocl, SSL, could leave TLS off",
         "ssl.truststore.locaton, /a, unknown key ottla.mirror.old.ssl.truststore.locaton"
     })
     void aWrongValueStopsTheStart(String key, String value, String message) {
