@@ -30,7 +30,7 @@ final class Losses {
         return lines;
     }
 
-    private static String of(List<PartitionReport> reports, int partitions, long nowMs) {
+    static String of(List<PartitionReport> reports, int partitions, long nowMs) {
         MirrorSums sums = MirrorSums.of(reports);
         int running = sums.partitions() - sums.stopped();
         int transactions =
@@ -38,8 +38,11 @@ final class Losses {
         List<String> sentences = new ArrayList<>();
         if (running > 0) {
             Instant complete = Instant.ofEpochSecond((nowMs - sums.lagMs()) / 1000);
-            sentences.add("complete up to " + complete + ". Later records may be lost"
-                    + (sums.lagRecords() > 0 ? "; " + Words.some(sums.lagRecords(), "record") + " certainly." : "."));
+            boolean isFirstCopy = reports.stream().anyMatch(one -> one.stopped().isEmpty() && one.isFirstCopy());
+            sentences.add((isFirstCopy
+                            ? "the first copy was not seen to end. Records of any age "
+                            : "complete up to " + complete + ". Later records ")
+                    + (sums.lagRecords() > 0 ? "are lost: at least " + sums.lagRecords() + "." : "may be lost."));
         }
         if (running < partitions) {
             sentences.add("The loss in " + Words.some(partitions - running, "partition")

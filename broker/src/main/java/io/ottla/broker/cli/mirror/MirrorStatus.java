@@ -4,6 +4,7 @@ import io.ottla.broker.mirror.report.KeeperReport;
 import io.ottla.broker.mirror.report.MirrorSums;
 import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.mirror.report.SourceReport;
+import io.ottla.broker.mirror.source.MirrorChoice;
 import io.ottla.broker.observe.status.Words;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
@@ -59,11 +60,16 @@ public final class MirrorStatus {
 
     public List<String> lines() {
         if (bySource.isEmpty()) {
-            return List.of("The cluster has no mirrors, and its brokers tell of no source.");
+            return List.of("The cluster has no mirrors. To add one, set "
+                    + MirrorChoice.key("NAME", "bootstrap.servers") + " on each broker.");
         }
         List<String> lines = new ArrayList<>();
         bySource.forEach((source, topics) -> {
             Optional<KeeperReport> keeper = survey.keeper(source);
+            if (topics.isEmpty() && keeper.isEmpty()) {
+                lines.add("Source " + source + ": no topics. 'ottla mirror start " + source + "' chooses them.");
+                return;
+            }
             lines.add("Source " + source + ": " + Words.some(topics.size(), "topic")
                     + patternOf(source)
                             .map(pattern -> ", and new ones that match '" + pattern + "'")
@@ -126,7 +132,10 @@ public final class MirrorStatus {
             return "a partition is not copied: " + Survey.whyUnreported(source);
         }
         long missed = MirrorSums.of(reports).missedOffsets();
-        return missed == 0 ? "" : "the source deleted " + Words.some(missed, "offset") + " before they were copied";
+        if (missed > 0) {
+            return "the source deleted " + Words.some(missed, "offset") + " before they were copied";
+        }
+        return reports.stream().anyMatch(PartitionReport::isFirstCopy) ? "the first copy is under way" : "";
     }
 
     public JsonObject toJson() {

@@ -232,6 +232,7 @@ final class Copy {
                 partition.highWatermark(),
                 sourceEnd,
                 ageMs < GUESS_AFTER_MS && sourceEnd == NONE ? Math.min(lagMs, ageMs) : lagMs,
+                lag.completeMs() == source.createdMs(),
                 partition.log().producers().inTransaction().size(),
                 batches.missedOffsets(),
                 stopped,

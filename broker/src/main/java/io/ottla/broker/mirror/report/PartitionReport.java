@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param endOffset the mirror's high watermark
  * @param sourceEndOffset the source's, when it last answered; -1 if it has not answered this leader
  * @param lagMs the mirror has all that the source had committed this long ago
+ * @param isFirstCopy true until the mirror is known to have caught up once. Until then, {@code lagMs} is only its age
  * @param missedOffsets the offsets that the source deleted before this leader could copy them
  * @param stopped the id of a {@link StopReason}, or empty
  * @param fault why the copying waits at present, or empty
@@ -20,6 +21,7 @@ public record PartitionReport(
         long endOffset,
         long sourceEndOffset,
         long lagMs,
+        boolean isFirstCopy,
         int openTransactions,
         long missedOffsets,
         String stopped,
@@ -44,6 +46,7 @@ public record PartitionReport(
                 .putKnown("sourceEndOffset", sourceEndOffset)
                 .put("lagRecords", lagRecords())
                 .put("lagMs", lagMs)
+                .put("firstCopy", isFirstCopy)
                 .put("openTransactions", openTransactions)
                 .put("missedOffsets", missedOffsets)
                 .put("stopped", stopped.isEmpty() ? null : stopped)
@@ -56,6 +59,7 @@ public record PartitionReport(
                 json.number("endOffset"),
                 json.values().get("sourceEndOffset") instanceof Long known ? known : -1,
                 json.number("lagMs"),
+                Boolean.TRUE.equals(json.values().get("firstCopy")),
                 json.integer("openTransactions"),
                 json.number("missedOffsets"),
                 json.values().get("stopped") instanceof String reason ? reason : "",
