@@ -10,6 +10,7 @@ import io.ottla.broker.peer.client.ClientClock;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,6 +39,11 @@ final class MirrorProgram extends ClientCommand {
     private static final String CANCEL = "--cancel";
     private static final long QUIET_SECONDS = 10;
 
+    /** A comma outside of braces and brackets, or a blank at an end of a name. */
+    private static final Pattern LIST = Pattern.compile("(?<!\\\\),(?![^{\\[]*[}\\]])|(^|\\|)\\s|\\s(\\||$)");
+
+    private static final Pattern WILDCARD = Pattern.compile("(?<!\\\\)[\\w-]\\*");
+
     /** The word after {@code mirror}, if it names a command. */
     private String step = "";
 
@@ -57,6 +63,8 @@ final class MirrorProgram extends ClientCommand {
         mirror.usageMessage()
                 .description(
                         "Copies topics from another cluster, at the same offsets. Each broker's settings name it, by ottla.mirror.NAME.bootstrap.servers.");
+        // A profile's options would be blamed for a missing step. No step is read after a word that is left over.
+        mirror.parser().stopAtUnmatched(true).unmatchedArgumentsAllowed(true);
         OptionSpec json = output.jsonOption();
         return mirror.addSubcommand("start", start().addOption(json))
                 .addSubcommand(
@@ -138,18 +146,26 @@ final class MirrorProgram extends ClientCommand {
     private static OptionSpec.Builder pattern(String name, String description) {
         return CommandLineModel.option(name, "PATTERN", description)
                 .type(String.class)
-                .converters(text -> {
-                    try {
-                        if (text.isBlank() || (text.contains(",") && name.equals(TOPICS) && !text.contains("{"))) {
-                            throw new TypeConversionException(
-                                    "'" + text + "' matches nothing; write several names as 'orders|payments'");
-                        }
-                        return Pattern.compile(text).pattern();
-                    } catch (PatternSyntaxException e) {
-                        throw new TypeConversionException("'" + text + "' is no regular expression ("
-                                + e.getDescription() + "); '.*' matches all");
-                    }
-                });
+                .converters(MirrorProgram::regularExpression);
+    }
+
+    /** Refuses lists and wildcards, too. They are valid, but would leave out topics or groups without a word. */
+    private static String regularExpression(String text) {
+        if (text.isBlank() || LIST.matcher(text).find()) {
+            throw new TypeConversionException(
+                    "'" + text
+                            + "' would match too little; write several names as 'orders|payments', without blanks, and a name's own comma as \\,");
+        }
+        if (WILDCARD.matcher(text).find()) {
+            throw new TypeConversionException("the star in '" + text
+                    + "' only repeats the character before it; write '.*' for any text, as in 'orders.*'");
+        }
+        try {
+            return Pattern.compile(text).pattern();
+        } catch (PatternSyntaxException e) {
+            throw new TypeConversionException(
+                    "'" + text + "' is no regular expression (" + e.getDescription() + "); '.*' matches all");
+        }
     }
 
     private static Long seconds(String text) {
@@ -162,10 +178,11 @@ final class MirrorProgram extends ClientCommand {
     @Override
     int execute(ParseResult mirror) throws IOException, InterruptedException {
         if (!mirror.hasSubcommand()) {
-            throw new ParameterException(mirror.commandSpec().commandLine(), "start, status or promote is missing");
+            throw new ParameterException(mirror.commandSpec().commandLine(), "begin with start, status or promote");
         }
         ParseResult parsed = mirror.subcommand();
-        Optional<String> source = Optional.ofNullable(parsed.matchedPositionalValue(0, (String) null));
+        Optional<String> source = Optional.ofNullable(parsed.matchedPositionalValue(0, (String) null))
+                .map(name -> name.toLowerCase(Locale.ROOT));
         try (var connections = connect(parsed)) {
             MirrorCluster cluster = new MirrorCluster(connections, ClientClock.REAL);
             switch (parsed.commandSpec().name()) {

@@ -31,6 +31,7 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
                     "cannot mirror " + source + ", and nothing was changed: " + String.join("; ", plan.problems()));
         }
         describe(plan, wish);
+        tellPromoted(plan);
         if (isDryRun) {
             say.accept("Nothing was changed.");
             return plan;
@@ -59,8 +60,8 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
             }
             if (sources.stream().noneMatch(report -> report.name().equals(source))) {
                 String others = sources.stream().map(SourceReport::name).collect(Collectors.joining(", "));
-                throw new IOException("broker " + broker.brokerId() + " tells of no source named " + source
-                        + (others.isEmpty() ? ". It needs" : ", but of " + others + ". A new source needs") + " "
+                throw new IOException("broker " + broker.brokerId() + " knows no source named " + source
+                        + (others.isEmpty() ? ". It needs" : ", only " + others + ". A new source needs") + " "
                         + MirrorChoice.key(source, "bootstrap.servers")
                         + " in the settings of each broker, and a restart"
                         + (others.isEmpty()
@@ -87,6 +88,16 @@ public record MirrorStart(MirrorCluster cluster, String source, Consumer<String>
         if (!plan.users().isEmpty()) {
             say.accept("Passwords cannot be copied. The ACLs name these users, who need a login here: "
                     + String.join(", ", plan.users()));
+        }
+    }
+
+    private void tellPromoted(MirrorPlan plan) throws IOException {
+        List<String> promoted = cluster.topics().stream()
+                .filter(topic -> topic.mirror().isPromoted() && plan.topics().containsKey(topic.name()))
+                .map(MirrorCluster.Topic::name)
+                .toList();
+        if (!promoted.isEmpty()) {
+            say.accept("These are promoted, and get no more records unless you delete them here: " + shown(promoted));
         }
     }
 

@@ -64,7 +64,7 @@ final class Readiness {
             return Optional.of(Survey.whyUnreported(source));
         }
         if (report.trouble().isPresent()) {
-            return report.trouble();
+            return report.trouble().map(fault -> fault + ". If the source is lost, promote with --now");
         }
         if (report.sourceEndOffset() != report.endOffset() || report.lagMs() > LAG_MAX_MS) {
             return Optional.of("it is behind the source; stop or move the producers there");

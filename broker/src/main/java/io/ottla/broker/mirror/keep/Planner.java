@@ -22,7 +22,7 @@ import java.util.regex.PatternSyntaxException;
 public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
     public MirrorPlan plan(MirrorPlan.Wish wish) {
         try {
-            MetadataResponse metadata = source.describe(Optional.empty(), true);
+            MetadataResponse metadata = describe(wish.source());
             Round round = new Round(wish.source(), view, own, source, metadata);
             checkCluster(round);
             var choice = new MirrorChoice(
@@ -39,6 +39,15 @@ public record Planner(SourceCalls source, BrokerCalls own, ClusterView view) {
                     metadata.clusterId(), topics, wish.acls() ? users(topics.keySet()) : List.of(), round.problems());
         } catch (IOException | PatternSyntaxException e) {
             return MirrorPlan.failed(e.getMessage());
+        }
+    }
+
+    private MetadataResponse describe(String name) throws IOException {
+        try {
+            return source.describe(Optional.empty(), true);
+        } catch (IOException e) {
+            String keys = MirrorChoice.key(name, "*");
+            throw new IOException(e.getMessage() + ". Check the address, the protocol and the login in " + keys, e);
         }
     }
 
