@@ -152,6 +152,16 @@ await check('the readers of a topic are unknown while groups are missing', async
   match(show('topics()', { found: 1, topics, groupsMissing: 'a reason' }), /Groups may be missing: a reason.*orders.*unknown/)
 })
 
+await check('a mirror shows its lag, and what it cannot copy', async () => {
+  const { run } = await open(503)
+  const shown = it => run(`mirror(${JSON.stringify({ partitionCount: 4, mirror: it })})`).text
+  const well = { source: 'old', state: 'copying', lag: 340, lagMs: 2000, reportCount: 4, problemCount: 0, problems: [] }
+  match(shown(well), /Source old State copying, read-only Lag 340 records, 2 s$/)
+  match(shown({ ...well, lag: null, reportCount: 3, problemCount: 3, problems: [{ partition: 1, problem: 'a cause' }] }),
+    /Lag unknown Partition 1: +a cause And 2 more partitions No report for 1 partition:/)
+  strictEqual(shown(undefined), '')
+})
+
 await check('the start page lists faults and repairs, and only if there are any', async () => {
   const { show } = await open(503)
   const page = findings => show('now()', { level: 'bad', sentence: '', others: [], recordsPerS: 0, refused: 'no right', findings })

@@ -24,3 +24,23 @@ tests:
             value: 1
           - labels: '{alertname="OttlaMirrorStopped", source="lasting"}'
             value: 1
+
+  - name: a broker lacks a source for longer than a rolling restart
+    interval: 1m
+    input_series:
+      - series: ottla_partitions_led{job="j", instance="a"}
+        values: 1x40
+      - series: ottla_partitions_led{job="j", instance="b"}
+        values: 1x40
+      - series: ottla_mirror_partitions{job="j", instance="a", source="lacked"}
+        values: 1x40
+      - series: ottla_mirror_partitions{job="j", instance="a", source="added"}
+        values: 1x40
+      - series: ottla_mirror_partitions{job="j", instance="b", source="added"}
+        values: _x20 1x20
+    promql_expr_test:
+      - expr: count by (alertname, source) (ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples:
+          - labels: '{alertname="OttlaMirrorSourceMissing", source="lacked"}'
+            value: 1

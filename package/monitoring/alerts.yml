@@ -433,6 +433,18 @@ groups:
             A failover would lose the records of that time. 'ottla mirror status' names the cause.
             See "Watch it" in docs/mirrors.md.
 
+      - alert: OttlaMirrorSourceMissing
+        expr: >-
+          count by (job) (ottla_partitions_led) - on (job) group_right () count by (job, source) (ottla_mirror_partitions) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} brokers lack the settings of the source {{ $labels.source }}"
+          description: >-
+            The mirrors that they lead are not copied, and have no lag to show. 'ottla status' names the brokers.
+            See "Start" in docs/mirrors.md.
+
       - alert: OttlaMirrorStopped
         expr: sum by (job, source) (ottla_mirror_stopped_partitions) > 0
         for: 1m

@@ -11,8 +11,10 @@ import io.ottla.broker.data.repair.Repairs;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.dispatch.HandlerTable;
 import io.ottla.broker.metrics.RequestErrors;
+import io.ottla.broker.mirror.MirrorPage;
 import io.ottla.broker.net.tls.TlsEndpoints;
 import io.ottla.broker.observe.console.Findings;
+import io.ottla.broker.observe.console.MirrorLags;
 import io.ottla.broker.observe.console.Tiers;
 import io.ottla.broker.observe.lag.GroupLags;
 import io.ottla.broker.observe.status.sign.Sign;
@@ -181,6 +183,10 @@ final class BrokerRole {
                 this::signs);
     }
 
+    Optional<MirrorLags> mirrorLags() {
+        return mirrors.isPresent() ? Optional.of(new MirrorPage(partitions().views()::current)) : Optional.empty();
+    }
+
     private List<ReplicaStatus> troubledReplicas() {
         return repairs().map(Repairs::snapshot).orElse(List.of());
     }
@@ -194,6 +200,7 @@ final class BrokerRole {
         List<Sign> signs = new ArrayList<>(Signs.ofReplicas(troubledReplicas()));
         signs.addAll(Signs.ofKept(keptOffsets()));
         signs.addAll(Signs.ofBudget(node.budget()));
+        signs.addAll(Signs.ofMissingSources(partitions().views().current()));
         tier.tiering().ifPresent(tiering -> signs.addAll(Signs.ofTier(tiering.snapshot())));
         network.tls()
                 .map(TlsEndpoints::certificates)

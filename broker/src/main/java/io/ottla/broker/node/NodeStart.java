@@ -281,7 +281,12 @@ public final class NodeStart {
                 node.id(),
                 broker.network().ownAddress(settings.consoleSource().name()),
                 () -> controller.image().security(),
-                new OwnFacts(node.metrics(), broker.findings(), new OwnQueues(broker.shares()::partitions), schemas),
+                new OwnFacts(
+                        node.metrics(),
+                        broker.findings(),
+                        new OwnQueues(broker.shares()::partitions),
+                        schemas,
+                        broker.mirrorLags()),
                 settings.consoleWrites());
         InetSocketAddress bound = console.address();
         String host = bound.getAddress().isAnyLocalAddress()

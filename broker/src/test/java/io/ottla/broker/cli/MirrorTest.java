@@ -3,7 +3,14 @@ package io.ottla.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.broker.Ottla;
+import io.ottla.broker.config.Settings;
 import io.ottla.testkit.Await;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,7 +46,8 @@ class MirrorTest {
 
     @BeforeAll
     static void start() {
-        sites = new MirrorSites(Map.of("log.retention.ms", "123456789"), Map.of(), Map.of());
+        sites = new MirrorSites(
+                Map.of("log.retention.ms", "123456789"), Map.of(), Map.of("ottla.console.listener", "127.0.0.1:0"));
         source = sites.source;
         mirror = sites.mirror;
     }
@@ -210,9 +219,52 @@ class MirrorTest {
                 .equals("CompleteAbort"));
         assertThat(mirror.end("frozen")).isEqualTo(1);
         assertThat(sites.succeed("status")).containsPattern("frozen +copying +1 +0 ");
-        assertThat(CommandRun.of(StatusProgram::new, "status", "--bootstrap-server", mirror.broker.bootstrapServers())
-                        .out())
-                .contains("The mirror of old is 0 records and ");
+        assertThat(status(mirror.broker)).contains("The mirror of old is 0 records and ");
+    }
+
+    @Test
+    void theConsoleShowsAMirrorUntilItsPromotion() throws Exception {
+        source.create("shown", Map.of());
+        source.send("shown", "first");
+        mirror("shown");
+
+        Await.until(() -> page("shown")
+                .matches(".*'mirror':\\{'source':'old','state':'copying','lag':0,'lagMs':\\d+,'reportCount':1,.*"));
+        promote("shown");
+        Await.until(() -> page("shown").matches("\\{'name':'shown'(?!.*'mirror').*"));
+        assertThat(sites.succeed("start", "OLD", "--topics", "show[n,]{1,2}|\\d*", "--dry-run"))
+                .contains("promoted, and get no more records unless you delete them here: shown");
+    }
+
+    /** The JSON of a topic's page, with apostrophes for quotes. */
+    private static String page(String topic) throws Exception {
+        URI address = URI.create("http://" + mirror.broker.consoleEndpoint().orElseThrow() + "/api/topics/" + topic);
+        try (HttpClient browser = HttpClient.newHttpClient()) {
+            return browser.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString())
+                    .body()
+                    .replace('"', '\'');
+        }
+    }
+
+    @Test
+    void aBrokerThatLacksTheSourceOfAMirrorIsReported(@TempDir Path data) throws Exception {
+        source.create("orphaned", Map.of());
+        Settings.Builder settings = Settings.builder().listen("127.0.0.1", 0).data(data);
+        Settings without = settings.build();
+        settings.set("ottla.mirror.Old.bootstrap.servers", source.broker.bootstrapServers());
+        try (Ottla broker = Ottla.start(settings.build())) {
+            String address = "--bootstrap-server=" + broker.bootstrapServers();
+            CommandRun.of(MirrorProgram::new, "mirror", "start", "old", "--topics", "orphaned", address);
+            assertThat(status(broker)).doesNotContain("copies nothing");
+        }
+        try (Ottla broker = Ottla.start(without)) {
+            assertThat(status(broker)).contains("Broker 1 copies nothing from old");
+        }
+    }
+
+    private static String status(Ottla broker) {
+        return CommandRun.of(StatusProgram::new, "status", "--bootstrap-server", broker.bootstrapServers())
+                .out();
     }
 
     @Test
@@ -320,9 +372,15 @@ class MirrorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            start new --topics a;             1; tells of no source named new, but of old
+            start new --topics a;             1; knows no source named new, only old
             start old --topics *;             2; no regular expression
             start old --topics a,b;           2; orders|payments
+            start old --topics a*;            2; write '.*' for any text
+            start old --topics a --groups b,c; 2; orders|payments
+            stop old;                         2; begin with start, status or promote
+            --json status;                    2; begin with start, status or promote
+            promote old --nov;                2; --nov
+            promote old new;                  2; 'new'
             start old;                        2; --topics
             promote new;                      1; no topic is a mirror of new
             promote old --now --cancel;       2; give only one

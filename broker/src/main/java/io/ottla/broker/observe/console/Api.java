@@ -20,7 +20,9 @@ import io.ottla.broker.peer.client.RefusedLoginException;
 import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.json.JsonObject;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -63,6 +65,7 @@ final class Api {
     private final Findings.Source findings;
     private final OwnQueues queues;
     private final Optional<OwnRegistry> registry;
+    private final Optional<MirrorLags> mirrors;
     private final Writes writes;
     private final Watch watch;
     private final Checkups checkups;
@@ -80,6 +83,7 @@ final class Api {
         this.findings = own.findings();
         this.queues = own.queues();
         this.registry = own.registry();
+        this.mirrors = own.mirrors();
         this.writes = writes;
         this.clockMs = clockMs;
         this.watch = new Watch(home, own.metrics(), threads, clockMs);
@@ -129,7 +133,10 @@ final class Api {
             case "topics/NAME" -> {
                 View view = watch.viewWith(name);
                 checkSight(view.snapshot().topics().containsKey(name), client -> Fetches.topic(client, name));
-                yield seen(view, address, seen -> topic(seen, name, schemas));
+                // A mirror's lag changes while the snapshot stays the same.
+                yield showsMirror(view, name)
+                        ? view.pages().get(address, () -> withMirror(topic(view, name, schemas), view, name))
+                        : seen(view, address, seen -> topic(seen, name, schemas));
             }
             case "topics/NAME/settings" -> settings(address, Configured.topic(name), query);
             case "topics/NAME/messages" -> {
@@ -215,6 +222,26 @@ final class Api {
         try (ClusterClient client = new ClusterClient(home, LEADER_TIMEOUT_MS)) {
             return findings.tiers().orElseThrow().addTo(page, view.snapshot(), name, client);
         }
+    }
+
+    private boolean showsMirror(View view, String topic) {
+        return mirrors.isPresent()
+                && view.snapshot().sight().hasCluster()
+                && mirrors.get().has(topic);
+    }
+
+    private JsonObject withMirror(JsonObject page, View view, String name) throws IOException {
+        Map<Integer, Integer> leaders = new HashMap<>();
+        for (Snapshot.Partition partition : view.snapshot().topics().get(name).partitions()) {
+            if (partition.leader() >= 0 && !view.snapshot().unreachable().containsKey(partition.leader())) {
+                leaders.put(partition.index(), partition.leader());
+            }
+        }
+        try (ClusterClient client = new ClusterClient(home, LEADER_TIMEOUT_MS)) {
+            Topics.none(client);
+            mirrors.orElseThrow().describe(name, leaders, client).ifPresent(json -> page.put("mirror", json));
+        }
+        return page;
     }
 
     private JsonObject group(View view, String name) throws IOException, Refusal {

@@ -9,5 +9,11 @@ import java.util.Optional;
  * The facts that the console reads from its own broker directly, and not as a client.
  *
  * @param registry empty without {@code ottla.schemas.listener}
+ * @param mirrors empty if the settings name no source
  */
-public record OwnFacts(Metrics metrics, Findings.Source findings, OwnQueues queues, Optional<OwnRegistry> registry) {}
+public record OwnFacts(
+        Metrics metrics,
+        Findings.Source findings,
+        OwnQueues queues,
+        Optional<OwnRegistry> registry,
+        Optional<MirrorLags> mirrors) {}

@@ -32,6 +32,7 @@ public enum Kind {
     STORE_FAILS(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
     UPLOADS_WAIT(Level.WARNING, "docs/tiered-storage.md#when-something-is-wrong"),
     SCHEMAS_UNUSABLE(Level.WARNING, "docs/recovery.md#the-schema-registry-refuses-changes"),
+    MIRROR_SOURCE_MISSING(Level.WARNING, "docs/mirrors.md#start"),
     MIRROR_BEHIND(Level.WARNING, "docs/mirrors.md#watch-it"),
     MIRROR_INCOMPLETE(Level.WARNING, "docs/mirrors.md#watch-it"),
     RECORDS_LEFT_AT_SOURCE(Level.WARNING, "docs/mirrors.md#after-the-promotion"),

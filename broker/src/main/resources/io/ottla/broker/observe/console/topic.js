@@ -28,6 +28,19 @@ function tiers (it) {
   ], it.tiers.map((row, index) => ({ ...it.partitions[index], ...row })), row => row.partition)) : null)
 }
 
+/** The state, the lag and the faults of a mirror. Empty for any other topic. */
+function mirror ({ mirror: it, partitionCount }) {
+  if (!it) return h('div')
+  const warning = (...text) => h('p', { class: 'warning' }, text)
+  return h('div', null, section('Mirror',
+    figures(['Source', it.source], ['State', `${it.state}, read-only`],
+      ['Lag', it.lag === null ? quiet('unknown') : `${some(it.lag, 'record')}, ${span(it.lagMs)}`]),
+    it.problems.map(one => warning(`Partition ${one.partition}: `, plain(one.problem))),
+    it.problemCount > it.problems.length && warning(`And ${some(it.problemCount - it.problems.length, 'more partition')}`),
+    it.reportCount < partitionCount &&
+      warning(`No report for ${some(partitionCount - it.reportCount, 'partition')}: the leader is missing, or lacks the source's settings`)))
+}
+
 class Topic {
   wanted = { partition: '', from: 'newest', at: '', find: '', follow: true }
 
@@ -226,8 +239,9 @@ class Topic {
         ...(it.subjects?.length > 0 ? [['Subjects', h('ul', null, it.subjects.map(name => h('li', null, subjectLink(name))))]] : [])),
       groupsMissing(it),
       this.search.show(),
+      mirror(it),
       this.showPartitions(it),
-      section('Messages', this.showFilter(it), viewChoice(this.views), it.internal || !canSend() ? null : this.showSending(it),
+      section('Messages', this.showFilter(it), viewChoice(this.views), it.internal || it.mirror || !canSend() ? null : this.showSending(it),
         h('p', { role: 'status' }, this.notice),
         h('div', null, found.problems.map(problem => h('p', { class: 'warning' }, problem))),
         h('div', { class: 'messages' }, found.messages.map(message => this.showMessage(this.complete.get(placeOf(message)) ?? message))),

@@ -130,7 +130,12 @@ class FindingsTest {
         var hanging = new Findings.Source(() -> true, List::of, List::of, Optional.empty(), List::of);
         Api api = new Api(
                 home,
-                new OwnFacts(new MetricsRegistry(), hanging, new OwnQueues(Optional::empty), Optional.empty()),
+                new OwnFacts(
+                        new MetricsRegistry(),
+                        hanging,
+                        new OwnQueues(Optional::empty),
+                        Optional.empty(),
+                        Optional.empty()),
                 Writes.NONE,
                 neverRun -> {},
                 () -> 0);

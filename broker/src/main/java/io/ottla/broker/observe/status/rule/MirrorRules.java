@@ -43,7 +43,7 @@ final class MirrorRules {
                 + lag.ms() / 1000 + " s behind";
         return lag.ms() < LAG_MAX_MS
                 ? Finding.of(Kind.MIRROR, Subject.CLUSTER, sentence)
-                        .because("Its topics are read-only until their promotion.")
+                        .because("The brokers copy records after the source has committed them.")
                         .remedy("To see each topic, run:", "mirror", "status", Finding.CONNECTION)
                 : Finding.of(Kind.MIRROR_BEHIND, Subject.CLUSTER, sentence)
                         .because("The first copy is under way, the source is out of reach, or the copying is too slow.")

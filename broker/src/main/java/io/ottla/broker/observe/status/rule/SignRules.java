@@ -46,6 +46,7 @@ record SignRules(int brokerId, Sign sign) {
             case MIRROR_STOPPED -> mirrorStopped();
             case MIRROR_INCOMPLETE -> mirrorIncomplete();
             case MIRROR_LEFT_RECORDS -> leftRecords();
+            case MIRROR_NO_SOURCE -> sourceMissing();
         };
     }
 
@@ -182,6 +183,13 @@ record SignRules(int brokerId, Sign sign) {
                 .because(
                         "A right is missing, a name is taken, a group has members here, or the source is out of reach.")
                 .remedy("To see which, run:", "mirror", "status", CONNECTION);
+    }
+
+    private Finding sourceMissing() {
+        return of(Kind.MIRROR_SOURCE_MISSING, "Broker " + brokerId + " copies nothing from " + sign.detail())
+                .because("The cluster has mirrors of that source, but the broker's settings lack "
+                        + Signs.addressKeyOf(sign.detail()) + ".")
+                .remedy("Add the source's keys, and restart the broker. Or promote or delete the mirrors.");
     }
 
     private Finding leftRecords() {

@@ -60,7 +60,9 @@ public record Sign(Type type, Optional<TopicPartition> partition, long amount, S
         /** Counts the problems with a mirror's topics, settings and offsets. The detail is the source. */
         MIRROR_INCOMPLETE,
         /** Counts the records of promoted topics that only the source has. The detail is the source. */
-        MIRROR_LEFT_RECORDS
+        MIRROR_LEFT_RECORDS,
+        /** The cluster has mirrors of a source that the broker's settings lack. The detail is the source. */
+        MIRROR_NO_SOURCE
     }
 
     public static Sign ofBroker(Type type, long amount, String detail) {

@@ -1,8 +1,10 @@
 package io.ottla.broker.observe.status.sign;
 
 import io.ottla.broker.data.follow.KeptOffsets;
+import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.tier.TierSnapshot;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
 import java.security.cert.X509Certificate;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the signs in the state of a broker's parts. */
 public final class Signs {
@@ -72,6 +75,24 @@ public final class Signs {
             }
         }
         return signs;
+    }
+
+    /** A broker without the keys of a source has no part that would report the lag of its mirrors. */
+    public static List<Sign> ofMissingSources(ClusterView view) {
+        Set<String> given = view.fileConfigs().given().keySet();
+        return view.ofTopics().values().stream()
+                .flatMap(settings -> settings.mirror().stream())
+                .filter(mirror -> !mirror.isPromoted())
+                .map(mirror -> mirror.source().name())
+                .distinct()
+                .filter(name -> given.stream().noneMatch(addressKeyOf(name)::equalsIgnoreCase))
+                .sorted()
+                .map(name -> Sign.ofBroker(Sign.Type.MIRROR_NO_SOURCE, 1, name))
+                .toList();
+    }
+
+    public static String addressKeyOf(String source) {
+        return OttlaConfigKeys.OF_MIRRORS + source + ".bootstrap.servers";
     }
 
     public static Optional<Sign> ofCertificate(String listener, X509Certificate certificate, long nowMs) {

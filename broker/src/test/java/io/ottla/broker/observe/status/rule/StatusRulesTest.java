@@ -143,7 +143,21 @@ class StatusRulesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Sign.Type.class, mode = EnumSource.Mode.EXCLUDE, names = "DISK_FILLS")
+    @CsvSource({"59999, MIRROR, 59", "60000, MIRROR_BEHIND, 60"})
+    void theLagOfAMirrorHasTheRecordsOfAllLeadersAndTheLongestTime(long lagMs, Kind kind, int seconds) {
+        facts.says(1, Sign.ofBroker(Sign.Type.MIRROR_LAG, lagMs, "old 300"))
+                .says(2, Sign.ofBroker(Sign.Type.MIRROR_LAG, 1_000, "old 40"));
+
+        assertThat(facts.kinds()).containsExactly(kind);
+        assertThat(facts.findings().getFirst().sentence())
+                .isEqualTo("The mirror of old is 340 records and " + seconds + " s behind");
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Sign.Type.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"DISK_FILLS", "MIRROR_LAG"})
     void eachSignHasACauseAndARemedy(Sign.Type type) {
         facts.second(
                 ROOMY,
