@@ -157,7 +157,7 @@ class MirrorTest {
         source.create("late", Map.of("ottla.delivery.delay.ms", "86400000"));
         source.send("late", "not due");
         mirror("late");
-        Await.until(() -> sites.succeed("status").matches("(?s).*late +copying +1 +0 .*"));
+        Await.until(() -> sites.succeed("status").matches("(?s).*late +copying +1 +0 +\\d+\\R.*"));
 
         String out = sites.succeed("promote", "old", "--topic", "late", "--now");
 
