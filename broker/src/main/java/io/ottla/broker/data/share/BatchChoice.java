@@ -60,7 +60,7 @@ final class BatchChoice {
         }
         takesAnySize = false;
         bytesLeft -= batch.sizeInBytes();
-        if (selection.offer(batch.baseOffset(), batch.lastOffset(), isAborted(batch))) {
+        if (selection.offer(batch.baseOffset(), batch.lastOffset(), batch.isFiller() || isAborted(batch))) {
             firstChosen = firstChosen == null ? batch : firstChosen;
             lastChosen = batch;
         }

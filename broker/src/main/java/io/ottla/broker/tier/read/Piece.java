@@ -156,7 +156,12 @@ final class Piece {
     private static BatchOutline outline(RecordBatch header, int position, long dueOffset) {
         return LegacyMessage.hasMagic(header)
                 ? new BatchOutline(
-                        position, header.sizeInBytes(), dueOffset, header.baseOffset(), RecordBatch.NO_PRODUCER_ID)
+                        position,
+                        header.sizeInBytes(),
+                        dueOffset,
+                        header.baseOffset(),
+                        RecordBatch.NO_PRODUCER_ID,
+                        false)
                 : BatchOutline.of(header, position, dueOffset);
     }
 

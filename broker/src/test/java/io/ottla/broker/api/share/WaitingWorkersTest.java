@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.broker.api.share.SimulatedQueue.Worker;
 import io.ottla.broker.security.acl.GivenRights;
+import io.ottla.storage.producer.AppendOrigin;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.RecordBatch;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,6 +27,18 @@ class WaitingWorkersTest {
         assertThat(second.waits()).isTrue();
         queue.append(0, "b");
         assertThat(second.acquired()).containsExactly("0:0-0 x1");
+    }
+
+    /** A client keeps an entry for each acquired offset, so it could not hold the range. */
+    @Test
+    void aWorkerGetsOnlyTheRecordsAfterAMirrorsFiller() {
+        Worker worker = queue.worker(0).fetch();
+        var filler = new BatchBuilder().lastOffset(999_999_999).maxTimestamp(RecordBatch.NO_TIMESTAMP);
+
+        queue.broker.partition(SimulatedQueue.TOPIC, 0).log().stage(filler.build(), AppendOrigin.MIRROR, 0, 0);
+        queue.append(0, "a");
+
+        assertThat(worker.acquired()).containsExactly("0:1000000000-1000000000 x1");
     }
 
     @Test

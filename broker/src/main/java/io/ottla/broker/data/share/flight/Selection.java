@@ -60,7 +60,7 @@ public final class Selection {
     /**
      * Offers the log's next batch. Available offsets before it count as removed by compaction.
      *
-     * @param isAborted true if the group must not see the batch's records
+     * @param isAborted true if the group must not see the batch's records, or it has none
      * @return true if records of the batch were chosen, so that the answer needs it
      */
     public boolean offer(long baseOffset, long lastOffset, boolean isAborted) {
