@@ -7,19 +7,15 @@ import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
 import io.ottla.compat.process.ZooKeeperKafka;
-import io.ottla.testkit.Await;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +35,7 @@ class OldKafkaTest {
 
     @BeforeEach
     void start() {
-        source = new ZooKeeperKafka(TargetSettings.in(folder.resolve("source")).with("log.cleaner.backoff.ms", "100"));
+        source = new ZooKeeperKafka(TargetSettings.in(folder.resolve("source")));
         mirror = TargetKind.OTTLA.create(TargetSettings.in(folder.resolve("mirror"))
                 .with("ottla.mirror.old.bootstrap.servers", source.bootstrap()));
         mirror.launch();
@@ -69,6 +65,7 @@ class OldKafkaTest {
                     .as("the next offset of %s", topic)
                     .isEqualTo(send(source, topic, "none", "key", "own"));
         }
+        assertThat(read(mirror, "table").getLast()).startsWith("10 ");
     }
 
     private void writeOldFormat(String topic, String version) throws Exception {
@@ -78,33 +75,13 @@ class OldKafkaTest {
         }
     }
 
+    /** Leaves the files as the cleaner does when it removes the last batches before an empty segment. */
     private void writeTableThatEndsInAGap() throws Exception {
-        Clients.createTopic(
-                source,
-                "table",
-                1,
-                Map.of(
-                        "cleanup.policy",
-                        "compact",
-                        "max.compaction.lag.ms",
-                        "200",
-                        "delete.retention.ms",
-                        "0",
-                        "min.cleanable.dirty.ratio",
-                        "0"));
-        send(source, "table", "none", "kept", "old", "new");
-        send(source, "table", "none", "deleted", "value", null);
-        Await.until(
-                Duration.ofMinutes(2),
-                () -> "the tombstone to go",
-                () -> read(source, "table").size() == 1);
-        try (Admin admin = Clients.admin(source)) {
-            var longer =
-                    new AlterConfigOp(new ConfigEntry("delete.retention.ms", "86400000"), AlterConfigOp.OpType.SET);
-            Clients.get(admin.incrementalAlterConfigs(
-                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "table"), List.of(longer)))
-                    .all());
-        }
+        Clients.createTopic(source, "table", 1, Map.of("cleanup.policy", "compact"));
+        long lastOffset = send(source, "table", "none", "kept", "only");
+        source.stop();
+        Files.createFile(source.dataFolder().resolve("table-0/%020d.log".formatted(lastOffset + 10)));
+        source.start();
     }
 
     /** Sends the values as one batch, and returns the last offset. */
