@@ -134,6 +134,27 @@ class MirrorTest {
         assertThat(mirror.committed("rehearsal", "rehearsed")).isEqualTo(new OffsetAndMetadata(0));
     }
 
+    @Test
+    void aGroupThatIsSetBackAtTheSourceFollowsUnlessItHasReadOnHere() throws Exception {
+        source.create("replayed", Map.of());
+        source.send("replayed", "a", "b", "c");
+        mirror("replayed");
+        for (String group : List.of("replay", "moved")) {
+            source.commit(group, "replayed", new OffsetAndMetadata(2));
+        }
+        sites.succeed("start", "old", "--topics", "replayed.*");
+        Await.until(() -> mirror.committed("replay", "replayed") != null && mirror.committed("moved", "replayed") != null);
+        mirror.commit("moved", "replayed", new OffsetAndMetadata(3));
+
+        for (String group : List.of("replay", "moved")) {
+            source.commit(group, "replayed", new OffsetAndMetadata(0));
+        }
+        promote("replayed");
+
+        assertThat(mirror.committed("replay", "replayed").offset()).isZero();
+        assertThat(mirror.committed("moved", "replayed").offset()).isEqualTo(3);
+    }
+
     /** The group has read other records at these offsets. */
     @Test
     void aDivergedPartitionGetsNoMoreOffsets() throws Exception {

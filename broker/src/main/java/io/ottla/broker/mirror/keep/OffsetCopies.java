@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives groups the offsets that they have at the source, without the source's leader epochs. An offset only rises, and
- * never passes the copied records. A group with members here is left alone. For one thread.
+ * Gives groups the offsets that they have at the source, without the source's leader epochs. An offset never passes the
+ * copied records, and falls only if it is still the copied one. A group with members here is left alone. For one thread.
  */
 final class OffsetCopies {
     /** Unchanged offsets are committed again this often, so that they expire no sooner than at the source. */
@@ -103,23 +103,25 @@ final class OffsetCopies {
                     .filter(offset -> offset.next() >= 0)
                     .forEach(offset -> own.put(idOf(offset), offset.next()));
         }
-        List<GroupOffsets.Offset> rising = new ArrayList<>();
+        List<GroupOffsets.Offset> changed = new ArrayList<>();
         for (GroupOffsets.Offset offset : due) {
             Long next = own.get(idOf(offset));
             // After the promotion, an operator may have set the group back. Only a new commit at the source overrides
             // that.
             boolean isNews = !isPromoted(offset, round) || known.containsKey(idOf(offset));
+            Copied last = known.get(idOf(offset));
+            boolean isSetBack = last != null && next != null && next == last.next() && offset.next() < next && !isPromoted(offset, round);
             // A share group would forget which later records are done.
-            if (next == null || (isNews && (offset.next() > next || (offset.next() == next && !group.isShare())))) {
-                rising.add(offset);
+            if (next == null || isSetBack || (isNews && (offset.next() > next || (offset.next() == next && !group.isShare())))) {
+                changed.add(offset);
             }
         }
-        if (rising.isEmpty()) {
+        if (changed.isEmpty()) {
             return true;
         }
-        GroupOffsets.Stored stored = here.store(rising);
+        GroupOffsets.Stored stored = here.store(changed);
         if (stored.hasMembers()) {
-            if (rising.stream().anyMatch(offset -> !isPromoted(offset, round))) {
+            if (changed.stream().anyMatch(offset -> !isPromoted(offset, round))) {
                 round.problem("the group " + group.id() + " has members here, so its offsets are not copied");
             }
             return false;
