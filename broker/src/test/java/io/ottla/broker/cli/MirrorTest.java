@@ -143,7 +143,8 @@ class MirrorTest {
             source.commit(group, "replayed", new OffsetAndMetadata(2));
         }
         sites.succeed("start", "old", "--topics", "replayed.*");
-        Await.until(() -> mirror.committed("replay", "replayed") != null && mirror.committed("moved", "replayed") != null);
+        Await.until(
+                () -> mirror.committed("replay", "replayed") != null && mirror.committed("moved", "replayed") != null);
         mirror.commit("moved", "replayed", new OffsetAndMetadata(3));
 
         for (String group : List.of("replay", "moved")) {

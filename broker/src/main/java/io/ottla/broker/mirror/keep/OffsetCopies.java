@@ -110,9 +110,15 @@ final class OffsetCopies {
             // that.
             boolean isNews = !isPromoted(offset, round) || known.containsKey(idOf(offset));
             Copied last = known.get(idOf(offset));
-            boolean isSetBack = last != null && next != null && next == last.next() && offset.next() < next && !isPromoted(offset, round);
+            boolean isSetBack = last != null
+                    && next != null
+                    && next == last.next()
+                    && offset.next() < next
+                    && !isPromoted(offset, round);
             // A share group would forget which later records are done.
-            if (next == null || isSetBack || (isNews && (offset.next() > next || (offset.next() == next && !group.isShare())))) {
+            if (next == null
+                    || isSetBack
+                    || (isNews && (offset.next() > next || (offset.next() == next && !group.isShare())))) {
                 changed.add(offset);
             }
         }

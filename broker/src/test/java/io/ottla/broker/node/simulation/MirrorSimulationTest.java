@@ -78,7 +78,9 @@ class MirrorSimulationTest {
                             "the promotion has ended",
                             () -> promotion.orElseThrow().isOver());
                 }
-                sites.mirror.checks().all().forEach(sites.mirror.clients()::begin);
+                sites.mirror.checks().all().stream()
+                        .filter(records -> !records.isBeyondRepair())
+                        .forEach(sites.mirror.clients()::begin);
                 new Healing(sites.mirror).run();
                 sites.check();
                 return isPlanned ? 1 : 0;

@@ -74,6 +74,12 @@ final class SimulatedSites implements AutoCloseable {
 
     void startMirror() {
         mirror.start();
+        mirror.runUntil(
+                "all brokers know of each other",
+                PATIENCE_MS,
+                () -> mirror.running().stream()
+                        .allMatch(node -> mirror.brokers().stream()
+                                .allMatch(id -> node.image().nodes().isActive(id))));
         var choice = new MirrorChoice(
                 Optional.of(".*"), MirrorChoice.ALL_GROUPS, false, OptionalLong.empty(), Optional.empty());
         String last = command((cluster, out) -> new MirrorStart(cluster, NAME, out).run(choice, false))

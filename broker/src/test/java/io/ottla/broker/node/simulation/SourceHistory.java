@@ -91,6 +91,9 @@ final class SourceHistory {
                     >= mirror.source().promotedEpoch()) {
                 break;
             }
+            if (followsDeletion(originOf(copy.id, mirror), prefix, RecordBatch.at(bytes, 0))) {
+                prefixes.get(originOf(copy.id, mirror)).add(prefix.and(bytes).digest());
+            }
             prefix = prefix.and(bytes);
             if (!prefixes.getOrDefault(originOf(copy.id, mirror), Set.of()).contains(prefix.digest())) {
                 throw new AssertionError("the source never had the mirror's log of " + copy.id + " up to "
@@ -99,6 +102,24 @@ final class SourceHistory {
         }
         checked.put(copy, prefix);
         return prefix.end();
+    }
+
+    /**
+     * True if a batch goes on after the history of a deleted partition, and is not that of its successor. A leader
+     * commits batches until it learns of the deletion, but the history has ended then.
+     */
+    private boolean followsDeletion(PartitionId origin, Prefix before, RecordBatch batch) {
+        prefixes.computeIfAbsent(origin, any -> new HashSet<>());
+        return source.checks().of(origin).isEmpty()
+                && seen.entrySet().stream()
+                        .allMatch(each -> each.getKey().id.equals(origin)
+                                ? each.getValue().end() <= before.end()
+                                : !has(each.getKey(), batch));
+    }
+
+    private static boolean has(CommittedRecords records, RecordBatch batch) {
+        ByteBuffer same = records.batches().get(batch.baseOffset());
+        return same != null && RecordBatch.at(same, 0).crc() == batch.crc();
     }
 
     /** True if the mirror has copied just what the source has now. */
