@@ -6,6 +6,8 @@ import io.ottla.broker.data.share.SharePartitions;
 import io.ottla.broker.dispatch.ApiHandler;
 import io.ottla.broker.dispatch.quota.ClientQuotas;
 import io.ottla.broker.metrics.MetricName;
+import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.broker.shard.Lazy;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +44,14 @@ final class ShareWiring implements BrokerPart {
     /** Empty until a share consumer has come. For any thread. */
     Optional<SharePartitions> partitions() {
         return shares.ifMade();
+    }
+
+    @Override
+    public List<Sign> signs() {
+        return partitions().stream()
+                .flatMap(used -> used.holdUps().stream())
+                .map(Signs::of)
+                .toList();
     }
 
     @Override

@@ -36,8 +36,8 @@ public final class InspectedNode {
 
     /** The broker's findings about itself, each with its cause, for a viewer with these rights. */
     public List<String> conditions(Set<String> topics, boolean seesCluster) {
-        List<Sign> signs =
-                Sign.shown(start.broker().orElseThrow().findings().signs().get(), topics::contains, seesCluster);
+        List<Sign> signs = Sign.shown(
+                start.broker().orElseThrow().findings().signs().get(), topics::contains, topics::contains, seesCluster);
         // A sign may be about another broker.
         List<ClusterState.Broker> brokers = IntStream.rangeClosed(0, BROKER_ID_MAX)
                 .mapToObj(id -> new ClusterState.Broker(

@@ -30,6 +30,9 @@ public final class OttlaConfigKeys {
     /** Of a share group, an int: the pause at which the doubling ends. */
     public static final String RETRY_BACKOFF_MAX_MS = "ottla.share.retry.backoff.max.ms";
 
+    /** Of a share group, {@code none} or {@code key}: whether a record waits for the earlier ones with its key. */
+    public static final String SHARE_ORDER = "ottla.share.order";
+
     private OttlaConfigKeys() {}
 
     /** Tells if a topic with these values checks its keys or values against the schema registry. */
@@ -51,7 +54,9 @@ public final class OttlaConfigKeys {
 
     static ConfigKey[] ofGroup() {
         return new ConfigKey[] {
-            duration(RETRY_BACKOFF_MS, ConfigType.INT, 0), duration(RETRY_BACKOFF_MAX_MS, ConfigType.INT, 300_000)
+            duration(RETRY_BACKOFF_MS, ConfigType.INT, 0),
+            duration(RETRY_BACKOFF_MAX_MS, ConfigType.INT, 300_000),
+            key(SHARE_ORDER, ConfigType.STRING, "none", new ConfigRule.OneOf(List.of("none", "key")))
         };
     }
 

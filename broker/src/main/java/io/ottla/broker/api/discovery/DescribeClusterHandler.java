@@ -93,7 +93,8 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
 
     private List<RawTaggedField> signsFor(RequestContext context) {
         Predicate<String> seesTopic = topic -> context.access().sees(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
-        return SignsField.of(Sign.shown(signs.get(), seesTopic, true));
+        Predicate<String> readsTopic = topic -> context.access().sees(Operation.READ, ResourceKind.TOPIC, topic);
+        return SignsField.of(Sign.shown(signs.get(), seesTopic, readsTopic, true));
     }
 
     private DescribeClusterResponse answer(RequestContext context, DescribeClusterRequest request) {

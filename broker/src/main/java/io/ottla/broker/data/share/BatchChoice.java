@@ -3,16 +3,16 @@ package io.ottla.broker.data.share;
 import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.share.flight.Selection;
+import io.ottla.broker.data.share.flight.BatchTaker;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.storage.segment.AbortedTransaction;
 import io.ottla.storage.segment.BatchOutline;
 import java.util.List;
 import java.util.Optional;
 
-/** Offers a log's batches to a {@link Selection}, as far as the group may read and the response has room. Used once. */
+/** Offers a log's batches to a {@link BatchTaker}, as far as the group may read and the response has room. Used once. */
 final class BatchChoice {
-    private final Selection selection;
+    private final BatchTaker taker;
     private int bytesLeft;
     private boolean takesAnySize;
     private long boundOffset;
@@ -26,8 +26,8 @@ final class BatchChoice {
     private BatchOutline lastChosen;
 
     /** @param takesAnySize true if the first batch may be larger than {@code maxBytes} */
-    BatchChoice(Selection selection, int maxBytes, boolean takesAnySize) {
-        this.selection = selection;
+    BatchChoice(BatchTaker taker, int maxBytes, boolean takesAnySize) {
+        this.taker = taker;
         this.bytesLeft = maxBytes;
         this.takesAnySize = takesAnySize;
     }
@@ -46,8 +46,30 @@ final class BatchChoice {
         }
         // Offsets without records must be passed even if no batch was offered. They would end each wait at once.
         long gapEndOffset = firstFound == null ? boundOffset : Math.min(boundOffset, firstFound.baseOffset());
-        selection.offer(startOffset, gapEndOffset - 1, true);
+        taker.offer(startOffset, gapEndOffset - 1, true);
         return Optional.empty();
+    }
+
+    /** Charges a slice to the quota of tiered storage. Returns false, and releases it, if it must not be used. */
+    static boolean clear(
+            LogSlice slice,
+            ShareTable table,
+            Partition partition,
+            Batches batches,
+            long startOffset,
+            QueueSettings settings) {
+        // Another replica may know how a transaction has ended, where this one has lost its marker.
+        boolean needsOutcomes = settings.isolation() == Isolation.LAST_STABLE
+                && partition.leadership().replicated()
+                && !partition.settings().acceptsLoss();
+        if (needsOutcomes && batches.mayLackMarker(slice)) {
+            slice.release();
+            return false;
+        }
+        if (table.partitions().sources().isRemote(partition, startOffset)) {
+            table.partitions().sources().remote().charge(slice.sizeInBytes());
+        }
+        return true;
     }
 
     private boolean offer(BatchOutline batch) {
@@ -60,11 +82,11 @@ final class BatchChoice {
         }
         takesAnySize = false;
         bytesLeft -= batch.sizeInBytes();
-        if (selection.offer(batch.baseOffset(), batch.lastOffset(), batch.isFiller() || isAborted(batch))) {
+        if (taker.offer(batch.baseOffset(), batch.lastOffset(), batch.isFiller() || isAborted(batch))) {
             firstChosen = firstChosen == null ? batch : firstChosen;
             lastChosen = batch;
         }
-        return selection.wantsMore();
+        return taker.wantsMore();
     }
 
     private boolean isAborted(BatchOutline batch) {

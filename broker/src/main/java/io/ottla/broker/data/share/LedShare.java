@@ -12,6 +12,7 @@ import io.ottla.broker.data.share.flight.RecordState;
 import io.ottla.broker.data.share.flight.Selection;
 import io.ottla.broker.data.share.flight.ShareLimits;
 import io.ottla.broker.data.share.flight.SharePartition;
+import io.ottla.broker.data.share.order.KeptBatches;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareState;
 import io.ottla.broker.data.share.state.StateAnswer;
@@ -84,6 +85,9 @@ final class LedShare {
 
     /** Null until the state is read. */
     private SharePartition<Consumer<ApiError>> records;
+
+    /** Null unless the group keeps each key's order. */
+    private OrderedShare ordered;
 
     private Optional<ApiError> loadFailure = Optional.empty();
     private Timers.Timer timer;
@@ -189,7 +193,7 @@ final class LedShare {
     }
 
     Optional<ApiError> loadFailure() {
-        return loadFailure;
+        return ordered == null ? loadFailure : ordered.failure();
     }
 
     boolean isServing() {
@@ -214,7 +218,31 @@ final class LedShare {
     }
 
     long nextFetchOffset() {
-        return isServing() ? current().nextFetchOffset() : SharePartition.NO_OFFSET;
+        if (!isServing()) {
+            return SharePartition.NO_OFFSET;
+        }
+        long offset = current().nextFetchOffset();
+        attendToOrder();
+        return offset;
+    }
+
+    private void attendToOrder() {
+        if (isServing() && records.limits().keepsOrder()) {
+            ordered = ordered == null ? new OrderedShare(table, this, records) : ordered;
+            ordered.attend();
+        } else if (ordered != null) {
+            ordered.close();
+            ordered = null;
+        }
+    }
+
+    /** True if the record at this offset is among the {@link #kept} ones. */
+    boolean keeps(long offset) {
+        return ordered != null && ordered.kept().has(offset);
+    }
+
+    KeptBatches kept() {
+        return ordered.kept();
     }
 
     /** True if a fetch would get the log's next records. */
@@ -267,7 +295,7 @@ final class LedShare {
     // Effects.
 
     /** Settles behind the messages that are waiting, so that their changes share one write. */
-    private void changed() {
+    void changed() {
         if (!isSettleDue) {
             isSettleDue = true;
             later(this::settle);
@@ -290,6 +318,7 @@ final class LedShare {
             close();
         } else {
             wakeAt(records.nextDeadlineMs());
+            attendToOrder();
             wakeWatches();
         }
     }
@@ -346,8 +375,8 @@ final class LedShare {
     }
 
     /** An earlier timer stays: most locks end long before their deadline, and an early look costs little. */
-    private void wakeAt(long deadlineMs) {
-        if (deadlineMs < timerMs) {
+    void wakeAt(long deadlineMs) {
+        if (deadlineMs < timerMs && stage != Stage.CLOSED) {
             cancelTimer();
             timerMs = deadlineMs;
             timer = table.turn()
@@ -427,6 +456,7 @@ final class LedShare {
         }
         stage = Stage.CLOSED;
         count(0);
+        attendToOrder();
         cancelTimer();
         load.cancel();
         boolean hasPast = records != null || !earlierCounts.equals(QueueFigures.Counts.NONE);

@@ -20,6 +20,9 @@ import java.util.function.Supplier;
 
 /** The share partitions and share sessions of a broker, divided among its shards. Any thread may use this class. */
 public final class SharePartitions {
+    /** Unpacked records may take a quarter as much heap as the budget for state. */
+    private static final int KEPT_PART_OF_BUDGET = 4;
+
     private final Partitions partitions;
     private final ClusterViews views;
     private final List<ShareTable> tables = new ArrayList<>();
@@ -36,8 +39,10 @@ public final class SharePartitions {
         this.partitions = partitions;
         this.views = views;
         int sessionsMax = (Integer) views.current().fileConfigs().get("group.share.max.share.sessions");
+        long keptBytesMax =
+                budget.limitBytes() / KEPT_PART_OF_BUDGET / partitions.shards().size();
         for (Shard shard : partitions.shards()) {
-            ShareTable table = new ShareTable(partitions.tableOf(shard), views, states, letters);
+            ShareTable table = new ShareTable(partitions.tableOf(shard), views, states, letters, keptBytesMax);
             tables.add(table);
             sessions.add(new ShareSessions(sessionCount, sessionsMax, budget.open(StateKind.SESSIONS), this::release));
             shard.sendEvenIfFull(table::begin);
@@ -100,6 +105,11 @@ public final class SharePartitions {
         for (ShareTable table : tables) {
             table.shard().sendEvenIfFull(turn -> table.release(ended, wasLast));
         }
+    }
+
+    /** The keys that hold up partitions that this broker leads. Waits for no shard. */
+    public List<HoldUp> holdUps() {
+        return tables.stream().flatMap(table -> table.holdUps().stream()).toList();
     }
 
     /** Asks all shards for the figures of the share partitions that this broker leads. */

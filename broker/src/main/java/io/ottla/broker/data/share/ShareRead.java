@@ -2,15 +2,16 @@ package io.ottla.broker.data.share;
 
 import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Batches;
-import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.data.partition.RecordSources;
 import io.ottla.broker.data.share.flight.Selection;
+import io.ottla.broker.data.share.order.KeptBatches;
 import io.ottla.broker.data.share.session.ShareSession;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.wire.api.ErrorCode;
+import io.ottla.wire.io.BufferRecords;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -48,7 +49,11 @@ final class ShareRead implements PartitionReader {
     /** Returns true if the read is done, and false if it waits for the disk. */
     boolean start() {
         askedOffset = share.nextFetchOffset();
-        if (askedOffset < share.boundOffset() && session.isOpen()) {
+        if (askedOffset >= share.boundOffset() || !session.isOpen()) {
+            finish(Delivery.nothing(share.target()));
+        } else if (share.keeps(askedOffset)) {
+            finish(acquireKept());
+        } else {
             table.partitions()
                     .read(
                             share.target().name(),
@@ -56,10 +61,16 @@ final class ShareRead implements PartitionReader {
                             Math.min(budget.bytesLeft(), BYTES_MAX),
                             table.turn(),
                             this);
-        } else {
-            finish(Delivery.nothing(share.target()));
         }
         return isDone;
+    }
+
+    private Delivery acquireKept() {
+        Selection selection = share.select(budget.recordsLeft());
+        KeptBatches kept = share.kept();
+        kept.offer(selection, share.boundOffset(), Math.min(budget.bytesLeft(), BYTES_MAX), budget.isUntouched());
+        var acquired = share.acquire(session.memberId(), selection);
+        return new Delivery(share.target(), ShareErrors.NONE, new BufferRecords(kept.batchesOf(acquired)), acquired);
     }
 
     @Override
@@ -81,16 +92,9 @@ final class ShareRead implements PartitionReader {
         Selection selection = share.select(budget.recordsLeft());
         BatchChoice choice = new BatchChoice(selection, maxBytes, budget.isUntouched());
         Optional<LogSlice> slice = choice.walk(partition, batches.value(), startOffset, settings);
-        // Another replica may know how a transaction has ended, where this one has lost its marker.
-        boolean needsOutcomes = settings.isolation() == Isolation.LAST_STABLE
-                && partition.leadership().replicated()
-                && !partition.settings().acceptsLoss();
-        if (slice.isPresent() && needsOutcomes && batches.value().mayLackMarker(slice.get())) {
-            slice.get().release();
+        if (slice.isPresent()
+                && !BatchChoice.clear(slice.get(), table, partition, batches.value(), startOffset, settings)) {
             return Delivery.failed(share.target(), ErrorCode.KAFKA_STORAGE_ERROR);
-        }
-        if (slice.isPresent() && sources.isRemote(partition, startOffset)) {
-            sources.remote().charge(slice.get().sizeInBytes());
         }
         var acquired = share.acquire(session.memberId(), selection);
         return slice.isEmpty()

@@ -6,6 +6,7 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.PartitionWatcher;
 import io.ottla.broker.data.share.flight.Acknowledgement;
+import io.ottla.broker.data.share.order.KeptBatches;
 import io.ottla.broker.data.share.session.ShareSession;
 import io.ottla.broker.data.share.state.SharePartitionKey;
 import io.ottla.broker.data.share.state.ShareStates;
@@ -17,11 +18,13 @@ import io.ottla.storage.budget.Account;
 import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.api.ErrorCode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -41,9 +44,17 @@ public final class ShareTable implements PartitionWatcher {
     private final Map<String, Map<TopicPartition, LedShare>> byGroup = new LinkedHashMap<>();
     private final SequencedMap<SharePartitionKey, LedShare.Past> idle = new LinkedHashMap<>();
     private final Account account;
+    private final KeptBatches.Room roomForRecords;
+    private final Map<SharePartitionKey, HoldUp> holdUps = new ConcurrentHashMap<>();
     private ShardTurn turn;
 
-    ShareTable(PartitionTable partitions, ClusterViews views, ShareStates states, Supplier<DeadLetters> letters) {
+    ShareTable(
+            PartitionTable partitions,
+            ClusterViews views,
+            ShareStates states,
+            Supplier<DeadLetters> letters,
+            long keptBytesMax) {
+        this.roomForRecords = new KeptBatches.Room(keptBytesMax);
         this.partitions = partitions;
         this.views = views;
         this.states = states;
@@ -110,6 +121,19 @@ public final class ShareTable implements PartitionWatcher {
     /** The heap of all share partitions of this table. */
     Account account() {
         return account;
+    }
+
+    KeptBatches.Room roomForRecords() {
+        return roomForRecords;
+    }
+
+    void noteHoldUp(SharePartitionKey key, Optional<HoldUp> found) {
+        holdUps.compute(key, (same, last) -> found.orElse(null));
+    }
+
+    /** For any thread. */
+    Collection<HoldUp> holdUps() {
+        return holdUps.values();
     }
 
     /** The share partition of a target without a {@link #refusal}. It may be loading. */

@@ -10,6 +10,7 @@
  * </pre>
  *
  * <p>Acquiring counts a delivery, so a fetch sends all that it has acquired. It waits only while it has nothing. Of the
- * log, only the headers of batches are read. The records go from the file to the socket.
+ * log, only the headers of batches are read. The records go from the file to the socket. Only a group that keeps
+ * each key's order needs more, and has an {@code OrderedShare} for it.
  */
 package io.ottla.broker.data.share;

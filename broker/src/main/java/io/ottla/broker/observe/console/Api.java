@@ -247,9 +247,13 @@ final class Api {
     private JsonObject group(View view, String name) throws IOException, Refusal {
         JsonObject page = Pages.group(view, name);
         Snapshot.Group group = view.snapshot().groups().get(name);
-        return group.isShare()
-                ? page.put("deliveries", Deliveries.of(view.snapshot(), group, home.brokerId(), queues.read()))
-                : page;
+        if (!group.isShare()) {
+            return page;
+        }
+        JsonObject deliveries = Deliveries.of(view.snapshot(), group, home.brokerId(), queues.read());
+        try (ClusterClient client = new ClusterClient(home, LEADER_TIMEOUT_MS)) {
+            return page.put("deliveries", Deliveries.withHoldUps(deliveries, group, queues.holdUpsOf(name), client));
+        }
     }
 
     /** A disk that hangs also holds up the watch. The start page then tells of the disk, beside the last view. */

@@ -1,18 +1,59 @@
 package io.ottla.broker.observe.console;
 
+import io.ottla.broker.data.share.HoldUp;
 import io.ottla.broker.data.share.QueueFigures;
 import io.ottla.broker.data.share.ShareTarget;
 import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.peer.client.ClusterClient;
+import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
+import java.io.IOException;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Renders what this broker has counted for a share group. Only the leader of a partition knows its deliveries. */
 final class Deliveries {
+    private static final int HOLD_UPS_MAX = 20;
+
     private Deliveries() {}
+
+    /** Adds the keys that hold up the group's partitions. A key is null unless the viewer may read its topic. */
+    static JsonObject withHoldUps(JsonObject deliveries, Snapshot.Group group, List<HoldUp> all, ClusterClient viewer)
+            throws IOException {
+        Set<TopicPartition> seen =
+                group.positions().stream().map(Position::partition).collect(Collectors.toSet());
+        List<HoldUp> shown = all.stream()
+                .filter(one -> seen.contains(one.partition()))
+                .sorted(Comparator.comparing(HoldUp::partition))
+                .limit(HOLD_UPS_MAX)
+                .toList();
+        Set<String> topics = shown.stream().map(one -> one.partition().topic()).collect(Collectors.toSet());
+        Set<String> readable = topics.isEmpty()
+                ? Set.of()
+                : Topics.withRights(viewer, topics).topics().stream()
+                        .filter(Topics::mayRead)
+                        .map(topic -> topic.name())
+                        .collect(Collectors.toSet());
+        return deliveries.put(
+                "holdUps",
+                shown,
+                one -> new JsonObject()
+                        .put("topic", one.partition().topic())
+                        .put("partition", one.partition().partition())
+                        .put("offset", one.oldest().offset())
+                        .put("records", one.oldest().records())
+                        .put(
+                                "key",
+                                readable.contains(one.partition().topic())
+                                        ? one.oldest().key().text()
+                                        : null));
+    }
 
     /** Sums up the group's partitions, as far as the brokers have named them to the viewer. */
     static JsonObject of(Snapshot snapshot, Snapshot.Group group, int brokerId, List<QueueFigures> all) {

@@ -35,7 +35,7 @@ public record Findings(boolean isDiskHanging, List<ReplicaStatus> replicas, List
                     kept.get().stream()
                             .filter(one -> topics.contains(one.partition().topic()))
                             .toList(),
-                    Sign.shown(signs.get(), topics::contains, seesCluster));
+                    Sign.shown(signs.get(), topics::contains, topic -> false, seesCluster));
         }
 
         boolean isTiered(String topic) {

@@ -1,5 +1,6 @@
 package io.ottla.broker.observe.lag;
 
+import io.ottla.broker.data.share.HoldUp;
 import io.ottla.broker.data.share.QueueFigures;
 import io.ottla.broker.data.share.SharePartitions;
 import java.io.IOException;
@@ -14,6 +15,13 @@ import java.util.function.Supplier;
  * @param shares empty until a share consumer has come
  */
 public record OwnQueues(Supplier<Optional<SharePartitions>> shares) {
+    public List<HoldUp> holdUpsOf(String groupId) {
+        return shares.get().stream()
+                .flatMap(used -> used.holdUps().stream())
+                .filter(one -> one.groupId().equals(groupId))
+                .toList();
+    }
+
     /** @throws IOException when a shard does not answer */
     public List<QueueFigures> read() throws IOException {
         Optional<SharePartitions> used = shares.get();

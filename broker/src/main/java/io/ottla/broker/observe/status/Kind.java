@@ -40,6 +40,7 @@ public enum Kind {
     RECORDS_CUT_OFF(Level.WARNING, "docs/recovery.md#records-that-were-cut-off"),
     TRANSACTION_OPEN(Level.WARNING, "docs/recovery.md#a-transaction-hangs"),
     CERTIFICATE_EXPIRES(Level.WARNING, "docs/security.md#certificate-rotation"),
+    KEY_HOLDS_UP(Level.WARNING, "docs/groups.md#a-key-holds-up-its-partition"),
     GROUP_BEHIND(Level.WARNING, "docs/groups.md#consumer-groups"),
     SINGLE_REPLICA(Level.WARNING, "docs/cluster.md#rebalance-partitions"),
     UNCLEAN_ELECTIONS(Level.WARNING, "docs/recovery.md#records-that-were-cut-off"),

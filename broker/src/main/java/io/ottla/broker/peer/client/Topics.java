@@ -23,6 +23,9 @@ import java.util.Map;
 
 /** Describes, creates and deletes topics. Each description also lists the running brokers, and none creates a topic. */
 public final class Topics {
+    /** Among a topic's authorized operations. */
+    private static final int READ_BIT = 1 << 3;
+
     private Topics() {}
 
     /** @param partitions -1 for the cluster's default, as with {@code replicas} */
@@ -58,6 +61,11 @@ public final class Topics {
     /** Also asks what the user may do with each topic. */
     public static MetadataResponse withRights(BrokerCalls brokers, Collection<String> names) throws IOException {
         return describe(brokers, request(names).includeTopicAuthorizedOperations(true));
+    }
+
+    /** @param topic from an answer of {@link #withRights} */
+    public static boolean mayRead(MetadataResponseTopic topic) {
+        return (topic.topicAuthorizedOperations() & READ_BIT) != 0;
     }
 
     public static Reply<MetadataResponseTopic> one(BrokerCalls brokers, String name) throws IOException {

@@ -65,6 +65,11 @@ function holders (it) {
   })
 }
 
+function holdUp (it) {
+  return h('li', null, it.key === null ? 'A key' : `The key "${plain(it.key)}"`, ' holds up ', topicLink(it.topic),
+    `, partition ${it.partition}, with ${some(it.records, 'unfinished record')} from offset ${it.offset} on.`)
+}
+
 function deliveries (it, partitionCount, settings) {
   const letters = settings.find(one => one.name === 'errors.deadletterqueue.topic.name')?.value
   const count = (name, value, kind) => [name, whole.format(value), value > 0 ? kind : null]
@@ -72,6 +77,7 @@ function deliveries (it, partitionCount, settings) {
     it.partitionCount > 0 && figures(count('In flight', it.inFlight), count('Awaiting a retry', it.awaitingRetry), count('Accepted', it.accepted),
       count('Retries', it.retries), count('Rejected', it.rejected), count('Dead letters', it.deadLetters, 'warning')),
     it.awaitingLetter > 0 && h('p', null, `Waiting to be written: ${some(it.awaitingLetter, 'dead letter')}. If this lasts, the log of broker ${it.broker} says why.`),
+    it.holdUps.length > 0 && h('ul', null, it.holdUps.map(holdUp)),
     it.otherLeaders.length > 0 && h('p', { class: 'none' }, `This broker leads ${it.partitionCount} of ${some(partitionCount, 'partition')}. `,
       `For the rest, see the metrics, or the console of broker ${it.otherLeaders.join(' and of broker ')}.`),
     letters ? h('p', null, 'Dead letters go to ', topicLink(letters)) : null)

@@ -2,7 +2,10 @@ package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.api.Records;
 import io.ottla.controller.configdef.TopicMirror;
+import io.ottla.wire.batch.BatchBuilder;
+import io.ottla.wire.batch.Compression;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +24,7 @@ final class ClusterClients {
     static final String PLAIN = "one";
 
     private static final int FIRST_ADDRESS = 100;
+    private static final int KEYS = 8;
 
     private final SimulatedCluster cluster;
     private final TransactionHistory transactions = new TransactionHistory();
@@ -35,6 +39,7 @@ final class ClusterClients {
 
     private boolean writing = true;
     private int addresses;
+    private boolean hasKeys;
 
     ClusterClients(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -43,6 +48,22 @@ final class ClusterClients {
     /** A writer's id comes from its address, and must differ from those that a mirror has copied. */
     void skipAddresses(int count) {
         addresses += count;
+    }
+
+    /** From now on, most records have one of a few keys, and batches are compressed. */
+    void useKeys() {
+        hasKeys = true;
+    }
+
+    /** A batch for a writer. A sequence always gets the same key. */
+    BatchBuilder batchOf(long timestampMs, int sequence, String... values) {
+        BatchBuilder batch = new BatchBuilder().compression(hasKeys ? Compression.LZ4 : Compression.NONE);
+        for (int index = 0; index < values.length; index++) {
+            int key = (sequence + index) % KEYS;
+            batch.append(
+                    timestampMs, hasKeys && key > 0 ? Records.bytes("key " + key) : null, Records.bytes(values[index]));
+        }
+        return batch;
     }
 
     int newAddress() {

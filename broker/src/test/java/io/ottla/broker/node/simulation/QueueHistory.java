@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks the work of a {@link SimulatedQueue}.
@@ -52,7 +53,13 @@ final class QueueHistory {
     private final Set<Place> delivered = new HashSet<>();
     private final Map<Place, Long> finishedAtMs = new HashMap<>();
 
-    QueueHistory(SimulatedCluster cluster, int attempts) {
+    private final boolean keepsOrder;
+    private final Map<PartitionId, KeyHistory> keys = new HashMap<>();
+    private int seenLetterBatches;
+    private long lettersSeenMs;
+
+    QueueHistory(SimulatedCluster cluster, int attempts, boolean keepsOrder) {
+        this.keepsOrder = keepsOrder;
         this.cluster = cluster;
         this.attempts = attempts;
     }
@@ -79,8 +86,46 @@ final class QueueHistory {
         }
     }
 
+    /** The records in an answer. Without the order, its batches must be the log's own. */
+    Map<Long, BatchRecord> recordsIn(PartitionId id, List<RecordBatch> batches) {
+        Map<Long, BatchRecord> records = new HashMap<>();
+        for (RecordBatch batch : batches) {
+            assertThat(batch.isCrcValid()).isTrue();
+            if (!keepsOrder) {
+                cluster.checks().of(id).orElseThrow().take("a worker", batch);
+            }
+            if (!batch.isControl()) {
+                recordsOf(Stream.of(batch.bytes())).forEach(record -> records.put(record.offset(), record));
+            }
+        }
+        return records;
+    }
+
+    void received(PartitionId id, BatchRecord record, Arrival fetch) {
+        long askedMs = fetch.outdated.contains(id) ? Long.MIN_VALUE : fetch.atMs;
+        keysOf(id).delivered(record, askedMs, cluster.network().nowMs());
+    }
+
+    private KeyHistory keysOf(PartitionId id) {
+        return keys.computeIfAbsent(id, any -> new KeyHistory());
+    }
+
+    /** Notes the dead letters that were committed since the last call. */
+    void noteLetters(List<PartitionId> sources, PartitionId deadLetters) {
+        Map<Long, ByteBuffer> log = logOf(deadLetters);
+        for (BatchRecord letter : recordsOf(log.values().stream().skip(seenLetterBatches))) {
+            keysOf(sources.get((int) header(letter, "partition"))).ended(header(letter, "offset"), lettersSeenMs);
+        }
+        seenLetterBatches = log.size();
+        lettersSeenMs = cluster.network().nowMs();
+    }
+
     void sent(List<Verdict> verdicts) {
         sent.addAll(verdicts);
+        verdicts.stream()
+                .filter(verdict -> verdict.type == Verdict.ACCEPT)
+                .forEach(verdict -> keysOf(verdict.partition)
+                        .ended(verdict.offset, cluster.network().nowMs()));
     }
 
     void confirmed(List<Verdict> verdicts) {
@@ -93,8 +138,8 @@ final class QueueHistory {
         }
     }
 
-    /** Called when the group has finished all records of the source. */
-    void check(PartitionId source, PartitionId deadLetters) {
+    /** Called when the group has finished all records of the source. Returns the count of {@link KeyHistory#check}. */
+    int check(PartitionId source, PartitionId deadLetters) {
         Set<Long> dead = offsetsWithLetters(source, deadLetters);
         Set<Long> committed = new HashSet<>(TransactionHistory.committed(logOf(source)));
         for (ByteBuffer bytes : logOf(source).values()) {
@@ -112,11 +157,12 @@ final class QueueHistory {
                 }
             }
         }
+        return keysOf(source).check(recordsOf(committed.stream().sorted().map(logOf(source)::get)));
     }
 
     private Set<Long> offsetsWithLetters(PartitionId source, PartitionId deadLetters) {
         Set<Long> offsets = new HashSet<>();
-        for (BatchRecord letter : recordsOf(deadLetters)) {
+        for (BatchRecord letter : recordsOf(logOf(deadLetters).values().stream())) {
             if (header(letter, "partition") == source.partition()) {
                 long offset = header(letter, "offset");
                 offsets.add(offset);
@@ -129,9 +175,9 @@ final class QueueHistory {
         return offsets;
     }
 
-    private List<BatchRecord> recordsOf(PartitionId id) {
+    private static List<BatchRecord> recordsOf(Stream<ByteBuffer> batches) {
         List<BatchRecord> records = new ArrayList<>();
-        for (ByteBuffer bytes : logOf(id).values()) {
+        for (ByteBuffer bytes : batches.toList()) {
             try (RecordReader reader = RecordReader.open(RecordBatch.at(bytes, 0), BATCH_BYTES_MAX)) {
                 while (reader.hasNext()) {
                     records.add(reader.next());

@@ -4,7 +4,7 @@ import io.ottla.broker.api.Records;
 import io.ottla.broker.node.simulation.QueueHistory.Verdict;
 import io.ottla.wire.api.ApiKey;
 import io.ottla.wire.api.ErrorCode;
-import io.ottla.wire.batch.RecordBatch;
+import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.io.ApiMessage;
 import io.ottla.wire.message.ShareFetchRequest;
 import io.ottla.wire.message.ShareFetchRequest.AcknowledgementBatch;
@@ -15,12 +15,10 @@ import io.ottla.wire.message.ShareFetchResponse.AcquiredRecords;
 import io.ottla.wire.message.ShareFetchResponse.PartitionData;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 
 /**
  * A share consumer in a {@link SimulatedQueue}. It follows the leader of one partition, and fetches all partitions that
@@ -173,18 +171,15 @@ final class QueueWorker extends SimulatedClient {
     }
 
     private List<Verdict> work(PartitionId id, PartitionData data, QueueHistory.Arrival arrival) {
-        Set<Long> withRecord = new HashSet<>();
-        for (RecordBatch batch : Records.batches(data.records())) {
-            cluster.checks().of(id).orElseThrow().take("a worker", batch);
-            if (!batch.isControl()) {
-                LongStream.range(batch.baseOffset(), batch.nextOffset()).forEach(withRecord::add);
-            }
-        }
+        Map<Long, BatchRecord> records = history.recordsIn(id, Records.batches(data.records()));
         List<Verdict> verdicts = new ArrayList<>();
         for (AcquiredRecords range : data.acquiredRecords()) {
             for (long offset = range.firstOffset(); offset <= range.lastOffset(); offset++) {
                 history.delivered(id, offset, range.deliveryCount(), arrival);
-                verdicts.add(new Verdict(id, offset, withRecord.contains(offset) ? judge(offset) : Verdict.GAP));
+                if (records.containsKey(offset)) {
+                    history.received(id, records.get(offset), arrival);
+                }
+                verdicts.add(new Verdict(id, offset, records.containsKey(offset) ? judge(offset) : Verdict.GAP));
             }
         }
         return verdicts;

@@ -16,21 +16,28 @@ class ShareGroupSimulationTest {
     @Test
     @Seeded(12)
     void eachRecordIsAcceptedOrBecomesADeadLetter(Seeds seeds) {
-        seeds.forEach(ShareGroupSimulationTest::run);
+        seeds.forEach(seed -> run(new SplittableRandom(seed), false));
     }
 
     @Test
     @Tag("long")
     void aSeedRepeatsItsRun() {
-        assertThat(run(1)).isEqualTo(run(1));
+        RandomGenerator first = new SplittableRandom(1);
+        RandomGenerator second = new SplittableRandom(1);
+        run(first, false);
+        run(second, false);
+
+        assertThat(first.nextLong()).isEqualTo(second.nextLong());
     }
 
-    /** Returns a number that depends on the whole course of the run. */
-    private static long run(long seed) {
-        RandomGenerator random = new SplittableRandom(seed);
+    /** Returns the number of records that had to wait for an earlier one of their key. */
+    static int run(RandomGenerator random, boolean keepsOrder) {
         try (SimulatedCluster cluster = new SimulatedCluster(ClusterPlan.random(Pace.HURRIED, random), random)) {
+            if (keepsOrder) {
+                cluster.clients().useKeys();
+            }
             cluster.found();
-            SimulatedQueue queue = new SimulatedQueue(cluster);
+            SimulatedQueue queue = new SimulatedQueue(cluster, keepsOrder);
             ClusterFaults faults = new ClusterFaults(cluster, ClusterFaults.Severity.DISRUPTIVE);
             for (int step = 0; step < STORM_STEPS; step++) {
                 faults.strike();
@@ -38,8 +45,7 @@ class ShareGroupSimulationTest {
                 cluster.step();
             }
             new Healing(cluster).run();
-            queue.drainAndCheck();
-            return random.nextLong();
+            return queue.drainAndCheck();
         }
     }
 }

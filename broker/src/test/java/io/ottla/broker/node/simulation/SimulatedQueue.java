@@ -22,13 +22,13 @@ final class SimulatedQueue {
     private final QueueMember member;
     private final List<QueueWorker> workers = new ArrayList<>();
 
-    SimulatedQueue(SimulatedCluster cluster) {
+    SimulatedQueue(SimulatedCluster cluster, boolean keepsOrder) {
         int attempts = cluster.random().nextInt(2, 6);
         this.cluster = cluster;
         this.sources =
                 cluster.create(cluster.plan().has(ClusterPlan.Trait.COORDINATORS) ? "ledger" : ClusterClients.PLAIN, 2);
         this.letters = cluster.create(DEAD_LETTERS, 1).getFirst();
-        this.history = new QueueHistory(cluster, attempts);
+        this.history = new QueueHistory(cluster, attempts, keepsOrder);
         this.member =
                 new QueueMember(cluster, cluster.create("__consumer_offsets", 1).getFirst(), sources);
         cluster.create(STATES, 2);
@@ -50,6 +50,8 @@ final class SimulatedQueue {
                         "100",
                         "share.delivery.count.limit",
                         String.valueOf(attempts),
+                        "ottla.share.order",
+                        keepsOrder ? "key" : "none",
                         "ottla.share.retry.backoff.ms",
                         cluster.anyOf(List.of("0", "10")),
                         "errors.deadletterqueue.topic.name",
@@ -72,6 +74,7 @@ final class SimulatedQueue {
     }
 
     void step() {
+        history.noteLetters(sources, letters);
         if (member.isAssigned()) {
             workers.forEach(SimulatedClient::step);
         } else {
@@ -79,8 +82,12 @@ final class SimulatedQueue {
         }
     }
 
-    /** Works until the group's stored offsets have reached the ends of the logs. Called when the producers have stopped. */
-    void drainAndCheck() {
+    /**
+     * Works until the group's stored offsets have reached the ends of the logs. Called when the producers have stopped.
+     *
+     * @return the number of records that had to wait for an earlier one of their key
+     */
+    int drainAndCheck() {
         long endMs = cluster.network().nowMs() + PATIENCE_MS;
         workers.forEach(QueueWorker::stopCrashing);
         while (!member.hasSeenTheEnd()) {
@@ -93,6 +100,9 @@ final class SimulatedQueue {
             member.step();
             cluster.step();
         }
-        sources.forEach(source -> history.check(source, letters));
+        history.noteLetters(sources, letters);
+        return sources.stream()
+                .mapToInt(source -> history.check(source, letters))
+                .sum();
     }
 }

@@ -58,7 +58,9 @@ final class SimulatedWriter extends SimulatedClient {
                 -1,
                 "",
                 partition.partition(),
-                Records.records(Records.builder(sequence, values).producer(producerId, (short) 0, sequence)));
+                Records.records(cluster.clients()
+                        .batchOf(sequence, sequence, values)
+                        .producer(producerId, (short) 0, sequence)));
         produce.topicData().getFirst().topicId(partition.topicId());
         to.<ProduceResponse>handle(ApiKey.PRODUCE, 13, produce, response -> {
             PartitionProduceResponse result =

@@ -143,7 +143,8 @@ final class TransactionalWriter extends SimulatedClient {
                         -1,
                         "",
                         partition.partition(),
-                        Records.records(Records.builder(cluster.network().nowMs(), transaction)
+                        Records.records(cluster.clients()
+                                .batchOf(cluster.network().nowMs(), sequences.getOrDefault(partition, 0), transaction)
                                 .producer(producerId, producerEpoch, sequences.getOrDefault(partition, 0))
                                 .transactional()))
                 .transactionalId(id);

@@ -4,6 +4,7 @@ package io.ottla.broker.data.share.flight;
  * The state of a record in a share group.
  *
  * <pre>
+ *   BLOCKED     ─► AVAILABLE      the earlier records with its key are finished, if the group keeps their order
  *   AVAILABLE   ─► ACQUIRED       a member fetches it
  *   ACQUIRED    ─► ACKNOWLEDGED   the member accepts it
  *   ACQUIRED    ─► BACKING_OFF    the attempt fails: by a release, or at the end of the lock or the session
@@ -16,6 +17,7 @@ package io.ottla.broker.data.share.flight;
  */
 public enum RecordState {
     AVAILABLE(0),
+    BLOCKED(0),
     BACKING_OFF(0),
     ACQUIRED(1),
     ACKNOWLEDGED(2),

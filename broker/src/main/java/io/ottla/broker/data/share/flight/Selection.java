@@ -13,7 +13,7 @@ import java.util.Optional;
  * {@link Lot}, at the next attempt a quarter, and so on. The last attempt goes alone. So a record that kills its worker
  * is given up without its neighbours.
  */
-public final class Selection {
+public final class Selection implements BatchTaker {
     /** The first two attempts are never narrowed. */
     private static final int SUSPECT_COUNT_MIN = 2;
 
@@ -25,6 +25,8 @@ public final class Selection {
 
     /** The first offset without room in the window. */
     private final long boundOffset;
+    /** False if the rest of a batch may go beyond the bound. */
+    private final boolean isBoundFirm;
 
     private final List<Span> chosen = new ArrayList<>();
     private final List<Span> undeliverable = new ArrayList<>();
@@ -41,28 +43,30 @@ public final class Selection {
     /** The number of records at which even a batch is cut. */
     private long recordCountMax;
 
-    Selection(Window window, Demand demand, int deliveryCountLimit, long boundOffset) {
+    Selection(Window window, Demand demand, int deliveryCountLimit, long boundOffset, boolean isBoundFirm) {
         this.window = window;
         this.windowVersion = window.version();
         this.demand = demand;
         this.deliveryCountLimit = deliveryCountLimit;
         this.suspectCount = Math.max(SUSPECT_COUNT_MIN, Math.ceilDiv(deliveryCountLimit, 2));
         this.boundOffset = boundOffset;
+        this.isBoundFirm = isBoundFirm;
         this.next = window.availableFrom(window.startOffset());
         this.recordCountMax = demand.isStrict() ? demand.maxRecords() : Long.MAX_VALUE;
     }
 
-    /** Tells if a further batch could add records. */
+    /** The offset of the first available record that was not offered yet. */
+    public long nextOffset() {
+        return next.firstOffset();
+    }
+
+    @Override
     public boolean wantsMore() {
         return recordCount < demand.maxRecords() && next.firstOffset() < boundOffset && admitsNext();
     }
 
-    /**
-     * Offers the log's next batch. Available offsets before it count as removed by compaction.
-     *
-     * @param isAborted true if the group must not see the batch's records, or it has none
-     * @return true if records of the batch were chosen, so that the answer needs it
-     */
+    /** Available offsets before the batch count as removed by compaction. Returns true if records of it were chosen. */
+    @Override
     public boolean offer(long baseOffset, long lastOffset, boolean isAborted) {
         if (wantsMore()) {
             passUpTo(isAborted ? lastOffset : baseOffset - 1);
@@ -73,7 +77,7 @@ public final class Selection {
         long before = recordCount;
         long lastToChoose = demand.isStrict() ? Math.min(lastOffset, boundOffset - 1) : lastOffset;
         while (next.firstOffset() <= lastToChoose && admitsNext()) {
-            choose(next.within(baseOffset, lastOffset), lastToChoose);
+            choose(next.within(baseOffset, isBoundFirm ? lastToChoose : lastOffset), lastToChoose);
         }
         return recordCount > before;
     }

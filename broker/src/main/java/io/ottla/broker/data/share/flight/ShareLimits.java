@@ -9,6 +9,7 @@ import io.ottla.storage.Backoff;
  * The settings of a share group that govern its records in flight.
  *
  * @param recordLocksMax the size of the window, which the rest of one batch may exceed
+ * @param keepsOrder true if a record waits until the earlier ones with its key are finished
  */
 public record ShareLimits(
         int lockDurationMs,
@@ -16,7 +17,8 @@ public record ShareLimits(
         int recordLocksMax,
         boolean allowsRenewal,
         boolean hasDeadLetters,
-        Backoff backoff) {
+        Backoff backoff,
+        boolean keepsOrder) {
 
     /** @param group the group's values in force */
     public static ShareLimits of(ConfigValues group, FeaturesImage features) {
@@ -31,11 +33,13 @@ public record ShareLimits(
                 namesTopic && features.hasDeadLetters(),
                 new Backoff(
                         group.intValue(OttlaConfigKeys.RETRY_BACKOFF_MS),
-                        group.intValue(OttlaConfigKeys.RETRY_BACKOFF_MAX_MS)));
+                        group.intValue(OttlaConfigKeys.RETRY_BACKOFF_MAX_MS)),
+                group.text(OttlaConfigKeys.SHARE_ORDER).equals("key"));
     }
 
     /** These limits, for a window that must not grow. */
     public ShareLimits withoutRoom() {
-        return new ShareLimits(lockDurationMs, deliveryCountLimit, 0, allowsRenewal, hasDeadLetters, backoff);
+        return new ShareLimits(
+                lockDurationMs, deliveryCountLimit, 0, allowsRenewal, hasDeadLetters, backoff, keepsOrder);
     }
 }

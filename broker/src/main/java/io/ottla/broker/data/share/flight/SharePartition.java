@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * One partition as one share group consumes it, during one leader epoch. {@link RecordState} lists the transitions. It
@@ -35,12 +37,14 @@ public final class SharePartition<W> {
     private final Map<DeliveryResult, Long> totals = new EnumMap<>(DeliveryResult.class);
     private ShareLimits limits;
     private long logStartOffset;
+    /** Null unless the group keeps each key's order. */
+    private KeyOrder order;
 
     private SharePartition(int stateEpoch, int leaderEpoch, long startOffset, ShareLimits limits) {
         Invariant.check(startOffset >= 0, "the start offset is known", startOffset, 0);
         this.window = new Window(startOffset);
         this.writes = new StateWrites<>(stateEpoch, leaderEpoch);
-        this.limits = limits;
+        limits(limits);
     }
 
     /**
@@ -78,6 +82,12 @@ public final class SharePartition<W> {
     /** Sets the limits for all later decisions. Running locks and back-offs keep their ends. */
     public void limits(ShareLimits changed) {
         limits = changed;
+        if (limits.keepsOrder() && order == null) {
+            order = new KeyOrder(window);
+        } else if (!limits.keepsOrder() && order != null) {
+            order.end();
+            order = null;
+        }
     }
 
     /** The first offset that a member could acquire if the log has it, or {@link #NO_OFFSET}. */
@@ -86,19 +96,48 @@ public final class SharePartition<W> {
         return offset < boundOffset() ? offset : NO_OFFSET;
     }
 
-    /** The number of ranges whose records differ from their neighbours. The heap that the partition takes follows it. */
+    /** The number of known keys, and of ranges whose records differ from their neighbours. The heap in use follows it. */
     public int spanCount() {
-        return window.spanCount();
+        return window.spanCount() + (order == null ? 0 : order.size());
     }
 
     /** Deliveries stop while writes fail, since the next leader would repeat them all. */
     private long boundOffset() {
-        return writes.isStalled() ? window.startOffset() : window.boundFor(limits.recordLocksMax());
+        if (writes.isStalled()) {
+            return window.startOffset();
+        }
+        return order == null ? window.boundFor(limits.recordLocksMax()) : order.endOffset();
+    }
+
+    /** In a group that keeps order, the records from this offset on wait for {@link #addKeys}. */
+    public long firstUnknownOffset() {
+        return order.endOffset();
+    }
+
+    /** Keys are needed up to this offset. There is always room for the first record, or the window could never move. */
+    public long roomEndOffset() {
+        return window.startOffset()
+                + Math.min(Math.max(1, limits.recordLocksMax()), Long.MAX_VALUE - window.startOffset());
+    }
+
+    /** Takes the keys from {@link #firstUnknownOffset} on, and archives the offsets without records. */
+    public void addKeys(Keys keys) {
+        if (order != null) {
+            order.add(
+                    keys,
+                    (first, last) -> archive(
+                            first, last, state -> state == RecordState.AVAILABLE || state == RecordState.BACKING_OFF));
+        }
+    }
+
+    public Optional<OldestKey> oldestKey() {
+        return order == null ? Optional.empty() : order.oldest();
     }
 
     /** Begins to choose records for a fetch. */
     public Selection select(Demand demand) {
-        return new Selection(window, demand, limits.deliveryCountLimit(), boundOffset());
+        Demand kept = order == null ? demand : new Demand(demand.maxRecords(), demand.batchSize(), true);
+        return new Selection(window, kept, limits.deliveryCountLimit(), boundOffset(), order != null);
     }
 
     /**
@@ -217,7 +256,7 @@ public final class SharePartition<W> {
             if (due.state() == RecordState.ACQUIRED) {
                 store(failAttempt(due, nowMs));
             } else {
-                window.put(due.as(RecordState.AVAILABLE));
+                put(due.as(RecordState.AVAILABLE));
             }
         }
     }
@@ -228,13 +267,18 @@ public final class SharePartition<W> {
             return;
         }
         logStartOffset = offset;
-        for (Span span : window.between(window.startOffset(), offset - 1)) {
-            if (!span.state().isFinished() && span.state() != RecordState.ARCHIVING) {
+        archive(window.startOffset(), offset - 1, state -> !state.isFinished() && state != RecordState.ARCHIVING);
+    }
+
+    /** Archives the records of a range that are beyond the window, or in one of some states. */
+    private void archive(long firstOffset, long lastOffset, Predicate<RecordState> concerns) {
+        for (Span span : window.between(firstOffset, lastOffset)) {
+            if (concerns.test(span.state())) {
                 archive(span);
             }
         }
-        if (window.endOffset() < offset) {
-            archive(Span.untouched(window.endOffset(), offset - 1));
+        if (window.endOffset() <= lastOffset) {
+            archive(Span.untouched(Math.max(firstOffset, window.endOffset()), lastOffset));
         }
     }
 
@@ -248,7 +292,10 @@ public final class SharePartition<W> {
      * an error that lasts, such as a fenced epoch, call {@link #close} instead.
      */
     public void written(ErrorCode error, String message, long nowMs) {
-        writes.written(error, message, nowMs);
+        List<Span> stored = writes.written(error, message, nowMs);
+        if (order != null) {
+            order.noteStored(stored);
+        }
     }
 
     /** Archives records whose {@link Effects#deadLetters} are done. */
@@ -327,8 +374,15 @@ public final class SharePartition<W> {
     }
 
     private void store(Span changed) {
-        window.put(changed);
+        put(changed);
         writes.add(changed);
+    }
+
+    private void put(Span changed) {
+        window.put(changed);
+        if (order != null && changed.state() == RecordState.AVAILABLE) {
+            order.noteAvailable(changed);
+        }
     }
 
     private static DeadLetters.Range lettersFor(Span span, DeadLetters.Cause cause) {

@@ -93,7 +93,8 @@ final class StateWrites<W> {
         }
     }
 
-    void written(ErrorCode error, String message, long nowMs) {
+    /** Returns the changes that are stored now. */
+    List<Span> written(ErrorCode error, String message, long nowMs) {
         Invariant.check(sent != null, "a result belongs to a write");
         sent.waiters.forEach(waiter -> answerNow(waiter, error, message));
         isStalled = error != ErrorCode.NONE;
@@ -104,7 +105,9 @@ final class StateWrites<W> {
         } else {
             dueDeadLetters.addAll(sent.deadLetters);
         }
+        List<Span> stored = isStalled ? List.of() : sent.changes;
         sent = null;
+        return stored;
     }
 
     Effects<W> takeEffects(Window window) {
@@ -126,10 +129,11 @@ final class StateWrites<W> {
     private StateWrite send(Window window) {
         sent = next;
         next = null;
-        sent.changes.removeIf(change -> change.lastOffset() < window.startOffset());
-        List<StateBatch> batches = new ArrayList<>(sent.changes.size());
+        List<StateBatch> batches = new ArrayList<>();
         for (Span change : sent.changes) {
-            batches.add(change.within(window.startOffset(), Long.MAX_VALUE).toStored());
+            if (change.lastOffset() >= window.startOffset()) {
+                batches.add(change.within(window.startOffset(), Long.MAX_VALUE).toStored());
+            }
         }
         int finishedCount = (int) Math.min(window.finishedCount(), Integer.MAX_VALUE);
         return new StateWrite(stateEpoch, leaderEpoch, window.startOffset(), finishedCount, batches);

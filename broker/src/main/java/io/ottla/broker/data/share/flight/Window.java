@@ -76,6 +76,11 @@ final class Window {
                 : next.getValue().within(offset, Long.MAX_VALUE);
     }
 
+    /** The state of one record, from the start offset on. */
+    Span at(long offset) {
+        return offset < endOffset ? spanAt(offset).within(offset, offset) : Span.untouched(offset, offset);
+    }
+
     /** A copy of the spans in a range, cut to fit it. */
     List<Span> between(long firstOffset, long lastOffset) {
         List<Span> found = new ArrayList<>();

@@ -17,15 +17,12 @@ import java.util.stream.Collectors;
 
 /** The partitions of a reset, all of which the user may read. */
 record ReadableLogs(ClusterClient client, Map<TopicPartition, LedPartition> partitions) {
-    /** The bit for Read among a topic's authorized operations. */
-    private static final int READ = 1 << 3;
-
     /** Checks the rights beforehand. A coordinator would store the offsets of some topics, and refuse the others. */
     static ReadableLogs of(ClusterClient client, List<String> topics) throws IOException, Refusal {
         Map<TopicPartition, LedPartition> partitions = new TreeMap<>();
         for (var topic : Topics.withRights(client, topics).topics()) {
             Refusal.check("topic " + topic.name(), Reply.of(topic.errorCode(), null));
-            if ((topic.topicAuthorizedOperations() & READ) == 0) {
+            if (!Topics.mayRead(topic)) {
                 throw new Refusal(Refusal.FORBIDDEN, "a reset needs the right to read topic " + topic.name());
             }
             for (var partition : topic.partitions()) {

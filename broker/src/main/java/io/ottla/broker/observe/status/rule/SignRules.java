@@ -43,6 +43,7 @@ record SignRules(int brokerId, Sign sign) {
             case UPLOAD_WAITS -> uploadWaits();
             case CERTIFICATE -> certificate();
             case SCHEMAS -> schemas();
+            case KEY_HOLDS_UP -> keyHoldsUp();
             case MIRROR_STOPPED -> mirrorStopped();
             case MIRROR_INCOMPLETE -> mirrorIncomplete();
             case MIRROR_LEFT_RECORDS -> leftRecords();
@@ -170,6 +171,17 @@ record SignRules(int brokerId, Sign sign) {
         return of(Kind.SCHEMAS_UNUSABLE, "The schema registry of " + broker() + " cannot use the topic _schemas")
                 .because(said(sign.detail()))
                 .remedy("Correct the topic's settings, its replicas or the brokers' rights. No restart is needed.");
+    }
+
+    /** A report leaves out all text in quotes, and so the key. */
+    private Finding keyHoldsUp() {
+        String[] words = sign.detail().split(" ", 2);
+        String key = words.length == 1 ? "A key" : "The key \"" + words[1] + "\"";
+        return of(Kind.KEY_HOLDS_UP, key + " holds up a share group in " + partitions())
+                .because(
+                        "Its record at offset " + words[0]
+                                + " is unfinished, and the window after it is full. The record is slow or fails, or the key has most of the records.")
+                .remedy("Mend the worker for that record, or raise share.partition.max.record.locks of the group.");
     }
 
     private Finding mirrorStopped() {

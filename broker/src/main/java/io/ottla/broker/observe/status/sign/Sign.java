@@ -62,7 +62,9 @@ public record Sign(Type type, Optional<TopicPartition> partition, long amount, S
         /** Counts the records of promoted topics that only the source has. The detail is the source. */
         MIRROR_LEFT_RECORDS,
         /** The cluster has mirrors of a source that the broker's settings lack. The detail is the source. */
-        MIRROR_NO_SOURCE
+        MIRROR_NO_SOURCE,
+        /** A key holds up a share group. The detail is the offset of its first unfinished record, a blank, and the key. */
+        KEY_HOLDS_UP
     }
 
     public static Sign ofBroker(Type type, long amount, String detail) {
@@ -77,9 +79,11 @@ public record Sign(Type type, Optional<TopicPartition> partition, long amount, S
      * Returns the signs that a viewer may see. Those of partitions become one for each type, with the first partition
      * and the sum of the amounts. So the list stays short, and neither names nor counts hidden topics.
      *
+     * @param readsTopic whether the viewer may read the records of a topic, and so their keys
      * @param seesCluster whether the viewer may describe the cluster
      */
-    public static List<Sign> shown(List<Sign> all, Predicate<String> seesTopic, boolean seesCluster) {
+    public static List<Sign> shown(
+            List<Sign> all, Predicate<String> seesTopic, Predicate<String> readsTopic, boolean seesCluster) {
         List<Sign> shown = new ArrayList<>();
         Map<Type, Sign> ofPartitions = new EnumMap<>(Type.class);
         Map<String, Boolean> isSeen = new HashMap<>();
@@ -95,6 +99,12 @@ public record Sign(Type type, Optional<TopicPartition> partition, long amount, S
                 shown.add(ofBroker(sign.type, sign.amount, ""));
             }
         }
+        ofPartitions.computeIfPresent(
+                Type.KEY_HOLDS_UP,
+                (type, sign) -> readsTopic.test(sign.partition.orElseThrow().topic())
+                        ? sign
+                        : new Sign(
+                                type, sign.partition, sign.amount, sign.detail.split(" ", 2)[0]));
         shown.addAll(ofPartitions.values());
         return shown;
     }

@@ -3,6 +3,7 @@ package io.ottla.broker.observe.status.sign;
 import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.repair.ReplicaStatus;
+import io.ottla.broker.data.share.HoldUp;
 import io.ottla.broker.tier.TierSnapshot;
 import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.storage.TopicPartition;
@@ -50,6 +51,11 @@ public final class Signs {
                 .filter(one -> one.committed() > 0)
                 .map(one -> new Sign(Sign.Type.RECORDS_CUT_OFF, Optional.of(one.partition()), one.committed(), ""))
                 .toList();
+    }
+
+    public static Sign of(HoldUp holdUp) {
+        String detail = holdUp.oldest().offset() + " " + holdUp.oldest().key().text();
+        return new Sign(Sign.Type.KEY_HOLDS_UP, Optional.of(holdUp.partition()), 1, detail);
     }
 
     /** Refusals begin a little below the budget's limit, so this rounds up. */

@@ -132,7 +132,8 @@ class SharePartitionModelTest {
                     random.nextInt(5, 80),
                     random.nextInt(5) > 0,
                     random.nextBoolean(),
-                    new Backoff(random.nextBoolean() ? 0 : 50 * random.nextInt(1, 4), random.nextInt(800)));
+                    new Backoff(random.nextBoolean() ? 0 : 50 * random.nextInt(1, 4), random.nextInt(800)),
+                    false);
         }
     }
 }

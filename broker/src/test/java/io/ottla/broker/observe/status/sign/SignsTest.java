@@ -25,7 +25,7 @@ class SignsTest {
     void hiddenTopicsAreNeitherNamedNorCounted() {
         List<Sign> all = List.of(damaged("hidden", 0), damaged("t", 5), damaged("t", 2));
 
-        assertThat(Sign.shown(all, "t"::equals, true))
+        assertThat(Sign.shown(all, "t"::equals, topic -> true, true))
                 .containsExactly(new Sign(Sign.Type.REPLICA_DAMAGED, Optional.of(new TopicPartition("t", 2)), 2, ""));
     }
 
@@ -36,7 +36,9 @@ class SignsTest {
                         Sign.Type.TRANSACTION_HANGS, Optional.of(new TopicPartition("t", index)), 1, "of " + index))
                 .toList();
 
-        assertThat(Sign.shown(all, topic -> true, true)).map(Sign::detail).containsExactly("of 2");
+        assertThat(Sign.shown(all, topic -> true, topic -> true, true))
+                .map(Sign::detail)
+                .containsExactly("of 2");
     }
 
     @Test
@@ -46,10 +48,11 @@ class SignsTest {
                 new RemotePartition("t", Uuid.ZERO, 0), 0, 9, 0, 0, 0, backlog, true, Optional.empty());
         List<Sign> all = Signs.ofTier(new TierSnapshot(Optional.of("no bucket logs"), 0, 0, 0, 0, List.of(led)));
 
-        assertThat(Sign.shown(all, topic -> true, true))
+        assertThat(Sign.shown(all, topic -> true, topic -> true, true))
                 .map(sign -> sign.type() + " " + sign.detail())
                 .containsExactly("STORE_FAILS no bucket logs", "TIER_GAP ", "UPLOAD_WAITS ");
-        assertThat(Sign.shown(all, topic -> false, false)).containsExactly(Sign.ofBroker(Sign.Type.STORE_FAILS, 1, ""));
+        assertThat(Sign.shown(all, topic -> false, topic -> true, false))
+                .containsExactly(Sign.ofBroker(Sign.Type.STORE_FAILS, 1, ""));
     }
 
     @ParameterizedTest

@@ -1,0 +1,201 @@
+package io.ottla.broker.data.share;
+
+import io.ottla.broker.data.partition.Arrival;
+import io.ottla.broker.data.partition.Batches;
+import io.ottla.broker.data.partition.Isolation;
+import io.ottla.broker.data.partition.Partition;
+import io.ottla.broker.data.partition.PartitionReader;
+import io.ottla.broker.data.share.flight.OldestKey;
+import io.ottla.broker.data.share.flight.RecordKey;
+import io.ottla.broker.data.share.flight.SharePartition;
+import io.ottla.broker.data.share.order.KeptBatches;
+import io.ottla.broker.data.share.order.KeyScan;
+import io.ottla.broker.shard.ShardTurn;
+import io.ottla.broker.text.LogText;
+import io.ottla.controller.decide.ApiError;
+import io.ottla.storage.log.LogSlice;
+import io.ottla.wire.api.ErrorCode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The work for a share partition that keeps each key's order: reads the keys of records as the window gets room, and
+ * reports a key that holds up the others. Owned by its {@link LedShare}.
+ */
+final class OrderedShare implements PartitionReader {
+    private static final Logger LOG = LoggerFactory.getLogger(OrderedShare.class);
+    private static final int READ_BYTES = 1 << 20;
+    private static final int RETRY_MS = 250;
+    private static final int LOOK_MS = 1_000;
+    private static final int HOLD_UP_MS = 10_000;
+
+    private final ShareTable table;
+    private final LedShare share;
+    private final SharePartition<?> records;
+    private final KeptBatches kept;
+    /** The kept batches were read with this level. */
+    private Isolation isolation;
+
+    /** Null while no read is under way. */
+    private KeyScan scan;
+
+    private Optional<ApiError> failure = Optional.empty();
+    private long retryAtMs = Long.MIN_VALUE;
+    private long lookAtMs = Long.MIN_VALUE;
+    private Optional<RecordKey> oldestKey = Optional.empty();
+    private long oldestSinceMs;
+    private boolean isClosed;
+
+    OrderedShare(ShareTable table, LedShare share, SharePartition<?> records) {
+        this.table = table;
+        this.share = share;
+        this.records = records;
+        this.kept = new KeptBatches(table.roomForRecords());
+    }
+
+    KeptBatches kept() {
+        return kept;
+    }
+
+    /** The error of the last read. It is tried again. */
+    Optional<ApiError> failure() {
+        return failure;
+    }
+
+    /** Does the work that is due. It leaves the share partition as it is until a later turn. */
+    void attend() {
+        long nowMs = table.turn().steadyMs();
+        QueueSettings settings = share.settings();
+        kept.dropBefore(settings.isolation() == isolation ? records.startOffset() : Long.MAX_VALUE);
+        isolation = settings.isolation();
+        if (nowMs >= lookAtMs) {
+            lookAtMs = nowMs + LOOK_MS;
+            lookForHoldUp(nowMs);
+        }
+        if (records.startOffset() < share.boundOffset()) {
+            share.wakeAt(lookAtMs);
+        }
+        long offset = records.firstUnknownOffset();
+        if (scan == null && nowMs >= retryAtMs && offset < Math.min(records.roomEndOffset(), share.boundOffset())) {
+            scan = new KeyScan(
+                    offset, records.roomEndOffset(), settings.limits().recordLocksMax(), kept.bytesLeft());
+            table.partitions().read(share.target().name(), offset, READ_BYTES, table.turn(), this);
+        }
+    }
+
+    private void lookForHoldUp(long nowMs) {
+        boolean isFull = Math.max(records.roomEndOffset(), records.firstUnknownOffset()) < share.boundOffset();
+        Optional<OldestKey> oldest = records.oldestKey().filter(any -> isFull);
+        oldestSinceMs = oldest.map(OldestKey::key).equals(oldestKey) ? oldestSinceMs : nowMs;
+        oldestKey = oldest.map(OldestKey::key);
+        table.noteHoldUp(
+                share.key(),
+                oldest.filter(any -> nowMs - oldestSinceMs >= HOLD_UP_MS)
+                        .map(key ->
+                                new HoldUp(share.key().groupId(), share.target().name(), key)));
+    }
+
+    @Override
+    public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
+        QueueSettings settings = share.settings();
+        Arrival<Batches> batches = table.partitions().sources().batchesAt(partition, startOffset, settings.isolation());
+        if (batches.hasFailed()) {
+            failed(ErrorCode.KAFKA_STORAGE_ERROR);
+        } else if (!batches.isReady()) {
+            // The arrival wakes the waiting fetches, and they ask again.
+            scan = null;
+        } else {
+            BatchChoice choice = new BatchChoice(scan, maxBytes, true);
+            Optional<LogSlice> slice = choice.walk(partition, batches.value(), startOffset, settings);
+            if (slice.isEmpty()
+                    || BatchChoice.clear(slice.get(), table, partition, batches.value(), startOffset, settings)) {
+                unpack(slice, settings.isolation());
+            } else {
+                failed(ErrorCode.KAFKA_STORAGE_ERROR);
+            }
+        }
+    }
+
+    private void unpack(Optional<LogSlice> slice, Isolation readWith) {
+        KeyScan running = scan;
+        table.partitions()
+                .coldReads()
+                .runElsewhere(() -> slice.map(OrderedShare::bytesOf).ifPresent(running::run), fault -> {
+                    slice.ifPresent(LogSlice::release);
+                    share.later(() -> fault.ifPresentOrElse(this::unpackingFailed, () -> unpacked(readWith)));
+                });
+    }
+
+    private static ByteBuffer bytesOf(LogSlice slice) {
+        ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
+        try {
+            slice.copyTo(bytes);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+        return bytes.flip();
+    }
+
+    private void unpacked(Isolation readWith) {
+        KeyScan done = scan;
+        scan = null;
+        failure = Optional.empty();
+        if (done.keys().endOffset() == done.keys().firstOffset()) {
+            pause();
+        } else if (!isClosed) {
+            if (readWith == isolation) {
+                done.unpacked().forEach(kept::add);
+            }
+            records.addKeys(done.keys());
+            share.changed();
+        }
+    }
+
+    private void unpackingFailed(Throwable cause) {
+        if (failure.isEmpty()) {
+            LOG.warn(
+                    "Share group {} waits, since the keys of {} cannot be read: {}",
+                    LogText.quoted(share.key().groupId()),
+                    share.partition(),
+                    cause.toString());
+        }
+        failed(ErrorCode.KAFKA_STORAGE_ERROR);
+    }
+
+    @Override
+    public void failed(ErrorCode error) {
+        scan = null;
+        failure = Optional.of(ShareErrors.of(error));
+        pause();
+    }
+
+    private void pause() {
+        retryAtMs = table.turn().steadyMs() + RETRY_MS;
+        share.wakeAt(retryAtMs);
+    }
+
+    @Override
+    public boolean waitsForLog() {
+        return false;
+    }
+
+    @Override
+    public boolean waitsFor(int maxBytes) {
+        return true;
+    }
+
+    @Override
+    public void passOver(Partition partition) {
+        scan = null;
+    }
+
+    void close() {
+        isClosed = true;
+        kept.dropBefore(Long.MAX_VALUE);
+        table.noteHoldUp(share.key(), Optional.empty());
+    }
+}
