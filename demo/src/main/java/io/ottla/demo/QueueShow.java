@@ -9,10 +9,12 @@ import io.ottla.demo.queue.OrderBook;
 import io.ottla.demo.queue.Shop;
 import io.ottla.demo.queue.Stage;
 import io.ottla.demo.queue.StuckPacker;
+import io.ottla.demo.queue.Tracking;
 import io.ottla.demo.queue.Workers;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -56,6 +58,17 @@ final class QueueShow implements Show {
                 shop.open()
                         ? "a released order comes again after a pause, which doubles with each attempt"
                         : "this broker has no back-off, so a released order comes again at once");
+        List<Check> checks = new ArrayList<>(processOrders());
+        if (shop.keepOrder()) {
+            checks.add(trackOrders());
+        } else {
+            out.println("this broker cannot keep each key's order, so no orders are tracked");
+        }
+        checks.forEach(out::println);
+        return checks.stream().allMatch(Check::holds);
+    }
+
+    private List<Check> processOrders() throws DemoException, IOException, ExecutionException, InterruptedException {
         try (Workers workers = new Workers(shop, reports)) {
             String orphan = beginAndKillAPacker(workers);
             long sinceNanos = System.nanoTime();
@@ -64,9 +77,19 @@ final class QueueShow implements Show {
             }
             List<String> dead = ordersIn(shop.deadLetters());
             out.println("the broker has put " + String.join(", ", dead) + " into " + shop.deadLetters());
-            List<Check> checks = book.judge(orphan, ordersIn(shop.output(Stage.SHIPPING)), dead);
-            checks.forEach(out::println);
-            return checks.stream().allMatch(Check::holds);
+            return book.judge(orphan, ordersIn(shop.output(Stage.SHIPPING)), dead);
+        }
+    }
+
+    private Check trackOrders() throws DemoException, ExecutionException, InterruptedException {
+        out.println("with ottla.share.order=key, workers share one partition, and each order's steps stay in sequence");
+        try (Tracking tracking = new Tracking(shop, out)) {
+            tracking.begin();
+            long sinceNanos = System.nanoTime();
+            while (!tracking.isComplete()) {
+                pause(TICK, sinceNanos, "all steps to be told");
+            }
+            return tracking.judge();
         }
     }
 

@@ -22,7 +22,8 @@ class QueueDemoTest {
                         "after a pause",
                         "is killed while it packs",
                         "order-4 is paid (attempt 3)",
-                        "ok      the hopeless order")
+                        "ok      the hopeless order",
+                        "ok      the steps of each order came in sequence")
                 .doesNotContain("BROKEN");
     }
 }

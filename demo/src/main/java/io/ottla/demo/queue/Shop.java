@@ -33,9 +33,17 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public record Shop(String bootstrap, String prefix) {
     private static final Map<String, String> BACK_OFF = Map.of("ottla.share.retry.backoff.ms", "200");
 
+    private static final Map<String, String> ORDER = Map.of("ottla.share.order", "key");
+    private static final String TRACKING = "tracking";
+
     /** By default, a broker writes dead letters only to topics whose names start with "dlq.". */
     public String deadLetters() {
         return "dlq." + prefix + Stage.PAYMENT.input;
+    }
+
+    /** The topic of {@link Tracking}. */
+    String steps() {
+        return prefix + "order-steps";
     }
 
     public String output(Stage stage) {
@@ -47,10 +55,7 @@ public record Shop(String bootstrap, String prefix) {
         try (Admin admin = admin()) {
             Set<String> existing = new TreeSet<>(admin.listTopics().names().get());
             existing.retainAll(topics());
-            admin.listGroups().all().get().stream()
-                    .map(GroupListing::groupId)
-                    .filter(groups()::contains)
-                    .forEach(existing::add);
+            existing.addAll(usedGroups(admin));
             return existing;
         }
     }
@@ -58,7 +63,7 @@ public record Shop(String bootstrap, String prefix) {
     private List<String> topics() {
         return Stream.concat(
                         Stream.of(Stage.values()).map(stage -> prefix + stage.input),
-                        Stream.of(output(Stage.SHIPPING), deadLetters()))
+                        Stream.of(output(Stage.SHIPPING), deadLetters(), steps()))
                 .toList();
     }
 
@@ -77,11 +82,18 @@ public record Shop(String bootstrap, String prefix) {
     /** Creates the topics, and configures the groups. Returns false if the broker has no back-off. */
     public boolean open() throws ExecutionException, InterruptedException {
         try (Admin admin = admin()) {
-            configure(admin, groupSettings(), AlterConfigOp.OpType.SET);
+            configure(admin, groups(), groupSettings(), AlterConfigOp.OpType.SET);
             admin.createTopics(topics().stream().map(this::newTopic).toList())
                     .all()
                     .get();
-            return configureBackOff(admin, AlterConfigOp.OpType.SET);
+            return configureIfKnown(admin, groups(), BACK_OFF, AlterConfigOp.OpType.SET);
+        }
+    }
+
+    /** Lets the group of {@link Tracking} keep each key's order. Returns false if the broker cannot. */
+    public boolean keepOrder() throws ExecutionException, InterruptedException {
+        try (Admin admin = admin()) {
+            return configureIfKnown(admin, List.of(prefix + TRACKING), ORDER, AlterConfigOp.OpType.SET);
         }
     }
 
@@ -102,10 +114,11 @@ public record Shop(String bootstrap, String prefix) {
                 "true");
     }
 
-    private boolean configureBackOff(Admin admin, AlterConfigOp.OpType operation)
+    private boolean configureIfKnown(
+            Admin admin, List<String> groups, Map<String, String> settings, AlterConfigOp.OpType operation)
             throws ExecutionException, InterruptedException {
         try {
-            configure(admin, BACK_OFF, operation);
+            configure(admin, groups, settings, operation);
             return true;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof InvalidConfigurationException) {
@@ -115,23 +128,34 @@ public record Shop(String bootstrap, String prefix) {
         }
     }
 
-    private void configure(Admin admin, Map<String, String> settings, AlterConfigOp.OpType operation)
+    private void configure(
+            Admin admin, List<String> groups, Map<String, String> settings, AlterConfigOp.OpType operation)
             throws ExecutionException, InterruptedException {
         List<AlterConfigOp> changes = new ArrayList<>();
         settings.forEach((key, value) -> changes.add(new AlterConfigOp(new ConfigEntry(key, value), operation)));
         Map<ConfigResource, Collection<AlterConfigOp>> byGroup = new HashMap<>();
-        groups().forEach(group -> byGroup.put(new ConfigResource(ConfigResource.Type.GROUP, group), changes));
+        groups.forEach(group -> byGroup.put(new ConfigResource(ConfigResource.Type.GROUP, group), changes));
         admin.incrementalAlterConfigs(byGroup).all().get();
     }
 
     private List<String> groups() {
-        return Stream.of(Stage.values()).map(stage -> prefix + stage.group).toList();
+        return Stream.concat(Stream.of(Stage.values()).map(stage -> stage.group), Stream.of(TRACKING))
+                .map(name -> prefix + name)
+                .toList();
+    }
+
+    /** A group exists only from its first member on. */
+    private List<String> usedGroups(Admin admin) throws ExecutionException, InterruptedException {
+        return admin.listGroups().all().get().stream()
+                .map(GroupListing::groupId)
+                .filter(groups()::contains)
+                .toList();
     }
 
     /** True while a group has a member. A killed one counts until its session times out. */
     public boolean hasWorkers() throws ExecutionException, InterruptedException {
         try (Admin admin = admin()) {
-            return admin.describeShareGroups(groups()).all().get().values().stream()
+            return admin.describeShareGroups(usedGroups(admin)).all().get().values().stream()
                     .anyMatch(group -> !group.members().isEmpty());
         }
     }
@@ -139,9 +163,10 @@ public record Shop(String bootstrap, String prefix) {
     /** Deletes the groups, which must be empty, their settings, and the topics. */
     public void delete() throws ExecutionException, InterruptedException {
         try (Admin admin = admin()) {
-            admin.deleteShareGroups(groups()).all().get();
-            configure(admin, groupSettings(), AlterConfigOp.OpType.DELETE);
-            configureBackOff(admin, AlterConfigOp.OpType.DELETE);
+            admin.deleteShareGroups(usedGroups(admin)).all().get();
+            configure(admin, groups(), groupSettings(), AlterConfigOp.OpType.DELETE);
+            configureIfKnown(admin, groups(), BACK_OFF, AlterConfigOp.OpType.DELETE);
+            configureIfKnown(admin, List.of(prefix + TRACKING), ORDER, AlterConfigOp.OpType.DELETE);
             admin.deleteTopics(topics()).all().get();
         }
     }
@@ -155,13 +180,21 @@ public record Shop(String bootstrap, String prefix) {
         }
     }
 
-    /** A subscribed consumer that takes one order at a time. */
     ShareConsumer<String, String> consumer(Stage stage) {
+        return consumer(prefix + stage.group, prefix + stage.input);
+    }
+
+    ShareConsumer<String, String> tracker() {
+        return consumer(prefix + TRACKING, steps());
+    }
+
+    /** A subscribed consumer that takes one record at a time. */
+    private ShareConsumer<String, String> consumer(String group, String topic) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
                 bootstrap,
                 "group.id",
-                prefix + stage.group,
+                group,
                 "share.acknowledgement.mode",
                 "explicit",
                 "share.acquire.mode",
@@ -170,7 +203,7 @@ public record Shop(String bootstrap, String prefix) {
                 1);
         ShareConsumer<String, String> consumer =
                 new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
-        consumer.subscribe(List.of(prefix + stage.input));
+        consumer.subscribe(List.of(topic));
         return consumer;
     }
 

@@ -4,6 +4,7 @@
  * <pre>
  *  orders ──► payment ──► orders-paid ──► packing ──► orders-packed ──► shipping ──► orders-sent
  *               └──► dlq.orders
+ *  order-steps ──► tracking, with each key in order
  * </pre>
  *
  * <p>Each topic has one partition. Workers only accept or release orders. Retries and dead letters are the broker's work.
