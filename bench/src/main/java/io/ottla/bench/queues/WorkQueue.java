@@ -40,7 +40,7 @@ final class WorkQueue implements AutoCloseable {
         producer = new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    private static void await(KafkaFuture<Void> answer) {
+    static void await(KafkaFuture<Void> answer) {
         answer.toCompletionStage().toCompletableFuture().join();
     }
 
