@@ -168,21 +168,17 @@ final class LedShare {
         load.start();
     }
 
-    /** Goes on from a state, without a write. */
+    /** Goes on from a state, without a write. Called once. */
     void resume(ShareState state) {
-        serve(SharePartition.resume(state, leaderEpoch, settings().limits(), changedAtMs));
-    }
-
-    /** Stores a start offset that this leader has chosen, and delivers from there. */
-    void begin(ShareState state) {
-        serve(SharePartition.begin(
-                state.stateEpoch(), leaderEpoch, state.startOffset(), settings().limits()));
-    }
-
-    private void serve(SharePartition<Consumer<ApiError>> loaded) {
-        records = loaded;
+        records = SharePartition.resume(state, leaderEpoch, settings().limits(), changedAtMs);
         records.advanceTo(nowMs());
         stage = Stage.SERVING;
+        changed();
+    }
+
+    /** Stores a start offset that this leader has chosen. */
+    void storeStart() {
+        records.storeStart();
         changed();
     }
 

@@ -32,8 +32,8 @@ final class ShareLoad implements ProgressWaits.Waiter {
     private final ShareTable table;
     private final LedShare share;
 
-    /** The start in an empty partition, until it is stored. Otherwise null. */
-    private ShareState unstored;
+    /** True from the choice of a start offset until its write is ordered. */
+    private boolean isUnstored;
 
     ShareLoad(ShareTable table, LedShare share) {
         this.table = table;
@@ -147,12 +147,11 @@ final class ShareLoad implements ProgressWaits.Waiter {
     }
 
     private void startAt(ShareState stored, long startOffset) {
-        ShareState chosen = new ShareState(stored.stateEpoch(), startOffset, List.of());
+        share.resume(new ShareState(stored.stateEpoch(), startOffset, List.of()));
+        isUnstored = true;
         if (hasRecords()) {
-            share.begin(chosen);
+            storeStart();
         } else {
-            unstored = chosen;
-            share.resume(chosen);
             table.partitions()
                     .waits()
                     .park(this, List.of(share.target().name()), table.turn().nowMs() + UNSTORED_MS_MAX, table.turn());
@@ -171,21 +170,21 @@ final class ShareLoad implements ProgressWaits.Waiter {
 
     /** Stores the start offset, if that is still to be done. */
     void storeStart() {
-        if (unstored != null) {
-            share.begin(unstored);
+        if (isUnstored) {
+            share.storeStart();
             cancel();
         }
     }
 
     void cancel() {
-        unstored = null;
+        isUnstored = false;
         table.partitions().waits().release(this);
     }
 
     @Override
     public boolean changed(ShardTurn turn) {
         storeStartIfRecordsCame();
-        return unstored == null;
+        return !isUnstored;
     }
 
     @Override

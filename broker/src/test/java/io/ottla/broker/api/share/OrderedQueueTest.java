@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.broker.api.Records;
 import io.ottla.broker.api.share.SimulatedQueue.Worker;
 import io.ottla.broker.data.logs.SimulatedBroker;
+import io.ottla.broker.data.share.state.ShareState;
+import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.storage.budget.StateBudget;
@@ -180,5 +182,15 @@ class OrderedQueueTest {
         worker.acknowledge(0, ACCEPT);
         queue.broker.advance(2_000);
         assertThat(queue.shares.holdUps()).isEmpty();
+    }
+
+    @Test
+    void aGroupThatBeginsOnAnEmptyPartitionGetsItsRecords() {
+        queue.states.stored = new ShareState(1, ShareStates.UNKNOWN, List.of());
+        Worker worker = queue.worker(0).fetch();
+
+        append(Compression.NONE, "a a b");
+
+        assertThat(worker.acquired()).containsExactly("0:0-0 x1", "0:2-2 x1");
     }
 }

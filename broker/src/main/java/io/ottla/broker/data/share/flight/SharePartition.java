@@ -47,16 +47,6 @@ public final class SharePartition<W> {
         limits(limits);
     }
 
-    /**
-     * Begins at an offset that this leader has chosen. Deliveries wait until it is stored: the next leader might choose a
-     * later one, and so lose the records in flight.
-     */
-    public static <W> SharePartition<W> begin(int stateEpoch, int leaderEpoch, long startOffset, ShareLimits limits) {
-        SharePartition<W> partition = new SharePartition<>(stateEpoch, leaderEpoch, startOffset, limits);
-        partition.writes.stall();
-        return partition;
-    }
-
     /** Goes on from a stored state that has a start offset. Back-offs begin anew, and open dead letters are sent again. */
     public static <W> SharePartition<W> resume(ShareState stored, int leaderEpoch, ShareLimits limits, long nowMs) {
         SharePartition<W> partition =
@@ -73,6 +63,14 @@ public final class SharePartition<W> {
                     span,
                     hasAttemptsLeft(span) ? DeadLetters.Cause.REJECTED : DeadLetters.Cause.DELIVERY_COUNT_EXCEEDED));
         }
+    }
+
+    /**
+     * Stores a start offset that this leader has chosen. Deliveries wait for that: the next leader might choose a later
+     * one, and so lose the records in flight.
+     */
+    public void storeStart() {
+        writes.stall();
     }
 
     public ShareLimits limits() {

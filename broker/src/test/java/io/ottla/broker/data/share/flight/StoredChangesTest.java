@@ -2,6 +2,7 @@ package io.ottla.broker.data.share.flight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.broker.data.share.state.ShareState;
 import io.ottla.broker.data.share.state.StateBatch;
 import io.ottla.broker.data.share.state.StateWrite;
 import io.ottla.wire.api.ErrorCode;
@@ -12,7 +13,8 @@ class StoredChangesTest extends OnSharePartition {
     @Test
     void aChosenStartIsStoredBeforeTheFirstDelivery() {
         log.append(10);
-        partition = SharePartition.begin(3, 8, 6, USUAL);
+        partition = SharePartition.resume(new ShareState(3, 6, List.of()), 8, USUAL, nowMs);
+        partition.storeStart();
         assertThat(partition.takeEffects().write()).contains(new StateWrite(3, 8, 6, 0, List.of()));
         assertThat(fetch("a")).isEmpty();
         partition.written(ErrorCode.NONE, null, nowMs);
