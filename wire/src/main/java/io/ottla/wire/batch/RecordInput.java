@@ -68,7 +68,7 @@ final class RecordInput implements AutoCloseable {
                 Compression.forId(id).orElseThrow(() -> new UnpackException("unknown compression id " + id));
         Optional<String> missingLibrary = compression.missingLibrary();
         if (missingLibrary.isPresent()) {
-            throw new UnpackException(missingLibrary.get());
+            throw new MissingLibraryException(missingLibrary.get());
         }
         try {
             return compression.codec().unpack(packed);

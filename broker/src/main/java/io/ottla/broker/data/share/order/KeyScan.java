@@ -7,6 +7,7 @@ import io.ottla.broker.data.share.flight.RecordKey;
 import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.LegacyBatch;
+import io.ottla.wire.batch.MissingLibraryException;
 import io.ottla.wire.batch.RecordBatch;
 import io.ottla.wire.batch.RecordReader;
 import io.ottla.wire.batch.RecordScan;
@@ -33,6 +34,8 @@ public final class KeyScan implements BatchTaker {
     private final List<UnpackedBatch> unpacked = new ArrayList<>();
     private long endOffset;
     private long keptBytesLeft;
+    /** The run has passed the offsets below this one. */
+    private long nextOffset;
 
     /**
      * @param roomEndOffset the scan goes on to the end of the batch before this offset
@@ -45,6 +48,7 @@ public final class KeyScan implements BatchTaker {
         this.recordsMax = recordsMax;
         this.keptBytesLeft = keptBytesMax;
         this.endOffset = firstOffset;
+        this.nextOffset = firstOffset;
     }
 
     @Override
@@ -61,14 +65,24 @@ public final class KeyScan implements BatchTaker {
         return true;
     }
 
-    /** @param piece the offered batches */
+    /**
+     * @param piece the offered batches
+     * @throws MalformedMessage when the library of a batch's codec is missing
+     */
     public void run(ByteBuffer piece) {
         BatchCursor batches = new BatchCursor(piece);
         while (!isFull() && batches.advance()) {
-            RecordBatch batch = LegacyBatch.upgraded(batches.batch(), TopicSettings.REPACKED_BYTES_MAX);
-            if (!batch.isControl() && !abortedLastOffsets.contains(batch.lastOffset())) {
-                scan(batch);
+            RecordBatch stored = batches.batch();
+            // A legacy message names only the last of its offsets.
+            boolean isLegacy = stored.magic() != RecordBatch.MAGIC;
+            long lastOffset = isLegacy ? stored.baseOffset() : stored.lastOffset();
+            if (isLegacy) {
+                scanOrPass(stored, lastOffset);
+            } else if (!stored.isControl() && !abortedLastOffsets.contains(lastOffset)) {
+                nextOffset = Math.max(nextOffset, stored.baseOffset());
+                scanOrPass(stored, lastOffset);
             }
+            nextOffset = Math.max(nextOffset, lastOffset + 1);
         }
         if (isFull()) {
             endOffset = records.getLast().offset() + 1;
@@ -79,24 +93,32 @@ public final class KeyScan implements BatchTaker {
         return records.size() == recordsMax;
     }
 
-    private void scan(RecordBatch batch) {
-        int before = records.size();
-        long next = Math.max(firstOffset, batch.baseOffset());
-        try (RecordScan scan = RecordScan.open(batch, Integer.MAX_VALUE, RecordKey.BYTES_MAX)) {
-            while (!isFull() && scan.advance()) {
-                if (scan.offset() >= next && scan.offset() <= batch.lastOffset()) {
-                    records.add(new Keys.Entry(
-                            scan.offset(), scan.hasKey() ? RecordKey.of(scan.key(), scan.keySize()) : null));
-                    next = scan.offset() + 1;
-                }
-            }
-            keep(batch, records.subList(before, records.size()));
+    private void scanOrPass(RecordBatch stored, long lastOffset) {
+        try {
+            scan(LegacyBatch.upgraded(stored, TopicSettings.REPACKED_BYTES_MAX), lastOffset);
         } catch (MalformedMessage unreadable) {
+            if (unreadable.getCause() instanceof MissingLibraryException) {
+                throw unreadable;
+            }
             // No member can read these records either. They get the batch as it is, and reject it.
-            for (; !isFull() && next <= batch.lastOffset(); next++) {
-                records.add(new Keys.Entry(next, null));
+            while (!isFull() && nextOffset <= lastOffset) {
+                records.add(new Keys.Entry(nextOffset++, null));
             }
         }
+    }
+
+    private void scan(RecordBatch batch, long lastOffset) {
+        int before = records.size();
+        try (RecordScan scan = RecordScan.open(batch, Integer.MAX_VALUE, RecordKey.BYTES_MAX)) {
+            while (!isFull() && scan.advance()) {
+                if (scan.offset() >= nextOffset && scan.offset() <= lastOffset) {
+                    records.add(new Keys.Entry(
+                            scan.offset(), scan.hasKey() ? RecordKey.of(scan.key(), scan.keySize()) : null));
+                    nextOffset = scan.offset() + 1;
+                }
+            }
+        }
+        keep(batch, records.subList(before, records.size()));
     }
 
     private void keep(RecordBatch batch, List<Keys.Entry> found) {
