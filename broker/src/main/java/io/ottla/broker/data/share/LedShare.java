@@ -251,10 +251,10 @@ final class LedShare {
         return partition.bound(settings().isolation());
     }
 
-    /** The next batches, if they are remote. Begins their download. */
+    /** The next batches, if they are remote and not {@link #kept}. Begins their download. */
     Optional<Arrival<Batches>> remoteBatches() {
         RecordSources sources = table.partitions().sources();
-        if (sources.remote() == null || !sources.isRemote(partition, nextFetchOffset())) {
+        if (sources.remote() == null || !sources.isRemote(partition, nextFetchOffset()) || keeps(nextFetchOffset())) {
             return Optional.empty();
         }
         return Optional.of(table.partitions()

@@ -14,6 +14,7 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.decide.ApiError;
 import io.ottla.storage.log.LogSlice;
+import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.api.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,10 +81,12 @@ final class OrderedShare implements PartitionReader {
             share.wakeAt(lookAtMs);
         }
         long offset = records.firstUnknownOffset();
+        failure = failure.filter(any -> offset < share.boundOffset());
         if (scan == null && nowMs >= retryAtMs && offset < Math.min(records.roomEndOffset(), share.boundOffset())) {
             scan = new KeyScan(
                     offset, records.roomEndOffset(), settings.limits().recordLocksMax(), kept.bytesLeft());
-            table.partitions().read(share.target().name(), offset, READ_BYTES, table.turn(), this);
+            long startOffset = Math.max(offset, share.partition().log().logStartOffset());
+            table.partitions().read(share.target().name(), startOffset, READ_BYTES, table.turn(), this);
         }
     }
 
@@ -100,7 +103,9 @@ final class OrderedShare implements PartitionReader {
     }
 
     @Override
-    public void read(Partition partition, long startOffset, int maxBytes, ShardTurn turn) {
+    public void read(Partition partition, long askedOffset, int maxBytes, ShardTurn turn) {
+        // A read from before the log's start would find the local segments, and take the remote ones for a gap.
+        long startOffset = Math.max(askedOffset, partition.log().logStartOffset());
         QueueSettings settings = share.settings();
         Arrival<Batches> batches = table.partitions().sources().batchesAt(partition, startOffset, settings.isolation());
         if (batches.hasFailed()) {
@@ -156,11 +161,17 @@ final class OrderedShare implements PartitionReader {
     }
 
     private void unpackingFailed(Throwable cause) {
+        Partition partition = share.partition();
+        if (cause instanceof CorruptLogException
+                && !table.partitions().sources().isRemote(partition, records.firstUnknownOffset())) {
+            // The next read is checked first. It ends before the damage, and reports it.
+            partition.log().coldReads().distrust();
+        }
         if (failure.isEmpty()) {
             LOG.warn(
                     "Share group {} waits, since the keys of {} cannot be read: {}",
                     LogText.quoted(share.key().groupId()),
-                    share.partition(),
+                    partition,
                     cause.toString());
         }
         failed(ErrorCode.KAFKA_STORAGE_ERROR);

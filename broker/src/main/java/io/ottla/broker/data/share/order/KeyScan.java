@@ -4,6 +4,8 @@ import io.ottla.broker.data.partition.TopicSettings;
 import io.ottla.broker.data.share.flight.BatchTaker;
 import io.ottla.broker.data.share.flight.Keys;
 import io.ottla.broker.data.share.flight.RecordKey;
+import io.ottla.storage.segment.CorruptLogException;
+import io.ottla.storage.segment.Damage;
 import io.ottla.wire.batch.BatchCursor;
 import io.ottla.wire.batch.BatchRecord;
 import io.ottla.wire.batch.LegacyBatch;
@@ -67,12 +69,17 @@ public final class KeyScan implements BatchTaker {
 
     /**
      * @param piece the offered batches
+     * @throws CorruptLogException when a checksum is wrong. The small batches would hide that from the members
      * @throws MalformedMessage when the library of a batch's codec is missing
      */
     public void run(ByteBuffer piece) {
         BatchCursor batches = new BatchCursor(piece);
         while (!isFull() && batches.advance()) {
             RecordBatch stored = batches.batch();
+            if (!LegacyBatch.isIntact(stored)) {
+                throw new CorruptLogException(
+                        Damage.at(nextOffset, "the batch at offset " + nextOffset + " has a wrong CRC"));
+            }
             // A legacy message names only the last of its offsets.
             boolean isLegacy = stored.magic() != RecordBatch.MAGIC;
             long lastOffset = isLegacy ? stored.baseOffset() : stored.lastOffset();
