@@ -52,7 +52,7 @@ final class LedShare {
     private static final Logger LOG = LoggerFactory.getLogger(LedShare.class);
     private static final int RELOAD_PAUSE_MS = 250;
     private static final int OBJECT_BYTES = 1_600;
-    private static final int SPAN_BYTES = 250;
+    static final int SPAN_BYTES = 250;
     /** While the budget is spent, a window with more spans takes no new records until its own are finished. */
     private static final int SPANS_OVER_BUDGET = 32;
 
@@ -161,6 +161,13 @@ final class LedShare {
     private void count(long bytes) {
         table.account().set(table.account().bytes() - countedBytes + bytes);
         countedBytes = bytes;
+    }
+
+    void recount() {
+        if (stage != Stage.CLOSED) {
+            long spans = records.spanCount() + (ordered == null ? 0L : ordered.awaitedKeys());
+            count(bytesWithoutRecords(key.groupId()) + SPAN_BYTES * spans);
+        }
     }
 
     void startLoad() {
@@ -300,7 +307,7 @@ final class LedShare {
 
     private void settle() {
         isSettleDue = false;
-        count(bytesWithoutRecords(key.groupId()) + (long) SPAN_BYTES * records.spanCount());
+        recount();
         Effects<Consumer<ApiError>> effects = records.takeEffects();
         effects.write().ifPresent(this::write);
         if (!effects.deadLetters().isEmpty()) {

@@ -13,6 +13,7 @@ import io.ottla.broker.data.share.order.KeyScan;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.broker.text.LogText;
 import io.ottla.controller.decide.ApiError;
+import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.api.ErrorCode;
@@ -33,6 +34,10 @@ final class OrderedShare implements PartitionReader {
     private static final int RETRY_MS = 250;
     private static final int LOOK_MS = 1_000;
     private static final int HOLD_UP_MS = 10_000;
+    /** Keys leave a quarter of the budget to state that clients cannot do without. */
+    private static final int FREE_PART_OF_BUDGET = 4;
+    /** A share partition with fewer keys may read this many more, whatever the budget. */
+    private static final int ASSURED_KEYS = 32;
 
     private final ShareTable table;
     private final LedShare share;
@@ -80,18 +85,46 @@ final class OrderedShare implements PartitionReader {
         if (records.startOffset() < share.boundOffset()) {
             share.wakeAt(lookAtMs);
         }
-        long offset = records.firstUnknownOffset();
-        failure = failure.filter(any -> offset < share.boundOffset());
-        if (scan == null && nowMs >= retryAtMs && offset < Math.min(records.roomEndOffset(), share.boundOffset())) {
-            scan = new KeyScan(
-                    offset, records.roomEndOffset(), settings.limits().recordLocksMax(), kept.bytesLeft());
-            long startOffset = Math.max(offset, share.partition().log().logStartOffset());
-            table.partitions().read(share.target().name(), startOffset, READ_BYTES, table.turn(), this);
+        if (records.firstUnknownOffset() >= share.boundOffset()) {
+            failure = Optional.empty();
+        } else if (scan == null && nowMs >= retryAtMs) {
+            startScan();
         }
     }
 
+    private void startScan() {
+        int count = recordsWithRoom();
+        if (count > 0) {
+            long offset = records.firstUnknownOffset();
+            scan = new KeyScan(offset, Math.min(records.roomEndOffset(), offset + count), count, kept.bytesLeft());
+            long startOffset = Math.max(offset, share.partition().log().logStartOffset());
+            table.partitions().read(share.target().name(), startOffset, READ_BYTES, table.turn(), this);
+            share.recount();
+        }
+    }
+
+    /** The number of further records whose keys may be read now. */
+    private int recordsWithRoom() {
+        long offset = records.firstUnknownOffset();
+        if (offset >= records.roomEndOffset()) {
+            return 0;
+        }
+        int wanted = Math.clamp(
+                share.boundOffset() - offset, 0, share.settings().limits().recordLocksMax());
+        StateBudget budget = table.partitions().environment().budget();
+        if (budget.fits((long) LedShare.SPAN_BYTES * wanted + budget.limitBytes() / FREE_PART_OF_BUDGET)) {
+            return wanted;
+        }
+        return records.keyCount() < ASSURED_KEYS ? Math.min(wanted, ASSURED_KEYS) : 0;
+    }
+
+    /** The most keys that the running read can bring. They count at once, since many partitions may read together. */
+    int awaitedKeys() {
+        return scan == null ? 0 : scan.recordsMax();
+    }
+
     private void lookForHoldUp(long nowMs) {
-        boolean isFull = Math.max(records.roomEndOffset(), records.firstUnknownOffset()) < share.boundOffset();
+        boolean isFull = records.firstUnknownOffset() < share.boundOffset() && recordsWithRoom() == 0;
         Optional<OldestKey> oldest = records.oldestKey().filter(any -> isFull);
         oldestSinceMs = oldest.map(OldestKey::key).equals(oldestKey) ? oldestSinceMs : nowMs;
         oldestKey = oldest.map(OldestKey::key);

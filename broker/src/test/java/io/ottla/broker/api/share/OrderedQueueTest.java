@@ -13,6 +13,7 @@ import io.ottla.broker.data.share.state.ShareStates;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
 import io.ottla.storage.budget.StateBudget;
+import io.ottla.storage.budget.StateKind;
 import io.ottla.wire.batch.BatchBuilder;
 import io.ottla.wire.batch.Compression;
 import java.util.ArrayList;
@@ -36,11 +37,15 @@ class OrderedQueueTest {
     }
 
     private void append(Compression compression, String keys) {
+        append(0, compression, keys);
+    }
+
+    private void append(int partition, Compression compression, String keys) {
         BatchBuilder batch = new BatchBuilder().compression(compression);
         for (String key : keys.strip().split(" ", -1)) {
             batch.append(queue.broker.nowMs(), key.equals("-") ? null : Records.bytes(key), Records.bytes(key));
         }
-        queue.requests.append(SimulatedQueue.TOPIC, 0, Records.records(batch));
+        queue.requests.append(SimulatedQueue.TOPIC, partition, Records.records(batch));
     }
 
     private static List<String> values(Worker worker) {
@@ -192,5 +197,24 @@ class OrderedQueueTest {
         append(Compression.NONE, "a a b");
 
         assertThat(worker.acquired()).containsExactly("0:0-0 x1", "0:2-2 x1");
+    }
+
+    @Test
+    void theKeysOfABacklogLeaveRoomInTheBudget() {
+        String keys = IntStream.range(0, 2_000).mapToObj(Integer::toString).collect(Collectors.joining(" "));
+        append(0, Compression.NONE, keys);
+        append(1, Compression.NONE, keys);
+        var name = queue.broker.partition(SimulatedQueue.TOPIC, 0).name();
+        StateBudget budget =
+                queue.broker.service.partitions().tableOf(name).environment().budget();
+        long lineBytes = budget.limitBytes() / 4 * 3;
+        budget.open(StateKind.SESSIONS).set(lineBytes - budget.usedBytes() - 600_000);
+
+        queue.worker(0, 1).fetch(request -> request.maxRecords(1));
+
+        assertThat(budget.usedBytes()).isLessThan(lineBytes);
+        for (int partition = 0; partition < 2; partition++) {
+            assertThat(queue.worker(partition).fetch().acquired()).isNotEmpty();
+        }
     }
 }

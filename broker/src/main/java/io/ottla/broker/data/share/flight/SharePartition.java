@@ -96,7 +96,12 @@ public final class SharePartition<W> {
 
     /** The number of known keys, and of ranges whose records differ from their neighbours. The heap in use follows it. */
     public int spanCount() {
-        return window.spanCount() + (order == null ? 0 : order.size());
+        return window.spanCount() + keyCount();
+    }
+
+    /** The number of records that are in the line of their key. */
+    public int keyCount() {
+        return order == null ? 0 : order.size();
     }
 
     /** Deliveries stop while writes fail, since the next leader would repeat them all. */

@@ -53,6 +53,10 @@ public final class KeyScan implements BatchTaker {
         this.nextOffset = firstOffset;
     }
 
+    public int recordsMax() {
+        return recordsMax;
+    }
+
     @Override
     public boolean wantsMore() {
         return endOffset < roomEndOffset;

@@ -29,7 +29,8 @@ class KeyScanTest {
         SimpleRecord[] records = Stream.of("a", "b", "c")
                 .map(key -> new SimpleRecord(1, key.getBytes(UTF_8), new byte[1]))
                 .toArray(SimpleRecord[]::new);
-        return MemoryRecords.withRecords((byte) magic, 10, Compression.of(compression).build(), records)
+        return MemoryRecords.withRecords(
+                        (byte) magic, 10, Compression.of(compression).build(), records)
                 .buffer();
     }
 
@@ -38,7 +39,8 @@ class KeyScanTest {
         scan.offer(10, 12, false);
         scan.run(piece);
         return scan.keys().records().stream()
-                .map(entry -> entry.offset() + (entry.key() == null ? "" : entry.key().text()))
+                .map(entry ->
+                        entry.offset() + (entry.key() == null ? "" : entry.key().text()))
                 .toList();
     }
 
@@ -77,9 +79,7 @@ class KeyScanTest {
                     .getDeclaredMethod("keysFrom", long.class, ByteBuffer.class);
             keysFrom.setAccessible(true);
 
-            assertThatThrownBy(() -> keysFrom.invoke(null, 10, piece))
-                    .cause()
-                    .hasMessageContaining("lz4 records need");
+            assertThatThrownBy(() -> keysFrom.invoke(null, 10, piece)).cause().hasMessageContaining("lz4 records need");
         }
     }
 }
