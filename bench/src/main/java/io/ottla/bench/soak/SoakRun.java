@@ -74,7 +74,7 @@ final class SoakRun {
                 Cluster cluster = new Cluster(recorder)) {
             cluster.found(folder, Rounds.steadyNode(plan.seed()));
             try (Stage stage = new Stage(recorder, cluster.clientSettings(), folder, plan.acks());
-                    Load load = new Load(stage, plan.seed())) {
+                    Load load = new Load(stage, cluster.registries(), cluster.secondSite(), plan.seed())) {
                 new SoakRun(plan, out, recorder, cluster, stage, load).run();
             }
         }

@@ -25,8 +25,8 @@ public record NodeSecurity(
     private static final String TLS_AND_LOGIN = "SASL_SSL";
     private static final String SCRAM = "SCRAM-SHA-512";
     private static final String PLAIN = "PLAIN";
-    private static final String USER = "node";
-    private static final String PASSWORD = "node-secret";
+    public static final String USER = "node";
+    public static final String PASSWORD = "node-secret";
     private static final String LOGIN = " required username=\"" + USER + "\" password=\"" + PASSWORD + "\"";
     private static final Map<String, String> JAAS = Map.of(
             SCRAM,

@@ -21,6 +21,8 @@ public record Anomaly(Kind kind, String text, List<Long> lines) {
         DELETED_KEY_RETURNS,
         SHARE_RECORD_LOST,
         SHARE_RECORD_REDELIVERED,
+        KEY_OUT_OF_ORDER,
+        SCHEMA_CHANGED,
         NO_PROGRESS,
         NODE_DIED,
         GROWTH,

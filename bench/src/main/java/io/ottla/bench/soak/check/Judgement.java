@@ -18,6 +18,8 @@ public record Judgement(Findings findings, List<Trend> trends) {
                 new CopyCheck(facts, findings),
                 new KeyCheck(facts, findings),
                 new ShareCheck(facts, findings),
+                new KeyOrderCheck(facts, findings),
+                new SchemaCheck(findings),
                 new ProgressCheck(facts, findings),
                 growth);
         history.replay(entry -> checks.forEach(check -> check.see(entry)));

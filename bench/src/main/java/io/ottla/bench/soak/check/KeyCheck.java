@@ -44,7 +44,9 @@ final class KeyCheck implements Check {
 
     @Override
     public void see(Entry entry) {
-        if (entry.event() instanceof Sent sent && sent.key() != Event.NONE) {
+        if (entry.event() instanceof Sent sent
+                && sent.key() != Event.NONE
+                && facts.settings(sent.log()).isCompacted()) {
             Write write = facts.write(sent.id());
             if (write.mayShowAt(Long.MAX_VALUE)) {
                 Keys keys = keys(sent.log());

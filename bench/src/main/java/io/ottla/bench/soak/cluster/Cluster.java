@@ -13,6 +13,7 @@ import io.ottla.compat.process.Networks;
 import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.compat.process.TlsSockets;
 import io.ottla.testkit.SmallDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,6 +40,7 @@ public final class Cluster implements AutoCloseable {
     private final List<SmallDisk> disks = new ArrayList<>();
     private final Thread atExit = new Thread(this::end, "end of the nodes");
     private volatile Networks networks;
+    private volatile SecondSite secondSite;
     private NodeSecurity security;
     private Founders founders;
 
@@ -70,6 +72,7 @@ public final class Cluster implements AutoCloseable {
             nodes.add(node);
         }
         nodes.forEach(Node::launch);
+        secondSite = new SecondSite(folder.resolve("mirror"), clientSettings());
         nodes.forEach(node -> node.process().awaitReady());
     }
 
@@ -178,9 +181,24 @@ public final class Cluster implements AutoCloseable {
                 nodes.stream().map(node -> node.process().bootstrap()).collect(Collectors.joining(",")));
     }
 
+    public List<Registry> registries() throws IOException {
+        Path authority = Path.of(clientSettings().get("ssl.truststore.location").toString());
+        var tls = TlsSockets.contextTrusting(authority).getSocketFactory();
+        return nodes.stream()
+                .map(node -> new Registry(node.settings().properties().get(Registry.LISTENER), tls))
+                .toList();
+    }
+
+    public SecondSite secondSite() {
+        return secondSite;
+    }
+
     /** Also runs when the JVM is told to end. The disks have their own hooks for that. */
     private void end() {
         try {
+            if (secondSite != null) {
+                secondSite.close();
+            }
             for (Node node : nodes) {
                 node.close();
             }

@@ -2,6 +2,7 @@ package io.ottla.bench.soak.cluster;
 
 import io.ottla.compat.process.BrokerNetwork;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.FreePorts;
 import java.nio.file.Path;
 
 /** The settings of each node. All that expires or rolls does so within minutes, so that a run reaches a steady state. */
@@ -68,6 +69,7 @@ final class NodeSettings {
         TargetSettings settings = TargetSettings.in(folder.resolve("node-" + id))
                 .at(network.withVariables(options))
                 .with("node.id", Integer.toString(id));
+        settings = settings.with(Registry.LISTENER, settings.host() + ":" + FreePorts.pick());
         for (String line : ALL.lines().filter(line -> !line.isEmpty()).toList()) {
             String[] keyAndValue = line.split("=", 2);
             settings = settings.with(keyAndValue[0], keyAndValue[1]);

@@ -70,6 +70,12 @@ public sealed interface Event {
     /** A member of a share group has got records. */
     record Delivered(String client, String group, String log, List<Long> offsets, List<Long> ids) implements Records {}
 
+    /** A share group has {@code ottla.share.order=key}. */
+    record KeepsOrder(String group) implements Event {}
+
+    /** The registry has named this id for a schema, or this schema for an id; {@link #NONE} if it knows none. */
+    record SchemaSeen(long id, long schema) implements Event {}
+
     record Accepting(String group, String log, List<Long> offsets) implements Event {}
 
     record Accepted(String client, String group, String log, List<Long> offsets) implements Event {}

@@ -1,10 +1,14 @@
 package io.ottla.bench.soak.load;
 
+import io.ottla.bench.soak.history.Event;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /** Sends records without waiting for their answers, so that several requests are under way in a failover. */
 final class IdempotentWriter implements Workload {
+    /** Of the tiered topic, for the share group that keeps their order. */
+    private static final int KEYS = 50;
+
     private final Stage stage;
 
     IdempotentWriter(Stage stage) {
@@ -19,7 +23,10 @@ final class IdempotentWriter implements Workload {
             while (life.goesOnAfter(500)) {
                 TopicPartition log = life.pick(Topic.WRITTEN);
                 for (int left = life.random().nextInt(1, 20); left > 0; left--) {
-                    var unused = sender.send(log).thenRun(life::progressed);
+                    long key = log.topic().equals(Topic.TIERED.name())
+                            ? life.random().nextInt(KEYS)
+                            : Event.NONE;
+                    var unused = sender.send(log, key, false, Event.NONE).thenRun(life::progressed);
                 }
             }
         }

@@ -1,5 +1,7 @@
 package io.ottla.bench.soak.load;
 
+import io.ottla.bench.soak.cluster.Registry;
+import io.ottla.bench.soak.cluster.SecondSite;
 import io.ottla.bench.soak.history.Event;
 import io.ottla.bench.soak.history.Event.Drained;
 import java.util.HashMap;
@@ -18,9 +20,9 @@ public final class Load implements AutoCloseable {
     private final List<Application> applications;
 
     /** Creates the topics, and starts the applications. */
-    public Load(Stage stage, long seed) {
+    public Load(Stage stage, List<Registry> registries, SecondSite secondSite, long seed) {
         this.stage = stage;
-        applications = Workloads.on(stage);
+        applications = Workloads.on(stage, registries, secondSite);
         SplittableRandom random = new SplittableRandom(seed);
         applications.forEach(application -> application.start(stage, random.split()));
     }

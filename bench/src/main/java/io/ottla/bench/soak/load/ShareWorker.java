@@ -3,6 +3,7 @@ package io.ottla.bench.soak.load;
 import io.ottla.bench.soak.history.Event.Accepted;
 import io.ottla.bench.soak.history.Event.Accepting;
 import io.ottla.bench.soak.history.Event.Delivered;
+import io.ottla.bench.soak.history.Event.KeepsOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,23 +28,37 @@ import org.apache.kafka.common.serialization.LongDeserializer;
 
 /** Works off records in a share group. It releases some at their first delivery, and accepts the others. */
 final class ShareWorker implements Follower {
-    private static final String GROUP = "workers";
 
     /** Shorter than a failover. So the late answer of a frozen leader never follows the answers of the next one. */
     private static final int REQUEST_TIMEOUT_MS = 2_500;
 
     private final Stage stage;
+    private final String group;
+    private final Topic topic;
     private final LongAdder accepted;
     private final LongAdder repeated;
 
-    ShareWorker(Stage stage) {
+    static ShareWorker ofJobs(Stage stage) {
+        return new ShareWorker(stage, "workers", Topic.PLAIN, "none");
+    }
+
+    static ShareWorker keepingOrder(Stage stage) {
+        stage.note(new KeepsOrder("ordered"));
+        return new ShareWorker(stage, "ordered", Topic.TIERED, "key");
+    }
+
+    private ShareWorker(Stage stage, String group, Topic topic, String order) {
         this.stage = stage;
-        stage.lasting(Topic.PLAIN);
+        this.group = group;
+        this.topic = stage.lasting(topic);
         accepted = stage.counter("share records accepted");
         repeated = stage.counter("share records delivered again");
         Map<ConfigResource, Collection<AlterConfigOp>> settings = Map.of(
-                new ConfigResource(ConfigResource.Type.GROUP, GROUP),
-                List.of(set("share.auto.offset.reset", "earliest"), set("share.isolation.level", "read_committed")));
+                new ConfigResource(ConfigResource.Type.GROUP, group),
+                List.of(
+                        set("share.auto.offset.reset", "earliest"),
+                        set("share.isolation.level", "read_committed"),
+                        set("ottla.share.order", order)));
         stage.insist("the settings of the share group", () -> {
             stage.admin().incrementalAlterConfigs(settings).all().get();
             return true;
@@ -60,7 +75,7 @@ final class ShareWorker implements Follower {
                 "client.id",
                 life.client(),
                 "group.id",
-                GROUP,
+                group,
                 "share.acknowledgement.mode",
                 "explicit",
                 "request.timeout.ms",
@@ -68,7 +83,7 @@ final class ShareWorker implements Follower {
         ShareConsumer<Long, byte[]> worker =
                 new KafkaShareConsumer<>(settings, new LongDeserializer(), new ByteArrayDeserializer());
         try {
-            worker.subscribe(List.of(Topic.PLAIN.name()));
+            worker.subscribe(List.of(topic.name()));
             while (life.goesOnAfter(1_000)) {
                 ConsumerRecords<Long, byte[]> polled = worker.poll(Receiver.POLL);
                 Map<TopicPartition, List<Long>> accepting = new HashMap<>();
@@ -77,7 +92,7 @@ final class ShareWorker implements Follower {
                     List<Long> offsets = accepting.get(log.topicPartition());
                     if (failure.isEmpty() && offsets != null) {
                         stage.note(new Accepted(
-                                life.client(), GROUP, log.topicPartition().toString(), offsets));
+                                life.client(), group, log.topicPartition().toString(), offsets));
                         accepted.add(offsets.size());
                         life.progressed();
                     }
@@ -95,7 +110,7 @@ final class ShareWorker implements Follower {
             List<ConsumerRecord<Long, byte[]>> records,
             Life life) {
         stage.note(
-                new Delivered(life.client(), GROUP, log.toString(), Payloads.offsets(records), Payloads.ids(records)));
+                new Delivered(life.client(), group, log.toString(), Payloads.offsets(records), Payloads.ids(records)));
         List<Long> offsets = new ArrayList<>();
         for (ConsumerRecord<Long, byte[]> record : records) {
             boolean isFirst = record.deliveryCount().orElseThrow() == 1;
@@ -107,21 +122,21 @@ final class ShareWorker implements Follower {
                 offsets.add(record.offset());
             }
         }
-        stage.note(new Accepting(GROUP, log.toString(), offsets));
+        stage.note(new Accepting(group, log.toString(), offsets));
         return offsets;
     }
 
     @Override
     public List<Topic> sources() {
-        return List.of(Topic.PLAIN);
+        return List.of(topic);
     }
 
     @Override
     public Map<TopicPartition, Long> offsets() throws ExecutionException, InterruptedException {
         return Follower.numbers(
                 stage.admin()
-                        .listShareGroupOffsets(Map.of(GROUP, new ListShareGroupOffsetsSpec()))
-                        .partitionsToOffsetInfo(GROUP)
+                        .listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
+                        .partitionsToOffsetInfo(group)
                         .get(),
                 SharePartitionOffsetInfo::startOffset);
     }

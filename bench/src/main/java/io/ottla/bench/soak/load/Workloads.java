@@ -1,5 +1,7 @@
 package io.ottla.bench.soak.load;
 
+import io.ottla.bench.soak.cluster.Registry;
+import io.ottla.bench.soak.cluster.SecondSite;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -7,19 +9,22 @@ import java.util.stream.Stream;
 final class Workloads {
     private Workloads() {}
 
-    static List<Application> on(Stage stage) {
+    static List<Application> on(Stage stage, List<Registry> registries, SecondSite secondSite) {
         return Stream.of(
                         Application.pair("writer", new IdempotentWriter(stage)),
                         Application.pair("transactor", new TransactionalWriter(stage)),
                         Application.pair("classic", new GroupReader(stage, "classic")),
                         Application.pair("consumer", new GroupReader(stage, "consumer")),
-                        Application.pair("worker", new ShareWorker(stage)),
+                        Application.pair("worker", ShareWorker.ofJobs(stage)),
+                        Application.pair("ordered", ShareWorker.keepingOrder(stage)),
                         Application.pair("copier", new Copier(stage)),
                         Application.pair("streams", new StreamsCopier(stage)),
                         Application.one("keys", new KeyWriter(stage, false)),
                         Application.one("transacted-keys", new KeyWriter(stage, true)),
                         Application.one("scanner", new KeyScanner(stage)),
                         Application.one("auditor", new Auditor(stage)),
+                        Application.one("schemas", new SchemaUser(stage, registries)),
+                        Application.one("mirror", new MirrorReader(stage, secondSite)),
                         Application.one("mover", new Mover(stage)),
                         Application.one("passing", new PassingTopics(stage)))
                 .flatMap(List::stream)
