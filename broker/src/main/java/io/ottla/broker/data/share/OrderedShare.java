@@ -196,7 +196,7 @@ final class OrderedShare implements PartitionReader {
     private void unpackingFailed(Throwable cause) {
         Partition partition = share.partition();
         if (cause instanceof CorruptLogException
-                && !table.partitions().sources().isRemote(partition, records.firstUnknownOffset())) {
+                && !table.partitions().sources().isRemote(partition, scan.keys().firstOffset())) {
             // The next read is checked first. It ends before the damage, and reports it.
             partition.log().coldReads().distrust();
         }

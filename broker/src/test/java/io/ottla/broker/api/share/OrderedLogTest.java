@@ -1,6 +1,7 @@
 package io.ottla.broker.api.share;
 
 import static io.ottla.broker.api.share.SimulatedQueue.ACCEPT;
+import static io.ottla.broker.api.share.SimulatedQueue.REJECT;
 import static io.ottla.broker.api.share.SimulatedQueue.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -105,5 +106,23 @@ class OrderedLogTest {
         worker.fetch(request -> request.maxWaitMs(0));
 
         assertThat(worker.answers()).allMatch(answer -> answer.errorCode() == 0);
+    }
+
+    @Test
+    void theOrderCanEndWhileAReadFails() throws IOException {
+        appendDamaged("a");
+        queue.states.hold();
+        Worker worker = queue.worker(0).fetch();
+        queue.states.letGo();
+        queue.broker.turnShards();
+        queue.broker.turnShards();
+
+        queue.setWithoutSettling("ottla.share.order", "none");
+        queue.broker.advanceShardsOnly(1_000);
+        queue.broker.turnShards();
+        queue.broker.turnShards();
+        queue.broker.settle();
+
+        assertThat(worker.acknowledge(0, REJECT).acknowledgeError()).isEqualTo(ErrorCode.NONE);
     }
 }

@@ -82,11 +82,17 @@ final class SimulatedQueue {
     }
 
     void set(String key, String value) {
-        publish(new ConfigRecord()
+        setWithoutSettling(key, value);
+        broker.settle();
+    }
+
+    void setWithoutSettling(String key, String value) {
+        broker.apply(new ConfigRecord()
                 .resourceType(ConfigResource.Type.GROUP.id())
                 .resourceName(GROUP)
                 .name(key)
                 .value(value));
+        broker.publishWithoutSettling();
     }
 
     private void publish(ApiMessage record) {
