@@ -140,10 +140,18 @@ await check('a stopped group names the command that deletes it, where the consol
 
 await check('a share group names the brokers whose deliveries are missing', async () => {
   const { show } = await open(503)
-  const deliveries = { broker: 1, partitionCount: 0, otherLeaders: [2, 3] }
+  const deliveries = { broker: 1, partitionCount: 0, otherLeaders: [2, 3], holdUps: [] }
   const text = show("group('workers')", { ...group, positions: [], positionCount: 2, deliveries })
   match(text, /leads 0 of 2 partitions.*broker 2 and of broker 3/)
   doesNotMatch(text, /In flight/)
+})
+
+await check('a share group names the keys that hold it up, unless they are hidden', async () => {
+  const { show } = await open(503)
+  const holdUps = ['a\u202eb', '', null].map((key, partition) => ({ topic: 'jobs', partition, offset: 7, records: 3, key }))
+  const deliveries = { broker: 1, partitionCount: 0, otherLeaders: [], holdUps }
+  const text = show("group('workers')", { ...group, positions: [], positionCount: 3, deliveries })
+  match(text, /The key "a‹202e›b".*partition 0, with 3 unfinished records from offset 7.*The key "".*partition 1.*A key.*partition 2/)
 })
 
 await check('the readers of a topic are unknown while groups are missing', async () => {
