@@ -87,7 +87,7 @@ final class QueueShow implements Show {
             tracking.begin();
             long sinceNanos = System.nanoTime();
             while (!tracking.isComplete()) {
-                pause(TICK, sinceNanos, "all steps to be told");
+                pause(TICK, sinceNanos, "all steps to be done");
             }
             return tracking.judge();
         }

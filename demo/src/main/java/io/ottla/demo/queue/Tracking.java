@@ -66,8 +66,8 @@ public final class Tracking implements AutoCloseable {
                     boolean fails =
                             step.equals(FAILS_ONCE) && record.deliveryCount().orElseThrow() == 1;
                     out.printf(
-                            "%-11s %s: \"%s\" %s%n",
-                            name, step.order(), step.name(), fails ? "fails, and is released" : "is told");
+                            "%-11s %s: step \"%s\" %s%n",
+                            name, step.order(), step.name(), fails ? "fails, and is released" : "is done");
                     if (!fails) {
                         told.add(step);
                     }
