@@ -126,7 +126,8 @@ final class ReportProgram extends ClientCommand {
         String servers = addresses.stream().map(PeerAddress::toString).collect(Collectors.joining(","));
         say("Asking the cluster at " + servers + ".");
         Surveyor surveyor = new Surveyor(security, addresses);
-        Optional<Status> status = archive.attempt("status", () -> Status.of(surveyor.survey(Survey.Purpose.STATUS)));
+        Optional<Status> status = archive.attempt(
+                "status", () -> Status.of(surveyor.survey(Survey.Purpose.STATUS).withoutKeys()));
         if (status.isPresent()) {
             CommandLines commands = new CommandLines(List.of(SERVERS, servers));
             archive.add(

@@ -6,6 +6,7 @@ import io.ottla.broker.node.machine.Machine;
 import io.ottla.broker.observe.status.ClusterState;
 import io.ottla.broker.observe.status.rule.Status;
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Viewer;
 import io.ottla.broker.schemas.SchemaService;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,8 @@ public final class InspectedNode {
     /** The broker's findings about itself, each with its cause, for a viewer with these rights. */
     public List<String> conditions(Set<String> topics, boolean seesCluster) {
         List<Sign> signs = Sign.shown(
-                start.broker().orElseThrow().findings().signs().get(), topics::contains, topics::contains, seesCluster);
+                start.broker().orElseThrow().findings().signs().get(),
+                new Viewer(seesCluster, topics::contains, topics::contains, group -> true));
         // A sign may be about another broker.
         List<ClusterState.Broker> brokers = IntStream.rangeClosed(0, BROKER_ID_MAX)
                 .mapToObj(id -> new ClusterState.Broker(

@@ -7,6 +7,7 @@ import io.ottla.broker.dispatch.Responder;
 import io.ottla.broker.observe.status.sign.HangNotices;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.SignsField;
+import io.ottla.broker.observe.status.sign.Viewer;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.access.ResourceKind;
 import io.ottla.wire.api.ApiKey;
@@ -17,7 +18,6 @@ import io.ottla.wire.message.DescribeClusterResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -92,9 +92,12 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
     }
 
     private List<RawTaggedField> signsFor(RequestContext context) {
-        Predicate<String> seesTopic = topic -> context.access().sees(Operation.DESCRIBE, ResourceKind.TOPIC, topic);
-        Predicate<String> readsTopic = topic -> context.access().sees(Operation.READ, ResourceKind.TOPIC, topic);
-        return SignsField.of(Sign.shown(signs.get(), seesTopic, readsTopic, true));
+        Viewer viewer = new Viewer(
+                true,
+                topic -> context.access().sees(Operation.DESCRIBE, ResourceKind.TOPIC, topic),
+                topic -> context.access().sees(Operation.READ, ResourceKind.TOPIC, topic),
+                group -> context.access().sees(Operation.DESCRIBE, ResourceKind.GROUP, group));
+        return SignsField.of(Sign.shown(signs.get(), viewer));
     }
 
     private DescribeClusterResponse answer(RequestContext context, DescribeClusterRequest request) {

@@ -251,8 +251,18 @@ final class Api {
             return page;
         }
         JsonObject deliveries = Deliveries.of(view.snapshot(), group, home.brokerId(), queues.read());
+        return page.put("deliveries", Deliveries.withHoldUps(deliveries, group, queues.holdUpsOf(name), this::mayRead));
+    }
+
+    /** False also if the broker does not answer: a page then lacks only a key. */
+    private boolean mayRead(String topic) {
+        if (findings.isDiskHanging().getAsBoolean()) {
+            return false;
+        }
         try (ClusterClient client = new ClusterClient(home, LEADER_TIMEOUT_MS)) {
-            return page.put("deliveries", Deliveries.withHoldUps(deliveries, group, queues.holdUpsOf(name), client));
+            return Topics.withRights(client, List.of(topic)).topics().stream().anyMatch(Topics::mayRead);
+        } catch (IOException silent) {
+            return false;
         }
     }
 
@@ -261,9 +271,7 @@ final class Api {
         View view = watch.viewUnless(findings.isDiskHanging());
         String key = findings.isDiskHanging().getAsBoolean() ? "hanging " + address : address;
         return view.pages().get(key, () -> {
-            Snapshot snapshot = view.snapshot();
-            Findings own =
-                    findings.in(snapshot.topics().keySet(), snapshot.sight().hasCluster());
+            Findings own = findings.shownTo(view.snapshot().viewer(this::mayRead));
             return Pages.now(view, conditions(view, own), own, home.brokerId());
         });
     }

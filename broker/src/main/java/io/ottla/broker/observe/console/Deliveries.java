@@ -4,17 +4,15 @@ import io.ottla.broker.data.share.HoldUp;
 import io.ottla.broker.data.share.QueueFigures;
 import io.ottla.broker.data.share.ShareTarget;
 import io.ottla.broker.observe.lag.Position;
-import io.ottla.broker.peer.client.ClusterClient;
-import io.ottla.broker.peer.client.Topics;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.json.JsonObject;
-import java.io.IOException;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Renders what this broker has counted for a share group. Only the leader of a partition knows its deliveries. */
@@ -24,8 +22,8 @@ final class Deliveries {
     private Deliveries() {}
 
     /** Adds the keys that hold up the group's partitions. A key is null unless the viewer may read its topic. */
-    static JsonObject withHoldUps(JsonObject deliveries, Snapshot.Group group, List<HoldUp> all, ClusterClient viewer)
-            throws IOException {
+    static JsonObject withHoldUps(
+            JsonObject deliveries, Snapshot.Group group, List<HoldUp> all, Predicate<String> readsTopic) {
         Set<TopicPartition> seen =
                 group.positions().stream().map(Position::partition).collect(Collectors.toSet());
         List<HoldUp> shown = all.stream()
@@ -33,13 +31,11 @@ final class Deliveries {
                 .sorted(Comparator.comparing(HoldUp::partition))
                 .limit(HOLD_UPS_MAX)
                 .toList();
-        Set<String> topics = shown.stream().map(one -> one.partition().topic()).collect(Collectors.toSet());
-        Set<String> readable = topics.isEmpty()
-                ? Set.of()
-                : Topics.withRights(viewer, topics).topics().stream()
-                        .filter(Topics::mayRead)
-                        .map(topic -> topic.name())
-                        .collect(Collectors.toSet());
+        Set<String> readable = shown.stream()
+                .map(one -> one.partition().topic())
+                .distinct()
+                .filter(readsTopic)
+                .collect(Collectors.toSet());
         return deliveries.put(
                 "holdUps",
                 shown,

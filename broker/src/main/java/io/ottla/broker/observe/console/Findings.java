@@ -3,12 +3,12 @@ package io.ottla.broker.observe.console;
 import io.ottla.broker.data.follow.KeptOffsets;
 import io.ottla.broker.data.repair.ReplicaStatus;
 import io.ottla.broker.observe.status.sign.Sign;
+import io.ottla.broker.observe.status.sign.Viewer;
 import io.ottla.storage.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -25,17 +25,19 @@ public record Findings(boolean isDiskHanging, List<ReplicaStatus> replicas, List
             Supplier<List<KeptOffsets>> kept,
             Optional<Tiers> tiers,
             Supplier<List<Sign>> signs) {
-        /** Returns the findings in the topics that the brokers have named to a viewer. */
-        Findings in(Set<String> topics, boolean seesCluster) {
+        /** Returns the findings that a viewer may see. */
+        Findings shownTo(Viewer viewer) {
             return new Findings(
                     isDiskHanging.getAsBoolean(),
                     replicas.get().stream()
-                            .filter(one -> topics.contains(one.partition().topic()))
+                            .filter(one ->
+                                    viewer.seesTopic().test(one.partition().topic()))
                             .toList(),
                     kept.get().stream()
-                            .filter(one -> topics.contains(one.partition().topic()))
+                            .filter(one ->
+                                    viewer.seesTopic().test(one.partition().topic()))
                             .toList(),
-                    Sign.shown(signs.get(), topics::contains, topic -> false, seesCluster));
+                    Sign.shown(signs.get(), viewer));
         }
 
         boolean isTiered(String topic) {

@@ -2,6 +2,7 @@ package io.ottla.broker.observe.console;
 
 import io.ottla.broker.observe.console.spread.Imbalance;
 import io.ottla.broker.observe.lag.Position;
+import io.ottla.broker.observe.status.sign.Viewer;
 import io.ottla.broker.peer.PeerAddress;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.broker.peer.client.GroupMembers;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The state of the cluster at one time. Immutable, and shared by all viewers of the console.
@@ -67,6 +69,13 @@ record Snapshot(
         boolean hasCluster() {
             return refused.isEmpty();
         }
+    }
+
+    /** The rights of the viewer. A snapshot lacks those to read. */
+    Viewer viewer(Predicate<String> readsTopic) {
+        Predicate<String> seesGroup = name ->
+                sight.isWhole() || (groups.containsKey(name) && groups.get(name).members() != null);
+        return new Viewer(sight.hasCluster(), topics::containsKey, readsTopic, seesGroup);
     }
 
     /** A copy in which the topics of {@code newer} replace those of the same names. */

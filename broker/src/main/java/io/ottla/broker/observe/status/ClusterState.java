@@ -46,6 +46,16 @@ public record ClusterState(
         return new ClusterState(takenAtMs, clusterId, renewed, quorum, topics, groups, transactions, gaps);
     }
 
+    /** This state without the keys of records. */
+    public ClusterState withoutKeys() {
+        ClusterState state = this;
+        for (Broker broker : brokers) {
+            state = state.withSigns(
+                    broker.id(), broker.signs().stream().map(Sign::withoutKey).toList());
+        }
+        return state;
+    }
+
     /** The ids of the brokers that serve clients. */
     public Set<Integer> runningIds() {
         return brokers.stream()

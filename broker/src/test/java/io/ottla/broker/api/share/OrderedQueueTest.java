@@ -177,13 +177,7 @@ class OrderedQueueTest {
         append(Compression.NONE, "other");
         queue.broker.advance(12_000);
 
-        List<Sign> signs = queue.shares.holdUps().stream().map(Signs::of).toList();
-        assertThat(Sign.shown(signs, topic -> true, topic -> true, true))
-                .map(Sign::detail)
-                .containsExactly("0 hot");
-        assertThat(Sign.shown(signs, topic -> true, topic -> false, true))
-                .map(Sign::detail)
-                .containsExactly("0");
+        assertThat(queue.shares.holdUps()).map(Signs::of).map(Sign::detail).containsExactly("0 hot");
         worker.acknowledge(0, ACCEPT);
         queue.broker.advance(2_000);
         assertThat(queue.shares.holdUps()).isEmpty();

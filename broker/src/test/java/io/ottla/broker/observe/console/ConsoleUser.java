@@ -10,14 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /** For tests: asks a broker's console as a user does who has given the browser a name and a password. */
-record ConsoleUser(HttpClient browser, String console, String name, String password) {
+public record ConsoleUser(HttpClient browser, String console, String name, String password) {
 
     /** A viewer of a console without logins. */
     static ConsoleUser of(Ottla broker) {
         return of(broker, "", "");
     }
 
-    static ConsoleUser of(Ottla broker, String name, String password) {
+    public static ConsoleUser of(Ottla broker, String name, String password) {
         return new ConsoleUser(
                 HttpClient.newHttpClient(), "http://" + broker.consoleEndpoint().orElseThrow(), name, password);
     }
@@ -40,7 +40,7 @@ record ConsoleUser(HttpClient browser, String console, String name, String passw
     }
 
     /** Asks until the answer has a text, in which apostrophes stand for quotes. The test's timeout ends the wait. */
-    String await(String path, String text) throws IOException, InterruptedException {
+    public String await(String path, String text) throws IOException, InterruptedException {
         String page;
         do {
             page = get(path).body();

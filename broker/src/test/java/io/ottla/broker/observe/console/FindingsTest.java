@@ -12,6 +12,7 @@ import io.ottla.broker.observe.status.Level;
 import io.ottla.broker.observe.status.rule.Facts;
 import io.ottla.broker.observe.status.sign.Sign;
 import io.ottla.broker.observe.status.sign.Signs;
+import io.ottla.broker.observe.status.sign.Viewer;
 import io.ottla.broker.peer.client.ClusterClient;
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.budget.StateBudget;
@@ -88,7 +89,7 @@ class FindingsTest {
         var source =
                 new Findings.Source(() -> false, List::of, List::of, Optional.empty(), () -> Signs.ofBudget(budget));
 
-        Condition first = Condition.of(new Facts().state(), HEALTHY, source.in(Set.of(), seesCluster), 1)
+        Condition first = Condition.of(new Facts().state(), HEALTHY, source.shownTo(viewer(Set.of(), seesCluster)), 1)
                 .getFirst();
 
         assertThat(first.level()).isEqualTo(level);
@@ -104,7 +105,8 @@ class FindingsTest {
                 Optional.empty(),
                 List::of);
 
-        assertThat(source.in(Set.of("t"), true).toJson().toString()).isEqualToIgnoringWhitespace("""
+        assertThat(source.shownTo(viewer(Set.of("t"), true)).toJson().toString())
+                .isEqualToIgnoringWhitespace("""
                 {"diskHanging": false, "replicaCount": 1, "replicas": [
                   {"topic": "t", "partition": 1, "state": "repairing", "since": 7, "damage": [{"first": 10, "last": 19}]}],
                  "keptCount": 1, "kept": [{"topic": "t", "partition": 0, "committed": 3, "unconfirmed": 5}]}
@@ -141,5 +143,9 @@ class FindingsTest {
                 () -> 0);
 
         assertThat(new String(api.get("now", null), StandardCharsets.UTF_8)).contains("A disk of this broker hangs");
+    }
+
+    private static Viewer viewer(Set<String> topics, boolean seesCluster) {
+        return new Viewer(seesCluster, topics::contains, topics::contains, group -> true);
     }
 }

@@ -17,7 +17,7 @@ public record RecordKey(String head, int size, int checksum) {
     public static final int BYTES_MAX = 64 << 10;
 
     private static final int HEAD_BYTES = 64;
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}\"\\x{FFFD}]");
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}\\x{FFFD}]");
 
     /** @param bytes may be null if the size is above {@link #BYTES_MAX} */
     public static RecordKey of(ByteBuffer bytes, int size) {
@@ -33,7 +33,7 @@ public record RecordKey(String head, int size, int checksum) {
         return new RecordKey(new String(head, StandardCharsets.ISO_8859_1), size, (int) checksum.getValue());
     }
 
-    /** The key's beginning for people: as text if it is printable and has no quotes, and else in hexadecimal digits. */
+    /** The key's beginning for people: as text if it is printable, and else in hexadecimal digits. */
     public String text() {
         byte[] bytes = head.getBytes(StandardCharsets.ISO_8859_1);
         boolean isCut = size > bytes.length;

@@ -53,7 +53,7 @@ record SignRules(int brokerId, Sign sign) {
 
     private Finding of(Kind kind, String sentence) {
         String topic = sign.partition().map(TopicPartition::topic).orElse(null);
-        return Finding.of(kind, new Subject(brokerId, topic, null), sentence);
+        return Finding.of(kind, new Subject(brokerId, topic, sign.group().orElse(null)), sentence);
     }
 
     private String broker() {
@@ -173,11 +173,12 @@ record SignRules(int brokerId, Sign sign) {
                 .remedy("Correct the topic's settings, its replicas or the brokers' rights. No restart is needed.");
     }
 
-    /** A report leaves out all text in quotes, and so the key. */
     private Finding keyHoldsUp() {
         String[] words = sign.detail().split(" ", 2);
         String key = words.length == 1 ? "A key" : "The key \"" + words[1] + "\"";
-        return of(Kind.KEY_HOLDS_UP, key + " holds up a share group in " + partitions())
+        String group = sign.group().map(id -> "group " + Words.name(id)).orElse("a group");
+        String others = sign.amount() > 1 ? "; " + broker() + " has " + some(sign.amount(), "such key") : "";
+        return of(Kind.KEY_HOLDS_UP, key + " holds up " + group + " in " + firstPartition() + others)
                 .because(
                         "Its record at offset " + words[0]
                                 + " is unfinished, and the window after it is full. The record is slow or fails, or the key has most of the records.")

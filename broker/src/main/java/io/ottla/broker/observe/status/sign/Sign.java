@@ -2,21 +2,25 @@ package io.ottla.broker.observe.status.sign;
 
 import io.ottla.storage.TopicPartition;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * A fault that only a broker itself knows, or the early sign of one. It has facts, and a rule words them.
  *
  * @param partition empty for a sign of the whole broker
+ * @param group empty, unless the sign is about a group's work in the partition
  * @param amount a count, unless the type says otherwise
  * @param detail empty, unless the type says otherwise
  */
-public record Sign(Type type, Optional<TopicPartition> partition, long amount, String detail) {
+public record Sign(Type type, Optional<TopicPartition> partition, Optional<String> group, long amount, String detail) {
+    private static final Comparator<Sign> BY_SUBJECT = Comparator.comparing((Sign sign) -> sign.partition.orElseThrow())
+            .thenComparing(sign -> sign.group.orElse(""));
+
     /** Their names travel between releases. */
     public enum Type {
         /** The amount is the id of the broker, which may be another one. The detail describes the work that waits. */
@@ -67,6 +71,10 @@ public record Sign(Type type, Optional<TopicPartition> partition, long amount, S
         KEY_HOLDS_UP
     }
 
+    public Sign(Type type, Optional<TopicPartition> partition, long amount, String detail) {
+        this(type, partition, Optional.empty(), amount, detail);
+    }
+
     public static Sign ofBroker(Type type, long amount, String detail) {
         return new Sign(type, Optional.empty(), amount, detail);
     }
@@ -77,40 +85,40 @@ public record Sign(Type type, Optional<TopicPartition> partition, long amount, S
 
     /**
      * Returns the signs that a viewer may see. Those of partitions become one for each type, with the first partition
-     * and the sum of the amounts. So the list stays short, and neither names nor counts hidden topics.
-     *
-     * @param readsTopic whether the viewer may read the records of a topic, and so their keys
-     * @param seesCluster whether the viewer may describe the cluster
+     * and the sum of the amounts. So the list stays short, and neither names nor counts hidden topics and groups.
      */
-    public static List<Sign> shown(
-            List<Sign> all, Predicate<String> seesTopic, Predicate<String> readsTopic, boolean seesCluster) {
+    public static List<Sign> shown(List<Sign> all, Viewer viewer) {
         List<Sign> shown = new ArrayList<>();
         Map<Type, Sign> ofPartitions = new EnumMap<>(Type.class);
         Map<String, Boolean> isSeen = new HashMap<>();
         for (Sign sign : all) {
             if (sign.partition.isPresent()) {
-                if (isSeen.computeIfAbsent(sign.partition.get().topic(), seesTopic::test)) {
+                if (isSeen.computeIfAbsent(sign.partition.get().topic(), viewer.seesTopic()::test)
+                        && sign.group.map(viewer.seesGroup()::test).orElse(true)) {
                     ofPartitions.merge(sign.type, sign, Sign::plus);
                 }
-            } else if (seesCluster) {
+            } else if (viewer.seesCluster()) {
                 shown.add(sign);
             } else if (sign.type == Type.STORE_FAILS) {
                 // Readers of any tiered topic notice this. Only the reason names the store.
                 shown.add(ofBroker(sign.type, sign.amount, ""));
             }
         }
-        ofPartitions.computeIfPresent(
-                Type.KEY_HOLDS_UP,
-                (type, sign) -> readsTopic.test(sign.partition.orElseThrow().topic())
-                        ? sign
-                        : new Sign(
-                                type, sign.partition, sign.amount, sign.detail.split(" ", 2)[0]));
-        shown.addAll(ofPartitions.values());
+        for (Sign sign : ofPartitions.values()) {
+            boolean hidesKey = sign.type == Type.KEY_HOLDS_UP
+                    && !viewer.readsTopic().test(sign.partition.orElseThrow().topic());
+            shown.add(hidesKey ? sign.withoutKey() : sign);
+        }
         return shown;
     }
 
+    /** This sign without the key of a record, which is the only content of a topic that a sign may have. */
+    public Sign withoutKey() {
+        return type == Type.KEY_HOLDS_UP ? new Sign(type, partition, group, amount, detail.split(" ", 2)[0]) : this;
+    }
+
     private Sign plus(Sign other) {
-        Sign first = partition.orElseThrow().compareTo(other.partition.orElseThrow()) <= 0 ? this : other;
-        return new Sign(type, first.partition, amount + other.amount, first.detail);
+        Sign first = BY_SUBJECT.compare(this, other) <= 0 ? this : other;
+        return new Sign(type, first.partition, first.group, amount + other.amount, first.detail);
     }
 }

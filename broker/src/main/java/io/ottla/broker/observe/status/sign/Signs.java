@@ -55,7 +55,8 @@ public final class Signs {
 
     public static Sign of(HoldUp holdUp) {
         String detail = holdUp.oldest().offset() + " " + holdUp.oldest().key().text();
-        return new Sign(Sign.Type.KEY_HOLDS_UP, Optional.of(holdUp.partition()), 1, detail);
+        return new Sign(
+                Sign.Type.KEY_HOLDS_UP, Optional.of(holdUp.partition()), Optional.of(holdUp.groupId()), 1, detail);
     }
 
     /** Refusals begin a little below the budget's limit, so this rounds up. */

@@ -17,9 +17,9 @@ import java.util.Optional;
  *
  * <pre>
  *   until the end:
- *     type, topic, detail   compact strings; the topic is empty for a sign of the whole broker
- *     partition             int32
- *     amount                int64
+ *     type, topic, group, detail   compact strings; the topic and the group are empty if the sign has none
+ *     partition                    int32
+ *     amount                       int64
  * </pre>
  *
  * <p>A reader skips the types that it does not know.
@@ -59,7 +59,11 @@ public final class SignsField {
     }
 
     private static List<String> texts(Sign sign) {
-        return List.of(sign.type().name(), sign.partition().orElse(NO_PARTITION).topic(), sign.detail());
+        return List.of(
+                sign.type().name(),
+                sign.partition().orElse(NO_PARTITION).topic(),
+                sign.group().orElse(""),
+                sign.detail());
     }
 
     /** Returns empty if the broker does not tell its signs, or not to this user. */
@@ -75,13 +79,14 @@ public final class SignsField {
         while (in.remaining() > 0) {
             String name = in.readString(true, false, "type");
             String topic = in.readString(true, false, "topic");
+            var group = Optional.of(in.readString(true, false, "group")).filter(id -> !id.isEmpty());
             String detail = in.readString(true, false, "detail");
             var partition =
                     Optional.of(new TopicPartition(topic, in.readInt32())).filter(any -> !topic.isEmpty());
             long amount = in.readInt64();
             Arrays.stream(Sign.Type.values())
                     .filter(type -> type.name().equals(name))
-                    .forEach(type -> signs.add(new Sign(type, partition, amount, detail)));
+                    .forEach(type -> signs.add(new Sign(type, partition, group, amount, detail)));
         }
         return signs;
     }

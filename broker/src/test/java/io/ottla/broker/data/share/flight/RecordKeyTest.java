@@ -28,7 +28,7 @@ class RecordKeyTest {
     void theTextIsShortAndPrintable() {
         assertThat(of("Bestellung für 7").text()).isEqualTo("Bestellung für 7");
         assertThat(of("\u001b[2J").text()).isEqualTo("0x1b5b324a");
-        assertThat(of("a\"b").text()).isEqualTo("0x612262");
+        assertThat(of("{\"id\":7}").text()).isEqualTo("{\"id\":7}");
         assertThat(of("x" + "ü".repeat(40)).text()).isEqualTo("x" + "ü".repeat(31) + "...");
     }
 }

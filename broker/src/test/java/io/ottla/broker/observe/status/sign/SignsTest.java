@@ -17,6 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A broker finds its signs, and tells a viewer those that the viewer may see. */
 class SignsTest {
+    private static final Viewer ADMIN = new Viewer(true, any -> true, any -> true, any -> true);
+
+    private static Sign heldUp(String group, long amount, String detail) {
+        return new Sign(
+                Sign.Type.KEY_HOLDS_UP, Optional.of(new TopicPartition("t", 0)), Optional.of(group), amount, detail);
+    }
+
     private static Sign damaged(String topic, int partition) {
         return Sign.ofPartition(Sign.Type.REPLICA_DAMAGED, new TopicPartition(topic, partition));
     }
@@ -25,8 +32,17 @@ class SignsTest {
     void hiddenTopicsAreNeitherNamedNorCounted() {
         List<Sign> all = List.of(damaged("hidden", 0), damaged("t", 5), damaged("t", 2));
 
-        assertThat(Sign.shown(all, "t"::equals, topic -> true, true))
+        assertThat(Sign.shown(all, new Viewer(true, "t"::equals, any -> true, any -> true)))
                 .containsExactly(new Sign(Sign.Type.REPLICA_DAMAGED, Optional.of(new TopicPartition("t", 2)), 2, ""));
+    }
+
+    @Test
+    void aHoldUpNeedsTheRightToSeeItsGroupAndItsKeyTheRightToRead() {
+        List<Sign> all = List.of(heldUp("b", 1, "7 of b"), heldUp("a", 1, "3 of a"));
+
+        assertThat(Sign.shown(all, ADMIN)).containsExactly(heldUp("a", 2, "3 of a"));
+        assertThat(Sign.shown(all, new Viewer(true, any -> true, topic -> false, "b"::equals)))
+                .containsExactly(heldUp("b", 1, "7"));
     }
 
     @Test
@@ -36,9 +52,7 @@ class SignsTest {
                         Sign.Type.TRANSACTION_HANGS, Optional.of(new TopicPartition("t", index)), 1, "of " + index))
                 .toList();
 
-        assertThat(Sign.shown(all, topic -> true, topic -> true, true))
-                .map(Sign::detail)
-                .containsExactly("of 2");
+        assertThat(Sign.shown(all, ADMIN)).map(Sign::detail).containsExactly("of 2");
     }
 
     @Test
@@ -48,10 +62,10 @@ class SignsTest {
                 new RemotePartition("t", Uuid.ZERO, 0), 0, 9, 0, 0, 0, backlog, true, Optional.empty());
         List<Sign> all = Signs.ofTier(new TierSnapshot(Optional.of("no bucket logs"), 0, 0, 0, 0, List.of(led)));
 
-        assertThat(Sign.shown(all, topic -> true, topic -> true, true))
+        assertThat(Sign.shown(all, ADMIN))
                 .map(sign -> sign.type() + " " + sign.detail())
                 .containsExactly("STORE_FAILS no bucket logs", "TIER_GAP ", "UPLOAD_WAITS ");
-        assertThat(Sign.shown(all, topic -> false, topic -> true, false))
+        assertThat(Sign.shown(all, new Viewer(false, topic -> false, any -> true, any -> true)))
                 .containsExactly(Sign.ofBroker(Sign.Type.STORE_FAILS, 1, ""));
     }
 
@@ -67,7 +81,7 @@ class SignsTest {
 
     @Test
     void theFieldCarriesSignsAndSkipsThoseOfLaterReleases() {
-        List<Sign> signs = List.of(Sign.ofBroker(Sign.Type.CLOCK, -7, "März"), damaged("t", 2));
+        List<Sign> signs = List.of(Sign.ofBroker(Sign.Type.CLOCK, -7, "März"), heldUp("g", 2, "7 key"));
         RawTaggedField field = SignsField.of(signs).getFirst();
         assertThat(SignsField.in(List.of(field))).contains(signs);
 
