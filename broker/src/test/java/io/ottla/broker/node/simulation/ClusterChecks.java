@@ -5,6 +5,7 @@ import io.ottla.broker.data.partition.Partition;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.schemas.topic.SchemaTopic;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +24,8 @@ final class ClusterChecks {
 
     /** The partitions in which a node has cut, renamed or deleted records since the last step. */
     private final Set<CommittedRecords> touched = new LinkedHashSet<>();
+
+    private final Map<String, List<PartitionId>> deleted = new LinkedHashMap<>();
 
     private Consumer<SimulatedProcess> further = node -> {};
 
@@ -56,7 +59,13 @@ final class ClusterChecks {
         committed.get(id).assigned(now);
     }
 
+    /** The earlier partitions of this name. */
+    List<PartitionId> deletedLike(PartitionId id) {
+        return deleted.getOrDefault(id.folderName(), List.of());
+    }
+
     void deleted(PartitionId id) {
+        deleted.computeIfAbsent(id.folderName(), any -> new ArrayList<>()).add(id);
         touched.remove(committed.remove(id));
         cluster.clients().forget(id);
     }

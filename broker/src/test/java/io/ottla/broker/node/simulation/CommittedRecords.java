@@ -8,6 +8,7 @@ import io.ottla.storage.log.AtLeast;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.wire.batch.RecordBatch;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -202,10 +203,22 @@ final class CommittedRecords {
         return cluster.plan().logDirs().stream()
                 .flatMap(dir -> files.in(dir).stream())
                 .filter(folders)
+                .filter(folder -> !isOfDeletedTopic(files, folder))
                 .flatMap(folder -> files.in(folder).stream())
                 .filter(wanted)
                 .map(files::content)
                 .toList();
+    }
+
+    /** A mirror that is made anew copies the same batches again, so the leftovers of the earlier one look like its own. */
+    private boolean isOfDeletedTopic(StoredFiles files, Path folder) {
+        List<PartitionId> earlier = cluster.checks().deletedLike(id);
+        Path file = folder.resolve("partition.metadata");
+        if (earlier.isEmpty() || !files.in(folder).contains(file)) {
+            return false;
+        }
+        String text = StandardCharsets.ISO_8859_1.decode(files.content(file)).toString();
+        return earlier.stream().anyMatch(former -> text.contains(former.topicId().toString()));
     }
 
     /** At the end of a move between data folders, the copy is the only log for a moment. */

@@ -78,6 +78,7 @@ class MirrorSimulationTest {
                             "the promotion has ended",
                             () -> promotion.orElseThrow().isOver());
                 }
+                sites.until("all brokers know of the promotion", sites::isPromotionKnown);
                 sites.mirror.checks().all().stream()
                         .filter(records -> !records.isBeyondRepair())
                         .forEach(sites.mirror.clients()::begin);

@@ -132,6 +132,12 @@ final class SimulatedSites implements AutoCloseable {
         return copies().stream().allMatch(id -> keysOf(id).orElseThrow().isPromoted());
     }
 
+    /** A broker whose metadata lags still refuses producers. */
+    boolean isPromotionKnown() {
+        return mirror.running().stream().filter(SimulatedProcess::isServing).allMatch(node -> copies().stream()
+                .allMatch(id -> TopicMirror.of(node.image().configs().ofTopic(id.topic())).filter(keys -> !keys.isPromoted()).isEmpty()));
+    }
+
     Optional<String> stopOf(PartitionId id) {
         return Optional.ofNullable(keysOf(id).orElseThrow().stopped().get(id.partition()));
     }
