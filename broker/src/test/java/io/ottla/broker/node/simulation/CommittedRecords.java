@@ -218,7 +218,8 @@ final class CommittedRecords {
             return false;
         }
         String text = StandardCharsets.ISO_8859_1.decode(files.content(file)).toString();
-        return earlier.stream().anyMatch(former -> text.contains(former.topicId().toString()));
+        return earlier.stream()
+                .anyMatch(former -> text.contains(former.topicId().toString()));
     }
 
     /** At the end of a move between data folders, the copy is the only log for a moment. */

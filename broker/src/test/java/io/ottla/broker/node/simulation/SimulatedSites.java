@@ -134,8 +134,12 @@ final class SimulatedSites implements AutoCloseable {
 
     /** A broker whose metadata lags still refuses producers. */
     boolean isPromotionKnown() {
-        return mirror.running().stream().filter(SimulatedProcess::isServing).allMatch(node -> copies().stream()
-                .allMatch(id -> TopicMirror.of(node.image().configs().ofTopic(id.topic())).filter(keys -> !keys.isPromoted()).isEmpty()));
+        return mirror.running().stream()
+                .filter(SimulatedProcess::isServing)
+                .allMatch(node -> copies().stream()
+                        .allMatch(id -> TopicMirror.of(node.image().configs().ofTopic(id.topic()))
+                                .filter(keys -> !keys.isPromoted())
+                                .isEmpty()));
     }
 
     Optional<String> stopOf(PartitionId id) {
