@@ -74,13 +74,12 @@ final class SourceCheck {
         isReading = true;
         reads.read(partition, offset, answer -> {
             isReading = false;
-            switch (answer.orElse(null)) {
-                case TrialReads.Delivered sound -> delivered(offset, sound, turn);
-                case TrialReads.Unreadable(int epoch) -> {
-                    refusals += epoch == refusedInEpoch ? 0 : 1;
-                    refusedInEpoch = epoch;
-                }
-                case null -> {}
+            TrialReads.Answer given = answer.orElse(null);
+            if (given instanceof TrialReads.Delivered sound) {
+                delivered(offset, sound, turn);
+            } else if (given instanceof TrialReads.Unreadable refusal && refusal.leaderEpoch() != refusedInEpoch) {
+                refusals++;
+                refusedInEpoch = refusal.leaderEpoch();
             }
         });
     }
