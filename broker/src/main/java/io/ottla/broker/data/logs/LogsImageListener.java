@@ -2,6 +2,7 @@ package io.ottla.broker.data.logs;
 
 import io.ottla.broker.data.partition.ClusterView;
 import io.ottla.broker.data.partition.ClusterViews;
+import io.ottla.broker.data.partition.Leadership;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
 import io.ottla.broker.data.partition.TopicSettings;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -41,6 +43,9 @@ public final class LogsImageListener {
     private final Executor worker;
     /** The replicas whose logs are kept because of {@link #isBack}, until the image with their return is applied. */
     private final Set<TopicPartition> kept = new HashSet<>();
+
+    /** Counts the removals of each log that its shard has yet to see. It follows nobody, even if its replica returns. */
+    private final Map<TopicPartition, Integer> leaving = new ConcurrentHashMap<>();
 
     /**
      * Creates the follower; {@link #start} gives it the first image.
@@ -181,8 +186,13 @@ public final class LogsImageListener {
             Uuid topicId = changed.after().id();
             boolean wasHere = view.hosts(changed.before().partition(partition));
             boolean isHere = view.hosts(changed.after().partition(partition));
+            if (wasHere && !isHere) {
+                // This comes before the look at the newest image. So a shard sees the mark, or this thread the return.
+                countLeaving(name, 1);
+            }
             if (wasHere && (isHere || isBack(topicId, partition))) {
                 if (!isHere) {
+                    countLeaving(name, -1);
                     kept.add(name);
                 } else if (mustReportFolder(changed, partition, view)
                         || logs.status().replicaDirs().wasAside(topicId, partition)) {
@@ -196,8 +206,13 @@ public final class LogsImageListener {
                 logs.open(name, topicId, view);
             } else if (wasHere) {
                 logs.delete(name, topicId, deleteDelayMs(view, changed.after()));
+                partitions.tableOf(name).shard().sendEvenIfFull(turn -> countLeaving(name, -1));
             }
         }
+    }
+
+    private void countLeaving(TopicPartition name, int change) {
+        leaving.merge(name, change, (count, added) -> count + added == 0 ? null : count + added);
     }
 
     /**
@@ -231,7 +246,9 @@ public final class LogsImageListener {
             PartitionRegistration partition = newest.image().topics().partition(topicId, name.partition());
             if (partition != null) {
                 TopicSettings settings = newest.settingsOf(name.topic());
-                table.lifecycle().lead(name, topicId, settings, views.leadershipOf(partition), turn);
+                Leadership leadership =
+                        leaving.containsKey(name) ? views.leaderless(partition) : views.leadershipOf(partition);
+                table.lifecycle().lead(name, topicId, settings, leadership, turn);
             }
         });
     }

@@ -55,10 +55,13 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
      * The leadership of a partition, as this broker sees it. Before this broker has registered, it may know outdated
      * in-sync replicas. So it leads no partition with several replicas yet. A stopping broker follows no leader once it
      * is out of the in-sync replicas. Its fetches would only take time from the new leaders.
+     *
+     * <p>A replica that a reassignment has removed follows nobody. If it is added again, the leader would take a late fetch
+     * with the end of the deleted log for the progress of the new, empty one.
      */
     public Leadership leadershipOf(PartitionRegistration registration) {
         ClusterView view = current;
-        if (isReplaced()) {
+        if (isReplaced() || !view.hosts(registration)) {
             return leaderless(registration);
         }
         int leader = registration.leader();
@@ -84,7 +87,8 @@ public final class ClusterViews implements PartitionKnowledge, ReplicaBrokers {
         return wasRegistered && !current.isRegistered();
     }
 
-    private Leadership leaderless(PartitionRegistration registration) {
+    /** The state of a replica that neither leads nor follows. */
+    public Leadership leaderless(PartitionRegistration registration) {
         return shared(new Leadership(
                 PartitionRegistration.NO_LEADER, false, registration.leaderEpoch(), standing(registration), null));
     }

@@ -46,6 +46,35 @@ class ReturningReplicaTest {
         assertThat(before.leadership().leaderId()).isEqualTo(OTHER);
     }
 
+    /**
+     * The return has the same leader epoch as the removal. So a late fetch with the end of the deleted log would bring the
+     * new, empty log in sync, and it could be elected.
+     */
+    @Test
+    void aLeaderThatIsRemovedDoesNotFollowItsSuccessor() {
+        Partition before = broker.partition("topic", 0);
+
+        reassign(OTHER);
+        broker.turnShards();
+
+        assertThat(before.leadership().leads()).isFalse();
+        assertThat(before.leadership().leaderId()).isNegative();
+    }
+
+    @Test
+    void aLogWhoseDeletionIsDecidedDoesNotFollowAfterTheReturn() {
+        Partition before = broker.partition("topic", 0);
+        reassign(OTHER);
+        broker.runKeeper();
+
+        reassign(OTHER, SimulatedBroker.NODE_ID);
+        broker.settle();
+
+        assertThat(before.leadership().leaderId()).isNegative();
+        assertThat(broker.partition("topic", 0)).isNotSameAs(before);
+        assertThat(broker.partition("topic", 0).leadership().leaderId()).isEqualTo(OTHER);
+    }
+
     /** With each return, the controller forgets the folder. It has to learn the folder again. */
     @Test
     void theFolderOfTheKeptLogIsReported() {
