@@ -240,8 +240,9 @@ class MirrorTest {
                 .toString()
                 .equals("CompleteAbort"));
         assertThat(mirror.end("frozen")).isEqualTo(1);
-        assertThat(sites.succeed("status")).containsPattern("frozen +copying +1 +0 ");
-        assertThat(status(mirror.broker)).contains("The mirror of old is 0 records and ");
+        // A leader reports only four times a second.
+        Await.until(() -> sites.succeed("status").matches("(?s).*frozen +copying +1 +0 .*"));
+        Await.until(() -> status(mirror.broker).contains("The mirror of old is 0 records and "));
     }
 
     @Test
