@@ -3,6 +3,7 @@ package io.ottla.broker.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.log.PartitionLog;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -85,6 +86,32 @@ class MirrorStopsTest {
         sites.source.run(10_000);
 
         assertThat(sites.status()).containsPattern("short .* the source deleted \\d+ offsets before they were copied");
+    }
+
+    /** All batches hold one record, so only their content shows the difference. */
+    @Test
+    void aMirrorKeepsRecordsThatAnUncleanElectionHasReplacedAtTheSource() {
+        SimulatedCluster source = sites.source;
+        source.found();
+        source.clients().stopWriting();
+        ScriptedPartition origin = new ScriptedPartition(source);
+        origin.create(List.of(1, 2));
+        origin.configure("min.insync.replicas", "1");
+        origin.configure("unclean.leader.election.enable", "true");
+        sites.startMirror();
+        source.host(2).kill();
+        origin.fill(2);
+        PartitionId copy = copyOf(KeyedWriter.TOPIC);
+        origin.await("the mirror has the records", () -> logOf(copy).logEndOffset() == 2);
+
+        source.host(1).kill();
+        origin.start(2);
+        origin.await("the short log leads", () -> origin.state().leader() == 2);
+        origin.fill(4);
+
+        sites.until("the partition stops", () -> sites.stopOf(copy).isPresent());
+        assertThat(sites.stopOf(copy)).contains("diverged");
+        assertThat(logOf(copy).logEndOffset()).isEqualTo(2);
     }
 
     @Test
