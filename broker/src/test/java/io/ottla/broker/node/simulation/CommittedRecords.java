@@ -114,6 +114,16 @@ final class CommittedRecords {
             }
         }
         checkedTo.put(partition, at);
+        if (at < partition.highWatermark() && partition.leadership().leads() && !isOnSomeReplica(at)) {
+            giveUp();
+        }
+    }
+
+    private boolean isOnSomeReplica(long offset) {
+        return replicas().stream().anyMatch(host -> cluster.plan().logDirs().stream()
+                .flatMap(dir -> host.files().segmentsIn(dir.resolve(id.folderName())).stream())
+                .flatMap(segment -> host.files().batches(segment).stream())
+                .anyMatch(batch -> batch.baseOffset() == offset));
     }
 
     private static boolean hasHoleAt(Partition partition, long offset) {
