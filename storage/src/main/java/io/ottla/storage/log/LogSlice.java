@@ -1,9 +1,11 @@
 package io.ottla.storage.log;
 
 import io.ottla.storage.segment.PinnedFile;
+import io.ottla.wire.io.Bytes;
 import io.ottla.wire.io.Records;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
@@ -126,6 +128,17 @@ public final class LogSlice implements Records, ReadResult {
         if (count < bytes) {
             throw new EOFException("the log was truncated while a slice of it was being read");
         }
+    }
+
+    /** Returns a copy of the bytes. It reads from the disk, so a shard leaves this to another thread. */
+    public ByteBuffer toBuffer() {
+        ByteBuffer bytes = Bytes.allocate(sizeInBytes);
+        try {
+            copyTo(bytes);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+        return bytes.flip();
     }
 
     /** Closes the file for this slice. To be called once, from any thread; the slice cannot be used afterwards. */

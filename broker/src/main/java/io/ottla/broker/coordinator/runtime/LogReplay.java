@@ -1,8 +1,8 @@
 package io.ottla.broker.coordinator.runtime;
 
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.WaitingReader;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.AtLeast;
 import io.ottla.storage.log.LogSlice;
@@ -159,7 +159,7 @@ final class LogReplay<E extends CoordinatorEvent> {
     }
 
     /** Reads the next piece once its batches are checked. */
-    private final class CheckedReader implements PartitionReader {
+    private final class CheckedReader implements WaitingReader {
         private final ShardTurn turn;
 
         private CheckedReader(ShardTurn turn) {
@@ -175,22 +175,7 @@ final class LogReplay<E extends CoordinatorEvent> {
         }
 
         @Override
-        public boolean waitsForLog() {
-            return false;
-        }
-
-        @Override
         public void failed(ErrorCode error) {
-            tryLater(turn);
-        }
-
-        @Override
-        public boolean waitsFor(int maxBytes) {
-            return true;
-        }
-
-        @Override
-        public void passOver(Partition found) {
             tryLater(turn);
         }
     }

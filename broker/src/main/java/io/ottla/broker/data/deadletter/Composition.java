@@ -4,16 +4,13 @@ import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.data.partition.PartitionTable;
+import io.ottla.broker.data.partition.WaitingReader;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.AtLeast;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.batch.BatchRules;
-import io.ottla.wire.io.Bytes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +40,7 @@ record Composition(
 
     private void build(List<Letter> first, Optional<LogSlice> slice, long nowMs) {
         Runnable work = () -> {
-            ByteBuffer piece = slice.map(Composition::bytesOf).orElse(ByteBuffer.allocate(0));
+            ByteBuffer piece = slice.map(LogSlice::toBuffer).orElse(ByteBuffer.allocate(0));
             onBatch.accept(LetterBatch.of(first, piece, rules, nowMs));
         };
         table.coldReads().runElsewhere(work, failure -> {
@@ -52,17 +49,7 @@ record Composition(
         });
     }
 
-    private static ByteBuffer bytesOf(LogSlice slice) {
-        ByteBuffer bytes = Bytes.allocate(slice.sizeInBytes());
-        try {
-            slice.copyTo(bytes);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
-        return bytes.flip();
-    }
-
-    private final class SourceReader implements PartitionReader {
+    private final class SourceReader implements WaitingReader {
         private final long nowMs;
 
         SourceReader(long nowMs) {
@@ -90,21 +77,6 @@ record Composition(
             } else {
                 onFault.accept("their records cannot be read: " + error);
             }
-        }
-
-        @Override
-        public boolean waitsForLog() {
-            return false;
-        }
-
-        @Override
-        public boolean waitsFor(int maxBytes) {
-            return true;
-        }
-
-        @Override
-        public void passOver(Partition partition) {
-            throw new IllegalStateException("this reader waits for the disk");
         }
     }
 }

@@ -2,7 +2,6 @@ package io.ottla.broker.data.share;
 
 import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
-import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.share.flight.BatchTaker;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.storage.segment.AbortedTransaction;
@@ -33,8 +32,11 @@ final class BatchChoice {
     }
 
     /** Returns the range of the log that has the chosen records; empty if there are none. */
-    Optional<LogSlice> walk(Partition partition, Batches batches, long startOffset, QueueSettings settings) {
-        boundOffset = partition.bound(settings.isolation());
+    Optional<LogSlice> walk(SharedBatches shared) {
+        Batches batches = shared.batches();
+        long startOffset = shared.startOffset();
+        QueueSettings settings = shared.settings();
+        boundOffset = shared.partition().bound(settings.isolation());
         if (settings.isolation() == Isolation.LAST_STABLE) {
             horizonOffset =
                     Math.min(boundOffset, startOffset + settings.limits().recordLocksMax());
@@ -48,28 +50,6 @@ final class BatchChoice {
         long gapEndOffset = firstFound == null ? boundOffset : Math.min(boundOffset, firstFound.baseOffset());
         taker.offer(startOffset, gapEndOffset - 1, true);
         return Optional.empty();
-    }
-
-    /** Charges a slice to the quota of tiered storage. Returns false, and releases it, if it must not be used. */
-    static boolean clear(
-            LogSlice slice,
-            ShareTable table,
-            Partition partition,
-            Batches batches,
-            long startOffset,
-            QueueSettings settings) {
-        // Another replica may know how a transaction has ended, where this one has lost its marker.
-        boolean needsOutcomes = settings.isolation() == Isolation.LAST_STABLE
-                && partition.leadership().replicated()
-                && !partition.settings().acceptsLoss();
-        if (needsOutcomes && batches.mayLackMarker(slice)) {
-            slice.release();
-            return false;
-        }
-        if (table.partitions().sources().isRemote(partition, startOffset)) {
-            table.partitions().sources().remote().charge(slice.sizeInBytes());
-        }
-        return true;
     }
 
     private boolean offer(BatchOutline batch) {

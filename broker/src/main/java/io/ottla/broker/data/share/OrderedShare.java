@@ -4,9 +4,7 @@ import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionReader;
-import io.ottla.broker.data.share.flight.OldestKey;
-import io.ottla.broker.data.share.flight.RecordKey;
+import io.ottla.broker.data.partition.WaitingReader;
 import io.ottla.broker.data.share.flight.SharePartition;
 import io.ottla.broker.data.share.order.KeptBatches;
 import io.ottla.broker.data.share.order.KeyScan;
@@ -17,23 +15,18 @@ import io.ottla.storage.budget.StateBudget;
 import io.ottla.storage.log.LogSlice;
 import io.ottla.storage.segment.CorruptLogException;
 import io.ottla.wire.api.ErrorCode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work for a share partition that keeps each key's order: reads the keys of records as the window gets room, and
- * reports a key that holds up the others. Owned by its {@link LedShare}.
+ * Reads the keys of a share partition that keeps each key's order, as its window gets room. Owned by its {@link
+ * LedShare}.
  */
-final class OrderedShare implements PartitionReader {
+final class OrderedShare implements WaitingReader {
     private static final Logger LOG = LoggerFactory.getLogger(OrderedShare.class);
     private static final int READ_BYTES = 1 << 20;
     private static final int RETRY_MS = 250;
-    private static final int LOOK_MS = 1_000;
-    private static final int HOLD_UP_MS = 10_000;
     /** Keys leave a quarter of the budget to state that clients cannot do without. */
     private static final int FREE_PART_OF_BUDGET = 4;
     /** A share partition with fewer keys may read this many more, whatever the budget. */
@@ -43,6 +36,7 @@ final class OrderedShare implements PartitionReader {
     private final LedShare share;
     private final SharePartition<?> records;
     private final KeptBatches kept;
+    private final HoldUpWatch holdUps;
     /** The kept batches were read with this level. */
     private Isolation isolation;
 
@@ -51,9 +45,6 @@ final class OrderedShare implements PartitionReader {
 
     private Optional<ApiError> failure = Optional.empty();
     private long retryAtMs = Long.MIN_VALUE;
-    private long lookAtMs = Long.MIN_VALUE;
-    private Optional<RecordKey> oldestKey = Optional.empty();
-    private long oldestSinceMs;
     private boolean isClosed;
 
     OrderedShare(ShareTable table, LedShare share, SharePartition<?> records) {
@@ -61,6 +52,7 @@ final class OrderedShare implements PartitionReader {
         this.share = share;
         this.records = records;
         this.kept = new KeptBatches(table.roomForRecords());
+        this.holdUps = new HoldUpWatch(table, share);
     }
 
     KeptBatches kept() {
@@ -78,12 +70,12 @@ final class OrderedShare implements PartitionReader {
         QueueSettings settings = share.settings();
         kept.dropBefore(settings.isolation() == isolation ? records.startOffset() : Long.MAX_VALUE);
         isolation = settings.isolation();
-        if (nowMs >= lookAtMs) {
-            lookAtMs = nowMs + LOOK_MS;
-            lookForHoldUp(nowMs);
+        if (nowMs >= holdUps.lookAtMs()) {
+            boolean isFull = records.firstUnknownOffset() < share.boundOffset() && recordsWithRoom() == 0;
+            holdUps.look(records.oldestKey().filter(any -> isFull), nowMs);
         }
         if (records.startOffset() < share.boundOffset()) {
-            share.wakeAt(lookAtMs);
+            share.wakeAt(holdUps.lookAtMs());
         }
         if (records.firstUnknownOffset() >= share.boundOffset()) {
             failure = Optional.empty();
@@ -123,18 +115,6 @@ final class OrderedShare implements PartitionReader {
         return scan == null ? 0 : scan.recordsMax();
     }
 
-    private void lookForHoldUp(long nowMs) {
-        boolean isFull = records.firstUnknownOffset() < share.boundOffset() && recordsWithRoom() == 0;
-        Optional<OldestKey> oldest = records.oldestKey().filter(any -> isFull);
-        oldestSinceMs = oldest.map(OldestKey::key).equals(oldestKey) ? oldestSinceMs : nowMs;
-        oldestKey = oldest.map(OldestKey::key);
-        table.noteHoldUp(
-                share.key(),
-                oldest.filter(any -> nowMs - oldestSinceMs >= HOLD_UP_MS)
-                        .map(key ->
-                                new HoldUp(share.key().groupId(), share.target().name(), key)));
-    }
-
     @Override
     public void read(Partition partition, long askedOffset, int maxBytes, ShardTurn turn) {
         // A read from before the log's start would find the local segments, and take the remote ones for a gap.
@@ -147,10 +127,9 @@ final class OrderedShare implements PartitionReader {
             // The arrival wakes the waiting fetches, and they ask again.
             scan = null;
         } else {
-            BatchChoice choice = new BatchChoice(scan, maxBytes, true);
-            Optional<LogSlice> slice = choice.walk(partition, batches.value(), startOffset, settings);
-            if (slice.isEmpty()
-                    || BatchChoice.clear(slice.get(), table, partition, batches.value(), startOffset, settings)) {
+            SharedBatches shared = new SharedBatches(partition, batches.value(), startOffset, settings);
+            Optional<LogSlice> slice = new BatchChoice(scan, maxBytes, true).walk(shared);
+            if (slice.isEmpty() || shared.admit(slice.get(), table.partitions().sources())) {
                 unpack(slice, settings.isolation());
             } else {
                 failed(ErrorCode.KAFKA_STORAGE_ERROR);
@@ -162,20 +141,10 @@ final class OrderedShare implements PartitionReader {
         KeyScan running = scan;
         table.partitions()
                 .coldReads()
-                .runElsewhere(() -> slice.map(OrderedShare::bytesOf).ifPresent(running::run), fault -> {
+                .runElsewhere(() -> slice.map(LogSlice::toBuffer).ifPresent(running::run), fault -> {
                     slice.ifPresent(LogSlice::release);
                     share.later(() -> fault.ifPresentOrElse(this::unpackingFailed, () -> unpacked(readWith)));
                 });
-    }
-
-    private static ByteBuffer bytesOf(LogSlice slice) {
-        ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
-        try {
-            slice.copyTo(bytes);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
-        return bytes.flip();
     }
 
     private void unpacked(Isolation readWith) {
@@ -222,24 +191,9 @@ final class OrderedShare implements PartitionReader {
         share.wakeAt(retryAtMs);
     }
 
-    @Override
-    public boolean waitsForLog() {
-        return false;
-    }
-
-    @Override
-    public boolean waitsFor(int maxBytes) {
-        return true;
-    }
-
-    @Override
-    public void passOver(Partition partition) {
-        scan = null;
-    }
-
     void close() {
         isClosed = true;
         kept.dropBefore(Long.MAX_VALUE);
-        table.noteHoldUp(share.key(), Optional.empty());
+        holdUps.close();
     }
 }

@@ -3,8 +3,8 @@ package io.ottla.broker.data.share;
 import io.ottla.broker.data.partition.Arrival;
 import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Partition;
-import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.data.partition.RecordSources;
+import io.ottla.broker.data.partition.WaitingReader;
 import io.ottla.broker.data.share.flight.Selection;
 import io.ottla.broker.data.share.order.KeptBatches;
 import io.ottla.broker.data.share.session.ShareSession;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Acquires the records of one partition for a fetch, and finds their batches in the log. Runs on the partition's shard. */
-final class ShareRead implements PartitionReader {
+final class ShareRead implements WaitingReader {
     /** Clients allow 50 MB, but take a few hundred records. Old records are loaded from the disk by this limit. */
     private static final int BYTES_MAX = 4 << 20;
 
@@ -90,10 +90,9 @@ final class ShareRead implements PartitionReader {
             return Delivery.nothing(share.target());
         }
         Selection selection = share.select(budget.recordsLeft());
-        BatchChoice choice = new BatchChoice(selection, maxBytes, budget.isUntouched());
-        Optional<LogSlice> slice = choice.walk(partition, batches.value(), startOffset, settings);
-        if (slice.isPresent()
-                && !BatchChoice.clear(slice.get(), table, partition, batches.value(), startOffset, settings)) {
+        SharedBatches shared = new SharedBatches(partition, batches.value(), startOffset, settings);
+        Optional<LogSlice> slice = new BatchChoice(selection, maxBytes, budget.isUntouched()).walk(shared);
+        if (slice.isPresent() && !shared.admit(slice.get(), sources)) {
             return Delivery.failed(share.target(), ErrorCode.KAFKA_STORAGE_ERROR);
         }
         var acquired = share.acquire(session.memberId(), selection);
@@ -114,11 +113,6 @@ final class ShareRead implements PartitionReader {
     }
 
     @Override
-    public boolean waitsForLog() {
-        return false;
-    }
-
-    @Override
     public void failed(ErrorCode error) {
         finish(Delivery.failed(share.target(), error));
     }
@@ -127,10 +121,5 @@ final class ShareRead implements PartitionReader {
     public boolean waitsFor(int maxBytes) {
         waitsForDisk = true;
         return true;
-    }
-
-    @Override
-    public void passOver(Partition partition) {
-        finish(Delivery.nothing(share.target()));
     }
 }

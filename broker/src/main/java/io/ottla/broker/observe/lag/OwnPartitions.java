@@ -5,10 +5,10 @@ import io.ottla.broker.data.partition.Batches;
 import io.ottla.broker.data.partition.Isolation;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.data.partition.PartitionQuery;
-import io.ottla.broker.data.partition.PartitionReader;
 import io.ottla.broker.data.partition.PartitionReceiver;
 import io.ottla.broker.data.partition.PartitionTable;
 import io.ottla.broker.data.partition.Partitions;
+import io.ottla.broker.data.partition.WaitingReader;
 import io.ottla.broker.peer.client.LedPartition;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.broker.peer.client.Parts;
@@ -82,7 +82,7 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
 
     /** Reads the header of a batch, once the batch is in memory. */
     private record HeaderReader(PartitionTable table, long offset, CompletableFuture<BatchHeader> header)
-            implements PartitionReader {
+            implements WaitingReader {
         void begin(TopicPartition name, ShardTurn turn) {
             table.find(
                     name,
@@ -119,21 +119,6 @@ record OwnPartitions(Partitions partitions) implements PartitionLeaders {
             } finally {
                 slice.release();
             }
-        }
-
-        @Override
-        public boolean waitsForLog() {
-            return false;
-        }
-
-        @Override
-        public boolean waitsFor(int maxBytes) {
-            return true;
-        }
-
-        @Override
-        public void passOver(Partition partition) {
-            header.complete(BatchHeader.UNKNOWN);
         }
 
         @Override
