@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes that log in to each other with tokens, as brokers and as controllers. */
 @Timeout(120)
-@Tag("full")
+@Tag("long")
 class OauthClusterTest {
     private static final String KAFKA = "org.apache.kafka.common.security.oauthbearer.";
     private static final long LIFE_MS = 4_000;

@@ -23,4 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
     /** True if the tests need a program that starts Compose files. */
     boolean composes() default false;
+
+    /** The features that a short run tries. If none is named, it tries all. */
+    String[] inShortRun() default {};
 }

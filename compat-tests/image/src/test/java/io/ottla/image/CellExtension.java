@@ -2,7 +2,9 @@ package io.ottla.image;
 
 import io.ottla.compat.matrix.MatrixCase;
 import io.ottla.compat.process.TargetKind;
+import io.ottla.testkit.Tier;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -57,7 +59,15 @@ final class CellExtension implements InvocationInterceptor, ParameterResolver {
                 SUITE, cell.client(), version, context.getDisplayName(), cell.target(), () -> proceed(invocation));
     }
 
+    static boolean isTried(Cell cell, String feature) {
+        List<String> chosen = List.of(cell.inShortRun());
+        return Tier.current() == Tier.LONG || chosen.isEmpty() || chosen.contains(feature);
+    }
+
     private static Optional<String> whyNot(Cell cell, ExtensionContext context) {
+        if (!isTried(cell, context.getDisplayName())) {
+            return Optional.of("left to a long run");
+        }
         Engine engine = engine(context);
         if (engine.whyNot().isPresent()) {
             return engine.whyNot();

@@ -27,7 +27,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compose files for Kafka's, Confluent's and Bitnami's images work when only the image is replaced by Ottla's. The
  * Compose file in {@code docs/containers.md} works, too. The clients run on this machine, and use the published port.
  */
-@Cell(client = "Compose files", target = TargetKind.OTTLA, composes = true)
+@Cell(
+        client = "Compose files",
+        target = TargetKind.OTTLA,
+        composes = true,
+        inShortRun = {"apache-two-listeners", "bitnami-kraft", "confluent-topics", "ottla-check"})
 class ComposeFilesTest {
     private static final int RECORDS = 20;
 
@@ -68,12 +72,13 @@ class ComposeFilesTest {
     @MethodSource("files")
     void aClientOutsideTheContainerUsesGroupsAndTransactions(String file, Engine engine) throws Exception {
         if (RUNS.isEmpty()) {
-            for (String each : files()) {
-                RUNS.put(each, EXECUTOR.submit(() -> {
-                    run(engine, each);
-                    return each;
-                }));
-            }
+            Cell cell = ComposeFilesTest.class.getAnnotation(Cell.class);
+            files().stream()
+                    .filter(each -> CellExtension.isTried(cell, each))
+                    .forEach(each -> RUNS.put(each, EXECUTOR.submit(() -> {
+                        run(engine, each);
+                        return each;
+                    })));
         }
         try {
             RUNS.get(file).get();

@@ -10,11 +10,13 @@ import io.ottla.compat.tool.ToolResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code kafka-acls} on a broker with an authorizer. */
+@Tag("long")
 class AclCommandTest {
     @TempDir
     private Path folder;

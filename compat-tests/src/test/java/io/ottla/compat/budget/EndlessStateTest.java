@@ -44,13 +44,7 @@ class EndlessStateTest {
     @TempDir
     private Path folder;
 
-    /** The heap takes the default budget. The long tier has all floods. */
-    @ParameterizedTest
-    @EnumSource(names = "LARGE_STREAMS_GROUPS")
-    void oneFloodFitsIntoASmallHeap(Flood flood) throws Exception {
-        eachFloodFitsIntoASmallHeap(flood);
-    }
-
+    /** The heap takes the default budget. */
     @ParameterizedTest
     @EnumSource
     @Tag("long")

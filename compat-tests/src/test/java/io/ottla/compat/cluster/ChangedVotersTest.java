@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.QuorumInfo.ReplicaState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * after every step, and no topic is lost. In some runs, the quorum has controllers of both Ottla and Kafka.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Tag("long")
 class ChangedVotersTest {
     private static final Duration CHANGED_WITHIN = Duration.ofMinutes(3);
 

@@ -7,6 +7,7 @@ import io.ottla.compat.process.NodeSecurity;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.testkit.Await;
+import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -46,10 +47,13 @@ class KilledBrokersTest {
         COORDINATOR
     }
 
-    /** The kinds of the nodes, and whether they are secured. */
+    /** The kinds of the nodes, and whether they are secured. Only the long tier has secured ones. */
     static Stream<Arguments> clusters() {
         List<TargetKind> selected = OwnTarget.kinds().toList();
         List<TargetKind> alike = Collections.nCopies(3, selected.getFirst());
+        if (Tier.current() != Tier.LONG) {
+            return Stream.of(Arguments.of(alike, false));
+        }
         Stream<Arguments> clusters = Stream.of(Arguments.of(alike, false), Arguments.of(alike, true));
         if (!selected.containsAll(List.of(TargetKind.values()))) {
             return clusters;

@@ -61,6 +61,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * all kinds of groups keep running. They see no error, and no record is lost, doubled or out of order.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Tag("long")
 class MoveTest {
     private static final Duration DONE_WITHIN = Duration.ofMinutes(2);
 
@@ -103,7 +104,6 @@ class MoveTest {
         checkResults();
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("releases")
     void aPlainClusterMovesAndGoesBack(ReferenceJvm kafka) throws Exception {
@@ -115,7 +115,6 @@ class MoveTest {
         checkResults();
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("releases")
     void aClusterWithTlsScramAndAclsMovesAndGoesBack(ReferenceJvm kafka) throws Exception {
@@ -139,7 +138,6 @@ class MoveTest {
     }
 
     /** Kafka 3.9 knows no pre-vote. */
-    @Tag("long")
     @Test
     void ottlaIsElectedByAnOlderKafkaThatLacksRecords() throws Exception {
         found(ReferenceJvm.KAFKA_3_9, Quorum.STATIC, NodeSecurity.NONE);

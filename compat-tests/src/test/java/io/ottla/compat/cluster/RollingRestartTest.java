@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A rolling restart refuses no write if {@code ottla status --may-stop --wait} alone sets its pace. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Tag("long")
 class RollingRestartTest {
     private static final String TOPIC = "written";
     private static final int PARTITIONS = 6;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After the same load, Ottla's MBeans have the names, types and counts of Kafka's. */
+@Tag("long")
 class SameBeansTest {
     /** The attributes that both brokers must have, with equal values. */
     private static final Predicate<String> COUNTED = Pattern.compile(String.join(

@@ -20,12 +20,14 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Transactions span partitions of several brokers, whichever broker coordinates them. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("long")
 class TransactionsTest {
     private static final String TOPIC = "numbers";
     private static final int PARTITIONS = 6;

@@ -56,7 +56,9 @@ class DemoTest extends OnBothTargets {
         }
     }
 
+    /** CI has the same run in the container image. */
     @Test
+    @Tag("long")
     void allChecksHoldOnTheDemosOwnBroker() {
         Assumptions.assumeTrue(
                 target.kind() == TargetKind.OTTLA, "the demo starts Ottla as its own broker, so one run is enough");

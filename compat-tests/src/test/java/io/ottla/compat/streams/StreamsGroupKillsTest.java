@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * word is joined and counted exactly once, and queries find its count on the active instance and on the standby.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("long")
 class StreamsGroupKillsTest {
     private static final String GROUP = "word-count";
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The broker is killed at random times, while workers copy records between topics by transactions. Each record arrives
  * exactly once.
  */
+@Tag("long")
 class ExactlyOnceKillTest {
     private static final int PARTITIONS = 3;
     private static final int OUTPUTS = 4;

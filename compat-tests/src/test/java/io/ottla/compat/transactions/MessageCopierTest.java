@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Producer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kafka's {@code TransactionalMessageCopier} copies a topic in transactions. The test kills it during a transaction. A
  * second copier with the same transactional id then finishes the copy.
  */
+@Tag("long")
 class MessageCopierTest extends OnBothTargets {
     private static final int RECORDS = 1_200;
 
