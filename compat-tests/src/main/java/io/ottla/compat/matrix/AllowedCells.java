@@ -61,19 +61,36 @@ final class AllowedCells {
     List<String> lost(Collection<MatrixCell> cells) {
         List<String> lost = new ArrayList<>();
         for (String line : lines) {
-            Set<Verdict> verdicts = new TreeSet<>();
-            for (MatrixCell cell : cells) {
-                if (concerns(cell) && (line.equals(line(cell)) || isWholeClientOf(line, cell))) {
-                    verdicts.add(cell.verdict());
-                }
-            }
+            Set<Verdict> verdicts = verdictsOf(line, cells);
             if (verdicts.isEmpty()) {
-                lost.add(suite + ": " + line.replace("\t", " | ") + ": did not run");
+                lost.add(describe(line, "did not run"));
             } else if (verdicts.contains(Verdict.FAIL)) {
-                lost.add(suite + ": " + line.replace("\t", " | ") + ": failed");
+                lost.add(describe(line, "failed"));
             }
         }
         return lost;
+    }
+
+    /** The listed cells that were only skipped. */
+    List<String> skipped(Collection<MatrixCell> cells) {
+        return lines.stream()
+                .filter(line -> verdictsOf(line, cells).equals(Set.of(Verdict.SKIPPED)))
+                .map(line -> describe(line, "was skipped"))
+                .toList();
+    }
+
+    private Set<Verdict> verdictsOf(String line, Collection<MatrixCell> cells) {
+        Set<Verdict> verdicts = new TreeSet<>();
+        for (MatrixCell cell : cells) {
+            if (concerns(cell) && (line.equals(line(cell)) || isWholeClientOf(line, cell))) {
+                verdicts.add(cell.verdict());
+            }
+        }
+        return verdicts;
+    }
+
+    private String describe(String line, String reason) {
+        return suite + ": " + line.replace("\t", " | ") + ": " + reason;
     }
 
     private boolean concerns(MatrixCell cell) {

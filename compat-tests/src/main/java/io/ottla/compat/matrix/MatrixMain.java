@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Judges a run of the compatibility matrix: {@code MatrixMain check|write CELLS ROOT SUITE...}. CELLS is the folder
+ * Judges a run of the compatibility matrix: {@code MatrixMain check|strict|write CELLS ROOT SUITE...}. CELLS is the folder
  * with the results, and ROOT is the folder of the repository. If a SUITE has no results, its features count as not
  * tested.
  *
- * <p>The program exits with 1 if a feature that must work on Ottla has failed or was not tested. {@code write} also
- * stores the results in {@value #RESULTS}, and renders {@value #PAGE} from them. If a feature works for the first time,
+ * <p>The program exits with 1 if a feature that must work on Ottla has failed or was not tested. With {@code strict},
+ * a skipped one counts too. {@code write} also stores the results in {@value #RESULTS}, and renders {@value #PAGE} from them. If a feature works for the first time,
  * {@code write} adds it to the features that must work ({@link AllowedCells}).
  */
 public final class MatrixMain {
@@ -38,6 +38,9 @@ public final class MatrixMain {
             Path file = root.resolve("compat-tests/allowed").resolve(suite + ".txt");
             AllowedCells allowed = AllowedCells.parse(suite, Files.exists(file) ? Files.readAllLines(file) : List.of());
             lost.addAll(allowed.lost(cells));
+            if (arguments[0].equals("strict")) {
+                lost.addAll(allowed.skipped(cells));
+            }
             if (isWritten) {
                 Files.createDirectories(file.getParent());
                 Files.writeString(file, allowed.grown(cells).text());

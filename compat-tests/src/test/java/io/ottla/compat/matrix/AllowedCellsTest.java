@@ -39,6 +39,14 @@ class AllowedCellsTest {
     }
 
     @Test
+    void aSkippedCellIsNamedForARelease() {
+        assertThat(LISTED.skipped(List.of(cell("produce", TargetKind.OTTLA, Verdict.SKIPPED))))
+                .containsExactly("node: kafkajs | 2.2.4 | produce: was skipped");
+        assertThat(LISTED.skipped(List.of(cell("produce", TargetKind.OTTLA, Verdict.PASS))))
+                .isEmpty();
+    }
+
+    @Test
     void onlyCellsThatPassOnOttlaAreAdded() {
         AllowedCells grown = LISTED.grown(List.of(
                 cell("consume", TargetKind.OTTLA, Verdict.PASS),
