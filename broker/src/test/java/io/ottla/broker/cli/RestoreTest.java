@@ -10,16 +10,18 @@ import io.ottla.broker.cli.connect.Connector;
 import io.ottla.broker.config.ClientSecurity;
 import io.ottla.broker.config.Settings;
 import io.ottla.broker.peer.PeerAddress;
-import io.ottla.broker.peer.client.BrokerCalls;
+import io.ottla.broker.peer.client.Topics;
+import io.ottla.controller.configdef.TopicMirror;
 import io.ottla.controller.decide.RestoreTopic;
+import io.ottla.storage.remote.Era;
 import io.ottla.storage.remote.RemoteCatalog;
 import io.ottla.storage.remote.RemoteSegment;
 import io.ottla.storage.remote.SavedState;
 import io.ottla.testkit.Await;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.message.CreateTopicsRequest;
 import io.ottla.wire.message.CreateTopicsRequest.CreatableTopic;
-import io.ottla.wire.message.CreateTopicsResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -243,6 +245,23 @@ class RestoreTest {
         assertThat(fresh.bucket.owner()).contains(LOST_CLUSTER);
     }
 
+    /** A mirror's leader epochs are as high as those of a restored topic. */
+    @Test
+    void aMirrorIsNotTakenForAnEarlierRestore() throws Exception {
+        start(settings -> settings.newClusterId(LOST_CLUSTER));
+        var source = new TopicMirror.Source("old", Era.startAfter(0), 0, Uuid.ZERO, "other");
+        var keys = Map.of("ottla.mirror.source", source.text(), "ottla.mirror.state", "copying");
+        var origin = new RestoreTopic.Origin(new Uuid(7, 7), source.firstEpoch(), TopicMirror.PRODUCER_ID_MIN);
+        create(new RestoreField(origin, 1).requestFor(new Topics.NewTopic("copy", 1, 1, keys).toMessage()));
+        Await.until(() -> new SavedState(fresh.bucket)
+                .topics().stream().anyMatch(topic -> topic.name().equals("copy")));
+
+        var result = fresh.restore("--topic", "copy");
+
+        assertThat(result.out()).doesNotContain("earlier restore");
+        assertThat(result.err()).contains("never overwrites");
+    }
+
     @Test
     void lostSettingsAGapAndABusyGroupAreNamed() throws Exception {
         start(settings -> settings.set("auto.create.topics.enable", "false"));
@@ -321,11 +340,15 @@ class RestoreTest {
 
         var request = new RestoreField(new RestoreTopic.Origin(new Uuid(7, 7), 1, 0), 1)
                 .requestFor(new CreatableTopic().name("t").replicationFactor((short) 1));
+        assertThat(create(request)).isEqualTo(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+    }
+
+    private ErrorCode create(CreateTopicsRequest request) throws IOException {
         var endpoint = fresh.broker.endpoints().getFirst();
-        var answer = new Connector(ClientSecurity.NONE)
+        return new Connector(ClientSecurity.NONE)
                 .askAny(
                         List.of(new PeerAddress(endpoint.host(), endpoint.port())),
-                        broker -> broker.ask(BrokerCalls.ANY, request, CreateTopicsResponse.class));
-        assertThat(answer.topics().getFirst().errorCode()).isEqualTo(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code());
+                        broker -> Topics.create(broker, request))
+                .error();
     }
 }

@@ -13,6 +13,7 @@ import io.ottla.broker.peer.client.Topics;
 import io.ottla.broker.tier.restore.RetentionDefaults;
 import io.ottla.controller.access.Operation;
 import io.ottla.controller.configdef.BrokerConfigs;
+import io.ottla.controller.configdef.OttlaConfigKeys;
 import io.ottla.controller.image.ConfigResource;
 import io.ottla.storage.Backoff;
 import io.ottla.storage.TopicPartition;
@@ -88,6 +89,14 @@ public final class Target {
                 .forEach(each ->
                         partitions.put(new RemotePartition(name, topic.topicId(), each.partitionIndex()), each));
         return Optional.of(topic);
+    }
+
+    /** True if a topic is or was a mirror. False also if the user may not see its settings. */
+    boolean isMirror(String name) throws IOException {
+        String key = OttlaConfigKeys.MIRROR_SOURCE;
+        var reply = Configs.describe(calls, List.of(ConfigResource.topic(name)), List.of(key))
+                .getFirst();
+        return reply.isOk() && !reply.value().values().getOrDefault(key, "").isEmpty();
     }
 
     Leader leaderOf(RemotePartition partition) throws IOException {

@@ -70,10 +70,10 @@ final class TopicChoice {
         }
         String name = names.get(ids.getFirst());
         Optional<MetadataResponseTopic> live = target.patiently(() -> target.topic(name));
+        boolean isOwn = live.isPresent() && !target.patiently(() -> wasRestored(live.get()));
         List<StoredTopic> stored = new ArrayList<>();
         for (Uuid id : ids) {
-            if (live.filter(topic -> topic.topicId().equals(id) && !wasRestored(topic))
-                    .isEmpty()) {
+            if (!(isOwn && live.get().topicId().equals(id))) {
                 stored.add(StoredTopic.read(bucket, name, id, Optional.ofNullable(saved.get(id))));
             }
         }
@@ -92,7 +92,9 @@ final class TopicChoice {
         return chosen;
     }
 
-    private static boolean wasRestored(MetadataResponseTopic topic) {
-        return topic.partitions().stream().anyMatch(partition -> Era.startOf(partition.leaderEpoch()) > 0);
+    /** A mirror has such epochs, too. A restored one has lost its keys. */
+    private boolean wasRestored(MetadataResponseTopic topic) throws IOException {
+        return topic.partitions().stream().anyMatch(partition -> Era.startOf(partition.leaderEpoch()) > 0)
+                && !target.isMirror(topic.name());
     }
 }
