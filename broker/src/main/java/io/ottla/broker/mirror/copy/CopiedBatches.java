@@ -112,6 +112,10 @@ final class CopiedBatches {
     }
 
     private Optional<Setback> stage(RecordBatch batch, long sourceStart, long nowMs) {
+        if (batch.baseOffset() < end() && partition.log().logStartOffset() == end() && sourceStart >= end()) {
+            // This log was begun anew at the source's start, which lies within the batch. Followers do the same.
+            partition.log().truncateFullyAndStartAt(batch.baseOffset(), nowMs);
+        }
         if (batch.baseOffset() < end()) {
             return Setback.diverged("the mirror ends at offset " + end() + ", within the source's " + batch);
         }

@@ -55,6 +55,22 @@ class SourceStartTest {
         assertThat(log().logEndOffset()).isEqualTo(13);
     }
 
+    /** A follower that was far behind begins at its leader's start, and may be elected before it has a record. */
+    @Test
+    void anEmptyLogThatBeginsWithinABatchTakesThatBatch() {
+        begin("delete", 11);
+        topic.onShard((partition, turn) -> {
+            partition.log().truncateFullyAndStartAt(11, turn.nowMs());
+            return partition;
+        });
+
+        assertThat(answer(11, 13, batchAt(10, "a", "b", "c"))).isEmpty();
+        topic.onShard((partition, turn) -> copy.followStart());
+
+        assertThat(log().logStartOffset()).isEqualTo(11);
+        assertThat(log().highWatermark()).isEqualTo(13);
+    }
+
     @Test
     void aSourceWithoutRecordsGivesTheMirrorItsEnd() {
         begin("delete", 11);
