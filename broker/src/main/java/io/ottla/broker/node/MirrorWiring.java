@@ -2,6 +2,7 @@ package io.ottla.broker.node;
 
 import io.ottla.broker.BrokerStartException;
 import io.ottla.broker.api.discovery.OwnQuestion;
+import io.ottla.broker.config.ForeignClasses;
 import io.ottla.broker.config.MirrorSettings;
 import io.ottla.broker.coordinator.guard.remote.OtherBrokers;
 import io.ottla.broker.data.logs.PartitionService;
@@ -25,6 +26,7 @@ import io.ottla.broker.peer.client.NodeClient;
 import io.ottla.broker.security.sasl.ClientLogin;
 import io.ottla.broker.shard.Waiting;
 import io.ottla.controller.configdef.OttlaConfigKeys;
+import io.ottla.wire.api.ApiKey;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +99,14 @@ final class MirrorWiring implements BrokerPart {
         }
         String listener = node.settings().network().interBrokerListenerName();
         Access access = Authorizers.ownAccess(node.settings());
+        boolean hasPlugIn =
+                ForeignClasses.hasAuthorizer(node.settings().configs().given());
         return (brokerId, call) -> {
+            if (hasPlugIn && call.api() == ApiKey.DESCRIBE_ACLS) {
+                // Copied ACLs would go to the metadata, which the plug-in may ignore.
+                throw new IOException("a single node cannot copy ACLs to an authorizer from a plug-in."
+                        + " Create them yourself, and leave out --acls");
+            }
             var answer = OwnCall.begin(
                     handlers, listener, call.newest(), access, node.machine().nowMs());
             try {

@@ -12,6 +12,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,6 +26,20 @@ class MirroredAclsTest {
             "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
             "super.users",
             "User:ANONYMOUS");
+
+    public static final class OwnRules extends StandardAuthorizer {}
+
+    @Test
+    void aSingleNodeWithAPlugInRefusesToCopyAcls() throws Exception {
+        var withPlugIn = Map.of("authorizer.class.name", OwnRules.class.getName(), "super.users", "User:ANONYMOUS");
+        try (MirrorSites sites = new MirrorSites(GUARDED, Map.of(), withPlugIn)) {
+            sites.source.create("salaries", Map.of());
+
+            CommandRun run = sites.run("start", "old", "--topics", "salaries", "--acls");
+
+            assertThat(run.err()).contains("nothing was changed", "plug-in");
+        }
+    }
 
     @Test
     void aMirrorNeverExistsWithoutItsAcls() throws Exception {
