@@ -222,7 +222,8 @@ final class Copy {
 
     /** @param seenMs the time of day at which the last answered request was sent, if that was about this partition */
     PartitionReport report(OptionalLong seenMs, long nowMs) {
-        if (step == Step.COPY && failures == 0 && sourceEnd != NONE && seenMs.isPresent()) {
+        boolean isChecked = step == Step.COPY && failures == 0 && sourceEnd != NONE;
+        if (isChecked && seenMs.isPresent()) {
             lag.see(sourceEnd, seenMs.getAsLong(), partition.highWatermark());
         }
         long lagMs = Math.max(0, nowMs - lag.completeMs());
@@ -231,6 +232,7 @@ final class Copy {
                 name(),
                 partition.highWatermark(),
                 sourceEnd,
+                isChecked && stopped.isEmpty() ? Math.max(0, sourceEpoch) : -1,
                 ageMs < GUESS_AFTER_MS && sourceEnd == NONE ? Math.min(lagMs, ageMs) : lagMs,
                 lag.completeMs() == source.createdMs(),
                 partition.log().producers().inTransaction().size(),

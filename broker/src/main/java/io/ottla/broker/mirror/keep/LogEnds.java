@@ -1,5 +1,7 @@
 package io.ottla.broker.mirror.keep;
 
+import io.ottla.broker.mirror.report.MirrorField;
+import io.ottla.broker.mirror.report.PartitionReport;
 import io.ottla.broker.peer.client.BrokerCalls;
 import io.ottla.broker.peer.client.PartitionReads;
 import io.ottla.storage.TopicPartition;
@@ -8,6 +10,7 @@ import io.ottla.wire.message.ListOffsetsResponse;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -17,44 +20,75 @@ record LogEnds(Round round) {
     private static final int EPOCH_OF_SOURCE = 0;
 
     /**
-     * Returns the end of the copied records in each partition whose leader answers. Notes the topics that differ from
-     * their sources.
+     * Returns the end of the copied records in each partition whose source still has them, as far as the leaders know.
+     * Notes the topics that differ from their sources.
      */
     Map<TopicPartition, Long> compare() {
         Map<TopicPartition, Long> own = ownEnds();
-        Map<TopicPartition, Long> theirs = sourceEnds();
+        Map<Integer, Map<TopicPartition, Integer>> sourceLeaders = sourceLeaders();
+        Map<TopicPartition, Long> theirs = latest(round.source, sourceLeaders);
+        Set<TopicPartition> checked = checkedAgainst(sourceLeaders);
+        Map<TopicPartition, Long> shared = new HashMap<>();
         round.mirrors.forEach((topic, mirror) -> {
             for (int partition : round.topic(topic).partitions().keySet()) {
                 TopicPartition name = new TopicPartition(topic, partition);
-                boolean areKnown = own.containsKey(name) && theirs.containsKey(name);
-                if (!mirror.isPromoted() && !(areKnown && own.get(name).equals(theirs.get(name)))) {
+                boolean areKnown = own.containsKey(name)
+                        && theirs.containsKey(name)
+                        && (mirror.isPromoted() || checked.contains(name));
+                long left = areKnown ? theirs.get(name) - own.get(name) : -1;
+                if (left >= 0) {
+                    shared.put(name, own.get(name));
+                }
+                if (!mirror.isPromoted() && left != 0) {
                     round.unsettledTopics.add(topic);
-                } else if (areKnown && theirs.get(name) > own.get(name)) {
-                    round.leftRecords.merge(topic, theirs.get(name) - own.get(name), Long::sum);
+                } else if (left > 0) {
+                    round.leftRecords.merge(topic, left, Long::sum);
                 }
             }
         });
-        return own;
+        return shared;
+    }
+
+    /** The partitions that their leaders here have compared with the source, in the epoch that it has now. */
+    private Set<TopicPartition> checkedAgainst(Map<Integer, Map<TopicPartition, Integer>> sourceLeaders) {
+        Map<TopicPartition, Long> checkedEpochs = askAll(
+                ownLeaders(false),
+                (leader, led) -> MirrorField.reports(round.own.preferring(leader)).stream()
+                        .flatMap(source -> source.partitions().stream())
+                        .filter(report -> led.containsKey(report.partition()))
+                        .collect(Collectors.toMap(
+                                PartitionReport::partition, report -> (long) report.checkedEpoch(), Math::min)));
+        return sourceLeaders.values().stream()
+                .flatMap(epochs -> epochs.entrySet().stream())
+                // A source that tells no epochs counts as being in the first.
+                .filter(each -> checkedEpochs.getOrDefault(each.getKey(), -1L) == Math.max(0, each.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** Each question names the leader's epoch. After a promotion, a log's end may lie beyond the copied records. */
     private Map<TopicPartition, Long> ownEnds() {
-        Map<Integer, Map<TopicPartition, Integer>> copying = new TreeMap<>();
-        Map<Integer, Map<TopicPartition, Integer>> promoted = new TreeMap<>();
-        round.mirrors.forEach((topic, mirror) -> round.topic(topic).partitions().forEach((id, partition) -> {
-            add(
-                    mirror.isPromoted() ? promoted : copying,
-                    partition.leader(),
-                    new TopicPartition(topic, id),
-                    partition.leaderEpoch());
-        }));
-        Map<TopicPartition, Long> ends = latest(round.own, copying);
+        Map<TopicPartition, Long> ends = latest(round.own, ownLeaders(false));
         ends.putAll(askAll(
-                promoted, (leader, epochs) -> PartitionReads.endsOfEpoch(round.own, leader, epochs, EPOCH_OF_SOURCE)));
+                ownLeaders(true),
+                (leader, epochs) -> PartitionReads.endsOfEpoch(round.own, leader, epochs, EPOCH_OF_SOURCE)));
         return ends;
     }
 
-    private Map<TopicPartition, Long> sourceEnds() {
+    private Map<Integer, Map<TopicPartition, Integer>> ownLeaders(boolean ofPromoted) {
+        Map<Integer, Map<TopicPartition, Integer>> leaders = new TreeMap<>();
+        round.mirrors.forEach((topic, mirror) -> {
+            if (mirror.isPromoted() == ofPromoted) {
+                round.topic(topic)
+                        .partitions()
+                        .forEach((id, each) ->
+                                add(leaders, each.leader(), new TopicPartition(topic, id), each.leaderEpoch()));
+            }
+        });
+        return leaders;
+    }
+
+    private Map<Integer, Map<TopicPartition, Integer>> sourceLeaders() {
         Map<Integer, Map<TopicPartition, Integer>> leaders = new TreeMap<>();
         for (String topic : round.mirrors.keySet()) {
             round.originOf(topic)
@@ -65,7 +99,7 @@ record LogEnds(Round round) {
                                     new TopicPartition(topic, each.partitionIndex()),
                                     each.leaderEpoch())));
         }
-        return latest(round.source, leaders);
+        return leaders;
     }
 
     private static void add(

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Gives groups the offsets that they have at the source, without the source's leader epochs. An offset never passes the
@@ -22,8 +23,11 @@ final class OffsetCopies {
     /** Unchanged offsets are committed again this often, so that they expire no sooner than at the source. */
     private static final long RENEWAL_MS = 600_000;
 
-    /** The last offset that was dealt with, for each group and partition that the source had in the last round. */
-    private Map<String, Map<ReplicaId, Copied>> copied = new HashMap<>();
+    /** The last offset that was dealt with, for each group and partition. */
+    private final Map<String, Map<ReplicaId, Copied>> copied = new HashMap<>();
+
+    /** The last round in which the source had each group. One that is gone may return with lower offsets. */
+    private final Map<String, Long> seenMs = new HashMap<>();
 
     private long renewedMs;
 
@@ -34,11 +38,10 @@ final class OffsetCopies {
         Map<TopicPartition, Long> ends = new LogEnds(round).compare();
         boolean renews = steadyMs - renewedMs >= RENEWAL_MS;
         renewedMs = renews ? steadyMs : renewedMs;
-        Map<String, Map<ReplicaId, Copied>> before = copied;
-        copied = new HashMap<>();
+        forgetExpired(round, steadyMs);
         for (SourceGroups.Group group : groups) {
-            Map<ReplicaId, Copied> known = before.getOrDefault(group.id(), new HashMap<>());
-            copied.put(group.id(), known);
+            Map<ReplicaId, Copied> known = copied.computeIfAbsent(group.id(), any -> new HashMap<>());
+            seenMs.put(group.id(), steadyMs);
             List<GroupOffsets.Offset> due = group.offsets().stream()
                     .filter(offset -> ends.containsKey(offset.partition()) && !hasDiverged(offset, round))
                     .map(offset -> capped(offset, ends.get(offset.partition())))
@@ -56,6 +59,13 @@ final class OffsetCopies {
                         offset -> round.unsettledTopics.add(offset.partition().topic()));
             }
         }
+    }
+
+    /** Forgets the groups that the source has lacked for so long that their copied offsets have expired. */
+    private void forgetExpired(Round round, long steadyMs) {
+        int minutes = (Integer) round.view.brokerConfigs().get("offsets.retention.minutes");
+        seenMs.values().removeIf(ms -> steadyMs - ms > TimeUnit.MINUTES.toMillis(minutes));
+        copied.keySet().retainAll(seenMs.keySet());
     }
 
     /** The beginning of a promotion also renews an offset, since its group may have been deleted or set back here. */

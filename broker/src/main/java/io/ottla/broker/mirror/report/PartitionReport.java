@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param endOffset the mirror's high watermark
  * @param sourceEndOffset the source's, when it last answered; -1 if it has not answered this leader
+ * @param checkedEpoch the source's leader epoch in which its log continues the mirror's; -1 while that is unknown
  * @param lagMs the mirror has all that the source had committed this long ago
  * @param isFirstCopy true until the mirror is known to have caught up once. Until then, {@code lagMs} is only its age
  * @param missedOffsets the offsets that the source deleted before this leader could copy them
@@ -20,6 +21,7 @@ public record PartitionReport(
         TopicPartition partition,
         long endOffset,
         long sourceEndOffset,
+        int checkedEpoch,
         long lagMs,
         boolean isFirstCopy,
         int openTransactions,
@@ -44,6 +46,7 @@ public record PartitionReport(
                 .put("partition", partition.partition())
                 .put("endOffset", endOffset)
                 .putKnown("sourceEndOffset", sourceEndOffset)
+                .putKnown("checkedEpoch", checkedEpoch)
                 .put("lagRecords", lagRecords())
                 .put("lagMs", lagMs)
                 .put("firstCopy", isFirstCopy)
@@ -58,6 +61,7 @@ public record PartitionReport(
                 new TopicPartition(json.text("topic"), json.integer("partition")),
                 json.number("endOffset"),
                 json.values().get("sourceEndOffset") instanceof Long known ? known : -1,
+                json.values().get("checkedEpoch") instanceof Long epoch ? epoch.intValue() : -1,
                 json.number("lagMs"),
                 Boolean.TRUE.equals(json.values().get("firstCopy")),
                 json.integer("openTransactions"),
