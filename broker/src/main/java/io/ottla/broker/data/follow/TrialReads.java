@@ -38,8 +38,8 @@ public record TrialReads(
 
     public sealed interface Answer {}
 
-    /** The leader has sent sound batches up to {@code endOffset}, which is excluded. */
-    public record Delivered(long endOffset, long highWatermark) implements Answer {}
+    /** The leader has sent sound batches from {@code firstOffset} up to {@code endOffset}, which is excluded. */
+    public record Delivered(long firstOffset, long endOffset, long highWatermark) implements Answer {}
 
     /** The leader of this epoch cannot read the records from its disk. */
     public record Unreadable(int leaderEpoch) implements Answer {}
@@ -86,6 +86,7 @@ public record TrialReads(
         }
         ByteBuffer records = data.records() instanceof BufferRecords sent ? sent.buffer() : ByteBuffer.allocate(0);
         BatchCursor batches = new BatchCursor(records);
+        long firstOffset = Long.MAX_VALUE;
         long endOffset = offset;
         try {
             while (batches.advance()) {
@@ -93,11 +94,12 @@ public record TrialReads(
                 if (!batch.isCrcValid() || batch.partitionLeaderEpoch() > leaderEpoch) {
                     break;
                 }
+                firstOffset = Math.min(firstOffset, batch.baseOffset());
                 endOffset = Math.max(endOffset, batch.nextOffset());
             }
         } catch (MalformedMessage damaged) {
             return Optional.empty();
         }
-        return Optional.of(new Delivered(endOffset, data.highWatermark()));
+        return Optional.of(new Delivered(firstOffset, endOffset, data.highWatermark()));
     }
 }

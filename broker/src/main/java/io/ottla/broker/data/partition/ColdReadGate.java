@@ -52,7 +52,7 @@ public final class ColdReadGate {
         ColdReads reads = partition.log().coldReads();
         Optional<OffsetRange> damage =
                 partition.leadership().replicated() ? reads.damageAt(askedOffset) : Optional.empty();
-        if (damage.isPresent() && !skipped.allows(partition, turn.steadyMs())) {
+        if (damage.isPresent() && !skipped.allows(partition, damage.get(), turn.steadyMs())) {
             reader.failed(ErrorCode.KAFKA_STORAGE_ERROR);
             return null;
         }
@@ -72,8 +72,13 @@ public final class ColdReadGate {
     }
 
     /** Notes that the other replicas seem to lack the records that this leader cannot read. */
-    public void othersLackDamaged(Partition leader, long steadyMs) {
-        skipped.endWait(leader, steadyMs);
+    public void othersLackDamaged(Partition leader, OffsetRange damage, long steadyMs) {
+        skipped.endWait(leader, damage, steadyMs);
+    }
+
+    /** Notes that another replica has some of the records that this leader cannot read. */
+    public void othersHaveDamaged(Partition leader, OffsetRange damage) {
+        skipped.extendWait(leader, damage);
     }
 
     private static ColdRead.Check checkOf(Partition partition) {

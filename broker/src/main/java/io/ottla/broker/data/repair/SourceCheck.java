@@ -4,6 +4,8 @@ import io.ottla.broker.data.follow.TrialReads;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.PartitionLog;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Reads from the leader the committed records that a repair would cut off. The metadata cannot tell that the leader
@@ -16,16 +18,13 @@ final class SourceCheck {
     private final Partition partition;
     private final TrialReads reads;
     private final Absence absence;
+    private final DamageElsewhere elsewhere = new DamageElsewhere();
 
     /** Leaders have delivered the records from this offset up to {@link #nextOffset}. */
     private long firstOffset = Long.MAX_VALUE;
 
     private long nextOffset;
     private boolean isReading;
-    /** The leaders that could not read {@link #nextOffset}, counted once in each epoch. */
-    private int refusals;
-
-    private int refusedInEpoch = -1;
 
     SourceCheck(Partition partition, TrialReads reads, Absence absence) {
         this.partition = partition;
@@ -43,15 +42,14 @@ final class SourceCheck {
         return firstOffset <= partition.log().cuts().repairOffset();
     }
 
-    /** True if the lead has had time to go round twice, and no leader could read the first record of this log's damage. */
-    boolean isRefusedByAll(int replicas) {
-        return refusals >= 2 * replicas
-                && partition.log().coldReads().damageAt(nextOffset).isPresent();
+    DamageElsewhere elsewhere() {
+        return elsewhere;
     }
 
     /** Lets the next check begin anew. */
     void forget() {
         firstOffset = Long.MAX_VALUE;
+        elsewhere.forget();
     }
 
     /** Reads on until the check has passed, or until the leader delivers nothing. */
@@ -63,7 +61,7 @@ final class SourceCheck {
         if (!coversCut()) {
             firstOffset = log.cuts().repairOffset();
             nextOffset = firstOffset;
-            refusals = 0;
+            elsewhere.forget();
         }
         // The leader may have uploaded records only in the bucket.
         nextOffset = Math.max(nextOffset, log.tier().tieredOffset());
@@ -72,22 +70,40 @@ final class SourceCheck {
 
     private void read(long offset, ShardTurn turn) {
         isReading = true;
-        reads.read(partition, offset, answer -> {
+        ask(offset, answer -> {
             isReading = false;
             TrialReads.Answer given = answer.orElse(null);
             if (given instanceof TrialReads.Delivered sound) {
                 delivered(offset, sound, turn);
-            } else if (given instanceof TrialReads.Unreadable refusal && refusal.leaderEpoch() != refusedInEpoch) {
-                refusals++;
-                refusedInEpoch = refusal.leaderEpoch();
+            } else if (given instanceof TrialReads.Unreadable refusal
+                    && elsewhere.stoppedAt(offset, refusal.leaderEpoch())) {
+                askForEndOfDamage(offset);
             }
+        });
+    }
+
+    /** Learns whether the leader's damage at {@code offset} ends before this log's. */
+    private void askForEndOfDamage(long offset) {
+        PartitionLog log = partition.log();
+        log.coldReads()
+                .damageAt(offset)
+                .map(range -> range.toOffset() - 1)
+                .filter(last -> last > offset && last < log.highWatermark())
+                .ifPresent(last -> ask(last, answer -> {}));
+    }
+
+    private void ask(long offset, Consumer<Optional<TrialReads.Answer>> then) {
+        int leaderId = partition.leadership().leaderId();
+        reads.read(partition, offset, answer -> {
+            answer.ifPresent(given -> elsewhere.answered(
+                    leaderId, offset, given, partition.log().health().damage()));
+            then.accept(answer);
         });
     }
 
     private void delivered(long fromOffset, TrialReads.Delivered answer, ShardTurn turn) {
         if (answer.endOffset() > nextOffset) {
             nextOffset = answer.endOffset();
-            refusals = 0;
             absence.progressed(turn.steadyMs());
         }
         if (absence.stage() != Absence.Stage.CHECKING) {

@@ -10,8 +10,10 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.log.LogTrust;
+import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.PartitionLog;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** Gives an {@link Absence} the facts about its replica, and does the work of each stage. Owned by a shard. */
 final class TroubledReplica {
@@ -123,8 +125,8 @@ final class TroubledReplica {
             return;
         }
         Situation now = new Situation(view.nodeId(), known, minInSync(), damage(mayRepair), room());
-        if (now.leads() && check.isRefusedByAll(known.replicas().size())) {
-            tools.coldReads().othersLackDamaged(partition, turn.steadyMs());
+        if (now.leads()) {
+            adjustWaits(view, known);
         }
         Stage before = absence.stage();
         if (takesReports(view) && absence.step(now, turn.steadyMs())) {
@@ -146,6 +148,19 @@ final class TroubledReplica {
         }
         isRepairing = absence.stage() != Stage.SERVING && !absence.isForRoom() && now.allowsRepair();
         status = state(now).map(this::statusOf);
+    }
+
+    /** Lets this leader's readers wait longer at damage that another replica has, and no longer where all lack it. */
+    private void adjustWaits(ClusterView view, PartitionRegistration known) {
+        IntPredicate runs =
+                id -> known.replicas().contains(id) && view.image().nodes().isActive(id);
+        for (OffsetRange range : partition.log().health().damage()) {
+            if (check.elsewhere().isHeld(range, runs)) {
+                tools.coldReads().othersHaveDamaged(partition, range);
+            } else if (check.elsewhere().isLacked(range, known.replicas().size())) {
+                tools.coldReads().othersLackDamaged(partition, range, turn.steadyMs());
+            }
+        }
     }
 
     /** Without proof that other brokers are faster, a slow replica must not leave a partition to a single disk. */

@@ -38,10 +38,10 @@ class DamagedReplicaTest {
                 : ErrorCode.forCode(data.errorCode()).name();
     }
 
-    private void noteHole() {
+    private void noteHole(long offset) {
         PartitionTable table =
                 broker.service.partitions().tableOf(topic.partition().name());
-        table.shard().send(turn -> table.failures().damaged(topic.partition(), 1, 2, turn));
+        table.shard().send(turn -> table.failures().damaged(topic.partition(), offset, offset + 1, turn));
         broker.settle();
     }
 
@@ -72,7 +72,7 @@ class DamagedReplicaTest {
 
     @Test
     void noReaderPassesKnownDamage() {
-        noteHole();
+        noteHole(1);
         assertThat(read(0)).isEqualTo("0:a");
         assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
         broker.advance(31_000);
@@ -82,8 +82,39 @@ class DamagedReplicaTest {
     @Test
     void aTopicThatAcceptsLossesSkipsDamageAfterAWhile() {
         broker.setConfig(ReplicatedTopic.NAME, "unclean.leader.election.enable", "true");
-        noteHole();
+        noteHole(1);
         assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
+        broker.advance(31_000);
+        assertThat(read(1)).isEqualTo("2:c");
+    }
+
+    @Test
+    void eachDamagedRangeHasItsOwnWait() {
+        broker.setConfig(ReplicatedTopic.NAME, "unclean.leader.election.enable", "true");
+        noteHole(0);
+        noteHole(2);
+        read(0);
+        broker.advance(31_000);
+        assertThat(read(0)).isEqualTo("1:b");
+        assertThat(read(2)).isEqualTo("KAFKA_STORAGE_ERROR");
+    }
+
+    @Test
+    void aReplicaThatComesInSyncGetsItsTurnBeforeMoreReadersSkip() {
+        broker.setConfig(ReplicatedTopic.NAME, "unclean.leader.election.enable", "true");
+        noteHole(1);
+        read(1);
+        broker.advance(31_000);
+        assertThat(read(1)).isEqualTo("2:c");
+
+        topic.decide(1, 2);
+        assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
+        broker.advance(61_000);
+        assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
+
+        topic.elect(2);
+        topic.leadAgain();
+        read(1);
         broker.advance(31_000);
         assertThat(read(1)).isEqualTo("2:c");
     }

@@ -1,0 +1,120 @@
+package io.ottla.broker.node.simulation;
+
+import static io.ottla.broker.node.simulation.ScriptedPartition.ALL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.testkit.Seeded;
+import io.ottla.testkit.Seeds;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The operator gives up batches that all replicas have lost. Other damaged batches are still repaired. */
+@Tag("long")
+class AcceptedDamageTest {
+    private static final int BATCHES = 13;
+    /** A follower may pause for 20 minutes between two attempts. */
+    private static final int PATIENCE_S = 2_400;
+
+    @Test
+    @Seeded(3)
+    void aBatchThatOnlyTheLeaderHasLostIsKept(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (ScriptedPartition partition = new ScriptedPartition(seed)) {
+                partition.configure("cleanup.policy", seed % 2 == 0 ? "delete" : "compact");
+                partition.fill(BATCHES);
+                ALL.forEach(node -> partition.flip(node, 1));
+                partition.flip(1, 2);
+                partition.cluster.network().advance(120_000);
+                advanceUntil(partition, () -> partition.state().leader() != 1);
+                advanceUntil(partition, () -> partition.state().leader() == 1);
+
+                giveUp(partition, List.of(3L));
+            }
+        });
+    }
+
+    @Test
+    @Seeded(3)
+    void severalBatchesThatAllHaveLostAreGivenUp(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (ScriptedPartition partition = new ScriptedPartition(seed)) {
+                partition.fill(BATCHES);
+                ALL.forEach(node -> List.of(1, 2, 3).forEach(segment -> partition.flip(node, segment)));
+                ALL.forEach(partition::awaitDamage);
+
+                giveUp(partition, List.of(3L, 6L, 9L));
+            }
+        });
+    }
+
+    @Test
+    @Seeded(3)
+    void aSoundReplicaThatReturnsEndsTheSkipping(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (ScriptedPartition partition = new ScriptedPartition(seed)) {
+                partition.configure("unclean.leader.election.enable", "true");
+                partition.fill(BATCHES);
+                partition.restart(3, () -> {
+                    List.of(1, 2).forEach(node -> partition.flip(node, 1));
+                    List.of(1, 2).forEach(partition::awaitDamage);
+                    advanceUntil(partition, () -> isSkipped(partition, 3));
+                });
+                partition.await(
+                        "node 3 is in sync", () -> partition.state().isr().contains(3));
+                partition.cluster.run(200);
+
+                assertThat(isSkipped(partition, 3)).isFalse();
+                giveUp(partition, List.of());
+            }
+        });
+    }
+
+    @Test
+    @Seeded(3)
+    void theReplicaThatLacksTheFewestBatchesLetsReadersSkip(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (ScriptedPartition partition = new ScriptedPartition(seed)) {
+                partition.fill(BATCHES);
+                List.of(2, 3).forEach(node -> partition.flip(node, 1));
+                partition.restart(1, () -> partition.lose(1, 1));
+                partition.cluster.network().advance(120_000);
+                advanceUntil(partition, () -> partition.state().leader() != 1);
+                advanceUntil(partition, () -> partition.state().leader() == 1);
+
+                giveUp(partition, List.of(3L));
+            }
+        });
+    }
+
+    private static boolean isSkipped(ScriptedPartition partition, long offset) {
+        int leader = partition.state().leader();
+        return List.of(1, 2).contains(leader) && partition.read(leader, offset).errorCode() == 0;
+    }
+
+    private static void giveUp(ScriptedPartition partition, List<Long> lost) {
+        partition.configure("unclean.leader.election.enable", "true");
+        advanceUntil(
+                partition,
+                () -> ALL.stream()
+                        .noneMatch(node -> partition.log(node).health().isDamaged()
+                                || partition.log(node).cuts().awaitsRepair()));
+
+        List<Long> kept = LongStream.range(0, BATCHES)
+                .boxed()
+                .filter(offset -> !lost.contains(offset))
+                .toList();
+        assertThat(ALL).allSatisfy(node -> assertThat(partition.offsets(node)).isEqualTo(kept));
+    }
+
+    /** Lets time pass without clients, which is quicker. */
+    private static void advanceUntil(ScriptedPartition partition, BooleanSupplier condition) {
+        for (int second = 0; !condition.getAsBoolean(); second++) {
+            assertThat(second).as("the seconds waited").isLessThan(PATIENCE_S);
+            partition.cluster.network().advance(1_000);
+            partition.cluster.step(1);
+        }
+    }
+}
