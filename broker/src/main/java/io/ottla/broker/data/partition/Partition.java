@@ -52,6 +52,8 @@ public final class Partition {
     private long ledUntilMs = NEVER;
 
     private long epochStartOffset;
+
+    private int ledEpoch = Integer.MIN_VALUE;
     private Consumer<Partition> onNoRoom = partition -> {};
     private TrafficProbe probe = TrafficProbe.NONE;
     /** Null until a client writes to a mirror that is read-only. */
@@ -192,13 +194,13 @@ public final class Partition {
             ledUntilMs = steadyMs;
         }
         leadership = decided;
-        if (newEpoch) {
-            if (decided.leads()) {
-                epochStartOffset = log.logEndOffset();
-                log.epochs().assign(decided.epoch(), epochStartOffset);
-            } else {
-                fail(ErrorCode.NOT_LEADER_OR_FOLLOWER);
-            }
+        // A replica may first be leaderless in an epoch that it then leads.
+        if (decided.leads() && decided.epoch() > ledEpoch) {
+            ledEpoch = decided.epoch();
+            epochStartOffset = log.logEndOffset();
+            log.epochs().assign(ledEpoch, epochStartOffset);
+        } else if (newEpoch) {
+            fail(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
         follow(decided.followed(), steadyMs);
         settle(steadyMs);
