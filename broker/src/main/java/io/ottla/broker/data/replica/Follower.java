@@ -30,9 +30,18 @@ final class Follower {
      */
     private int fetchesWhileOffline;
 
-    /** @param inSync whether the follower is in sync now. If so, it counts as caught up at {@code nowMs} */
-    Follower(int id, boolean inSync, long nowMs) {
+    /** True if the follower may have had a longer log in this leader epoch. */
+    private boolean mayHaveShrunk;
+
+    private boolean wasReady;
+
+    /**
+     * @param inSync whether the follower is in sync now. If so, it counts as caught up at {@code nowMs}
+     * @param mayHaveShrunk true if it was added, or has stepped aside, after the start of the leader's epoch
+     */
+    Follower(int id, boolean inSync, boolean mayHaveShrunk, long nowMs) {
         this.id = id;
+        this.mayHaveShrunk = mayHaveShrunk;
         this.caughtUpMs = inSync ? nowMs : NEVER_MS;
     }
 
@@ -68,10 +77,22 @@ final class Follower {
         } else if (offset >= leaderEndAtFetch) {
             caughtUpMs = Math.max(caughtUpMs, fetchedMs);
         }
+        mayHaveShrunk |= offset < logEndOffset;
         logEndOffset = offset;
         brokerEpoch = ofBrokerEpoch;
         leaderEndAtFetch = leaderLogEndOffset;
         fetchedMs = nowMs;
+    }
+
+    /**
+     * Notes whether the last fetch has reached {@code offset}, and returns true if the leader may rely on that. A log
+     * that may have shrunk needs two such fetches in a row. One alone may have been on its way since before the cut.
+     */
+    boolean confirmReach(long offset) {
+        boolean isReady = logEndOffset >= offset;
+        boolean isConfirmed = isReady && (wasReady || !mayHaveShrunk);
+        wasReady = isReady;
+        return isConfirmed;
     }
 
     void fetchedOutOfSync(long nowMs) {

@@ -65,7 +65,8 @@ public final class Replication {
         if (to.partitionEpoch() <= partitionEpoch) {
             return;
         }
-        if (to.leaderEpoch() != leaderEpoch) {
+        boolean isNewEpoch = to.leaderEpoch() != leaderEpoch;
+        if (isNewEpoch) {
             followers.clear();
             leaderId = to.leader();
             leaderEpoch = to.leaderEpoch();
@@ -82,7 +83,7 @@ public final class Replication {
         asked = null;
         for (int replica : to.replicas().toList()) {
             if (replica != leaderId && find(replica) == null) {
-                followers.add(new Follower(replica, inSync.contains(replica), nowMs));
+                followers.add(new Follower(replica, inSync.contains(replica), !isNewEpoch, nowMs));
             }
         }
         followers.forEach(follower -> follower.liesIn(to.directoryOf(follower.id())));
@@ -267,10 +268,8 @@ public final class Replication {
      */
     public Optional<InSyncChange> joins(int replicaId, long highWatermark) {
         Follower follower = find(replicaId);
-        if (asked == null
-                && !inSync.contains(replicaId)
-                && follower.logEndOffset() >= Math.max(highWatermark, epochStartOffset)
-                && mayBeInSync(follower)) {
+        boolean hasAll = follower.confirmReach(Math.max(highWatermark, epochStartOffset));
+        if (asked == null && !inSync.contains(replicaId) && hasAll && mayBeInSync(follower)) {
             ask(inSync.union(ReplicaList.of(replicaId)));
         }
         return takeDue();

@@ -68,6 +68,29 @@ class InSyncReplicasTest {
     }
 
     @Test
+    void aLateFetchFromBeforeACutDoesNotBringAFollowerInSync() {
+        Leader leader = new Leader(20, 20, 1, 2, 3);
+        leader.fetched(3, 20);
+        leader.changed(0, 1, 1, 2);
+        leader.fetched(3, 5);
+
+        assertThat(leader.fetched(3, 20)).as("the late fetch").isEmpty();
+        assertThat(leader.fetched(3, 10)).isEmpty();
+        assertThat(leader.fetched(3, 20)).isEmpty();
+        assertThat(leader.fetched(3, 20)).isPresent();
+    }
+
+    @Test
+    void aReplicaThatIsAddedWithinTheEpochJoinsByItsSecondFetch() {
+        Leader leader = new Leader(20, 20, 1, 2, 3);
+        leader.replication.changed(
+                Leader.registration(0, 1, ReplicaList.of(1, 2, 3, 4), ReplicaList.of(1, 2, 3)), 20, leader.nowMs);
+
+        assertThat(leader.fetched(4, 20)).isEmpty();
+        assertThat(leader.fetched(4, 20)).isPresent();
+    }
+
+    @Test
     void aChangeContainsTheEpochOfEachBroker() {
         Leader leader = new Leader(20, 20, 1, 2);
         leader.fetched(2, 20);
