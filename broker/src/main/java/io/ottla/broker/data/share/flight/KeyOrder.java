@@ -20,6 +20,9 @@ final class KeyOrder {
     private final Map<RecordKey, NavigableSet<Long>> lines = new HashMap<>();
     private long readEndOffset;
 
+    /** The first offsets of ranges that were finished before their keys were read, until that is stored. */
+    private final NavigableSet<Long> unstoredWithoutKey = new TreeSet<>();
+
     KeyOrder(Window window) {
         this.window = window;
     }
@@ -27,6 +30,20 @@ final class KeyOrder {
     /** The offset of the first unfinished record whose key is unknown. */
     long endOffset() {
         return Math.max(readEndOffset, window.startOffset());
+    }
+
+    /** Records from this offset on may follow an unfinished one of their key that is in no line. */
+    long boundOffset() {
+        return unstoredWithoutKey.isEmpty()
+                ? endOffset()
+                : Math.clamp(unstoredWithoutKey.first(), window.startOffset(), endOffset());
+    }
+
+    /** Notes a change that has yet to be stored. A new leader may finish a dead letter before it has read any key. */
+    void noteUnstored(Span span) {
+        if (span.state().isFinished() && span.lastOffset() >= readEndOffset) {
+            unstoredWithoutKey.add(span.firstOffset());
+        }
     }
 
     int size() {
@@ -84,6 +101,9 @@ final class KeyOrder {
                 Map<Long, RecordKey> finished = keysOf(span);
                 finished.forEach(this::leave);
                 finished.clear();
+                unstoredWithoutKey
+                        .subSet(span.firstOffset(), true, span.lastOffset(), true)
+                        .clear();
             }
         }
     }

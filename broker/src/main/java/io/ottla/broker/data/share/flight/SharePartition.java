@@ -109,7 +109,7 @@ public final class SharePartition<W> {
         if (writes.isStalled()) {
             return window.startOffset();
         }
-        return order == null ? window.boundFor(limits.recordLocksMax()) : order.endOffset();
+        return order == null ? window.boundFor(limits.recordLocksMax()) : order.boundOffset();
     }
 
     /** In a group that keeps order, the records from this offset on wait for {@link #addKeys}. */
@@ -379,6 +379,9 @@ public final class SharePartition<W> {
     private void store(Span changed) {
         put(changed);
         writes.add(changed);
+        if (order != null) {
+            order.noteUnstored(changed);
+        }
     }
 
     private void put(Span changed) {

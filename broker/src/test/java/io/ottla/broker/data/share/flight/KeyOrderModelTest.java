@@ -31,6 +31,11 @@ class KeyOrderModelTest {
         seeds.forEach(seed -> new Run(new Random(seed)).run());
     }
 
+    @Test
+    void aDeadLetterThatEndsBeforeItsKeyIsReadHoldsTheKeyUntilItIsStored() {
+        new Run(new Random(70_047)).run();
+    }
+
     private static final class Run {
         private final Random random;
         private final ShareLimits limits;
