@@ -81,7 +81,7 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
 
     private Throttling throttling(long nowMs) {
         if (terms.fromFollower()) {
-            return terms.throttle().of(partition, terms.follower(), nowMs);
+            return isFromLeader() ? Throttling.NONE : terms.throttle().of(partition, terms.follower(), nowMs);
         }
         return RecordSources.isBelowLocalStart(partition, asked.fetchOffset()) ? Throttling.REMOTE : Throttling.NONE;
     }
@@ -142,7 +142,7 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
             return Optional.of(
                     FetchedRecords.failed(asked.target(), ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE, offsets(), true));
         }
-        if (terms.fromFollower() && isInLog(asked.fetchOffset())) {
+        if (terms.fromFollower() && !isFromLeader() && isInLog(asked.fetchOffset())) {
             news.learn(partition, asked);
         }
         return Optional.empty();
@@ -177,12 +177,23 @@ record ReadPartition(Partition partition, FetchPartition asked, FetchTerms terms
         if (!sameTopic) {
             return ErrorCode.INCONSISTENT_TOPIC_ID;
         }
+        if (isFromLeader()) {
+            return ErrorCode.NONE;
+        }
         ErrorCode error = terms.selector() == null
                 ? partition.checkLeader(asked.currentLeaderEpoch())
                 : partition.checkEpoch(asked.currentLeaderEpoch());
         return error == ErrorCode.NONE && terms.fromFollower()
                 ? partition.checkFollower(terms.follower(), asked.currentLeaderEpoch())
                 : error;
+    }
+
+    /** A damaged leader asks its followers for the records that it cannot read. */
+    private boolean isFromLeader() {
+        return terms.fromFollower()
+                && !partition.leadership().leads()
+                && partition.leadership().leaderId() == terms.follower().brokerId()
+                && partition.leadership().epoch() == asked.currentLeaderEpoch();
     }
 
     private List<AbortedTransaction> aborted(Batches batches, LogSlice slice) {

@@ -24,8 +24,8 @@ import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Fetches records from a leader only to learn that it can deliver them. The requests are those of a follower, so they
- * need no further rights.
+ * Fetches records from another replica only to learn that it can deliver them. A follower asks its leader, or a leader
+ * its follower. The requests are those of a follower, so they need no further rights.
  *
  * @param peers connections on which no fetch waits for records
  */
@@ -36,21 +36,26 @@ public record TrialReads(
         FollowSettings settings,
         LongSupplier brokerEpoch) {
 
-    public sealed interface Answer {}
+    public sealed interface Answer {
+        /** True if the replica has delivered the batch at {@code offset}, for which it was asked. */
+        default boolean has(long offset) {
+            return this instanceof Delivered sound && sound.firstOffset() <= offset;
+        }
+    }
 
-    /** The leader has sent sound batches from {@code firstOffset} up to {@code endOffset}, which is excluded. */
+    /** The replica has sent sound batches from {@code firstOffset} up to {@code endOffset}, which is excluded. */
     public record Delivered(long firstOffset, long endOffset, long highWatermark) implements Answer {}
 
-    /** The leader of this epoch cannot read the records from its disk. */
-    public record Unreadable(int leaderEpoch) implements Answer {}
+    /** The replica cannot read the records from its disk, or they are outside its log. */
+    public record Unreadable() implements Answer {}
 
     /**
      * Fetches once. Called on the partition's shard.
      *
-     * @param offset must be below the high watermark. Otherwise the leader takes the replica for caught up
+     * @param offset must be below the high watermark if a leader is asked. It would take this replica for caught up
      * @param then called on the shard; gets nothing after any other error
      */
-    public void read(Partition partition, long offset, Consumer<Optional<Answer>> then) {
+    public void read(Partition partition, int replicaId, long offset, Consumer<Optional<Answer>> then) {
         int leaderEpoch = partition.leadership().epoch();
         FetchPartition wanted = new FetchPartition()
                 .partition(partition.name().partition())
@@ -64,7 +69,7 @@ public record TrialReads(
         AnswersToShard answers = new AnswersToShard(partitions.ownerOf(partition.name()), partitions::burst);
         new LeaderConnections(answers, peers, addresses, settings, brokerEpoch)
                 .fetch(
-                        partition.leadership().leaderId(),
+                        replicaId,
                         request,
                         (outcome, turn) ->
                                 then.accept(dataIn(outcome).flatMap(data -> check(data, offset, leaderEpoch))));
@@ -81,8 +86,9 @@ public record TrialReads(
 
     private static Optional<Answer> check(PartitionData data, long offset, int leaderEpoch) {
         if (data.errorCode() != ErrorCode.NONE.code()) {
-            boolean isUnreadable = data.errorCode() == ErrorCode.KAFKA_STORAGE_ERROR.code();
-            return isUnreadable ? Optional.of(new Unreadable(leaderEpoch)) : Optional.empty();
+            boolean isUnreadable = data.errorCode() == ErrorCode.KAFKA_STORAGE_ERROR.code()
+                    || data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code();
+            return isUnreadable ? Optional.of(new Unreadable()) : Optional.empty();
         }
         ByteBuffer records = data.records() instanceof BufferRecords sent ? sent.buffer() : ByteBuffer.allocate(0);
         BatchCursor batches = new BatchCursor(records);

@@ -71,14 +71,9 @@ public final class ColdReadGate {
         return null;
     }
 
-    /** Notes that the other replicas seem to lack the records that this leader cannot read. */
-    public void othersLackDamaged(Partition leader, OffsetRange damage, long steadyMs) {
-        skipped.endWait(leader, damage, steadyMs);
-    }
-
-    /** Notes that another replica has some of the records that this leader cannot read. */
-    public void othersHaveDamaged(Partition leader, OffsetRange damage) {
-        skipped.extendWait(leader, damage);
+    /** Notes whether all running replicas lack the records that this leader cannot read. It holds for this epoch. */
+    public void noteOthers(Partition leader, OffsetRange damage, boolean isLackedByAll) {
+        skipped.note(leader, damage, isLackedByAll);
     }
 
     private static ColdRead.Check checkOf(Partition partition) {

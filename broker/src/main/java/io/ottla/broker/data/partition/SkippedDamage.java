@@ -1,49 +1,33 @@
 package io.ottla.broker.data.partition;
 
 import io.ottla.broker.data.replica.ReplicaId;
-import io.ottla.controller.image.ReplicaList;
 import io.ottla.storage.log.OffsetRange;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when a leader gives up damaged records, so that consumers, followers and coordinators go on after them. This
- * is the way on if no replica has the records. A leader cannot know that. So it takes {@code
- * unclean.leader.election.enable}, by which the operator accepts a loss, and first leaves time for another replica to
- * take over. Each damaged range waits by itself, since other replicas may lack one range and have the next. Owned by a
- * shard.
+ * Lets consumers, followers and coordinators go on after damaged records that a leader has given up. That takes {@code
+ * unclean.leader.election.enable}, by which the operator accepts a loss, and the word of each running replica that it
+ * lacks them too. Owned by a shard.
  */
 final class SkippedDamage {
-    private static final long PATIENCE_MS = 30_000;
-
-    /** A damaged leader passes the lead on sooner than this, so the other replicas get their turn. */
-    private static final long LONG_PATIENCE_MS = 90_000;
-
+    private static final long ERROR_AFTER_MS = 30_000;
+    private static final int NO_EPOCH = -1;
     private static final Logger LOG = LoggerFactory.getLogger(SkippedDamage.class);
 
-    private final Map<ReplicaId, Map<OffsetRange, Refusal>> refusals = new HashMap<>();
+    private final Map<ReplicaId, Map<OffsetRange, Range>> ranges = new HashMap<>();
 
-    /**
-     * Readers are refused since {@code sinceMs}.
-     *
-     * @param seen the replicas that were in sync at a refusal of the range, in any epoch
-     * @param awaitsOthers true if one of them has yet to get its turn, or has some of the records
-     * @param told the last decision that was logged
-     */
-    private record Refusal(int leaderEpoch, long sinceMs, ReplicaList seen, boolean awaitsOthers, Decision told) {
-        static final Refusal NONE = new Refusal(-1, 0, ReplicaList.EMPTY, true, Decision.WAIT);
+    private static final class Range {
+        /** The leader epoch in which all running replicas lack these records. */
+        int lackedInEpoch = NO_EPOCH;
 
-        Refusal with(boolean awaits, Decision logged) {
-            return new Refusal(leaderEpoch, sinceMs, seen, awaits, logged);
-        }
-    }
-
-    private enum Decision {
-        WAIT,
-        REFUSE,
-        SKIP
+        OptionalLong firstRefusedMs = OptionalLong.empty();
+        boolean isSkipLogged;
+        boolean isWaitLogged;
     }
 
     /** Called when a reader asks for damaged records. Returns true if it may go on after them. */
@@ -51,62 +35,40 @@ final class SkippedDamage {
         if (!partition.leadership().leads()) {
             return false;
         }
-        int epoch = partition.leadership().epoch();
-        Map<OffsetRange, Refusal> ranges = refusalsOf(partition);
-        Refusal refusal = ranges.getOrDefault(damage, Refusal.NONE);
-        ReplicaList inSync = inSync(partition);
-        boolean hasNewcomer = !refusal.seen().containsAll(inSync);
-        if (hasNewcomer || refusal.leaderEpoch() != epoch) {
-            ranges.put(damage, new Refusal(epoch, steadyMs, refusal.seen().union(inSync), hasNewcomer, Decision.WAIT));
+        Range range = rangeOf(partition, damage);
+        if (!partition.settings().acceptsLoss()) {
+            logLongWait(partition, damage, range, steadyMs);
             return false;
         }
-        long patienceMs = refusal.awaitsOthers() && inSync.size() > 1 ? LONG_PATIENCE_MS : PATIENCE_MS;
-        if (steadyMs - refusal.sinceMs() < patienceMs) {
-            return false;
-        }
-        Decision decision = partition.settings().acceptsLoss() ? Decision.SKIP : Decision.REFUSE;
-        if (decision != refusal.told()) {
-            ranges.put(damage, refusal.with(refusal.awaitsOthers(), decision));
-            tell(partition, decision, damage);
-        }
-        return decision == Decision.SKIP;
-    }
-
-    private static ReplicaList inSync(Partition leader) {
-        return leader.replication() == null
-                ? ReplicaList.EMPTY
-                : leader.replication().counted();
-    }
-
-    /**
-     * Ends the wait for a range in this epoch, since the other replicas have had their turn. Replicas with the same
-     * damage pass the lead on so often that none of them might see the wait end.
-     */
-    void endWait(Partition leader, OffsetRange damage, long steadyMs) {
-        Map<OffsetRange, Refusal> ranges = refusalsOf(leader);
-        Refusal last = ranges.getOrDefault(damage, Refusal.NONE);
-        ReplicaList seen = last.seen().union(inSync(leader));
-        ranges.put(damage, new Refusal(leader.leadership().epoch(), steadyMs - PATIENCE_MS, seen, false, last.told()));
-    }
-
-    /** Lets the readers of a range wait until the lead has passed on, as long as another replica is in sync. */
-    void extendWait(Partition leader, OffsetRange damage) {
-        refusalsOf(leader).computeIfPresent(damage, (range, last) -> last.with(true, last.told()));
-    }
-
-    private Map<OffsetRange, Refusal> refusalsOf(Partition partition) {
-        Map<OffsetRange, Refusal> ranges = refusals.computeIfAbsent(partition.id(), id -> new HashMap<>());
-        ranges.keySet().retainAll(partition.log().health().damage());
-        return ranges;
-    }
-
-    private static void tell(Partition partition, Decision decision, OffsetRange damage) {
-        if (decision == Decision.SKIP) {
+        boolean isLacked = range.lackedInEpoch == partition.leadership().epoch();
+        if (isLacked && !range.isSkipLogged) {
+            range.isSkipLogged = true;
             LOG.warn(
                     "Readers of {} skip the damaged offsets {}, since its topic has unclean.leader.election.enable=true",
                     partition,
                     damage);
-        } else {
+        }
+        return isLacked;
+    }
+
+    void note(Partition leader, OffsetRange damage, boolean isLackedByAll) {
+        rangeOf(leader, damage).lackedInEpoch =
+                isLackedByAll ? leader.leadership().epoch() : NO_EPOCH;
+    }
+
+    private Range rangeOf(Partition partition, OffsetRange damage) {
+        Map<OffsetRange, Range> known = ranges.computeIfAbsent(partition.id(), id -> new HashMap<>());
+        if (!known.containsKey(damage)) {
+            known.keySet().retainAll(Set.copyOf(partition.log().health().damage()));
+        }
+        return known.computeIfAbsent(damage, any -> new Range());
+    }
+
+    private static void logLongWait(Partition partition, OffsetRange damage, Range range, long steadyMs) {
+        long sinceMs = range.firstRefusedMs.orElse(steadyMs);
+        range.firstRefusedMs = OptionalLong.of(sinceMs);
+        if (steadyMs - sinceMs >= ERROR_AFTER_MS && !range.isWaitLogged) {
+            range.isWaitLogged = true;
             LOG.error(
                     "Readers of {} still wait at the damaged offsets {}. Start its other replicas. If none has these"
                             + " records, give them up by unclean.leader.election.enable=true on the topic",

@@ -4,8 +4,6 @@ import io.ottla.broker.data.follow.TrialReads;
 import io.ottla.broker.data.partition.Partition;
 import io.ottla.broker.shard.ShardTurn;
 import io.ottla.storage.log.PartitionLog;
-import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Reads from the leader the committed records that a repair would cut off. The metadata cannot tell that the leader
@@ -18,7 +16,6 @@ final class SourceCheck {
     private final Partition partition;
     private final TrialReads reads;
     private final Absence absence;
-    private final DamageElsewhere elsewhere = new DamageElsewhere();
 
     /** Leaders have delivered the records from this offset up to {@link #nextOffset}. */
     private long firstOffset = Long.MAX_VALUE;
@@ -42,14 +39,9 @@ final class SourceCheck {
         return firstOffset <= partition.log().cuts().repairOffset();
     }
 
-    DamageElsewhere elsewhere() {
-        return elsewhere;
-    }
-
     /** Lets the next check begin anew. */
     void forget() {
         firstOffset = Long.MAX_VALUE;
-        elsewhere.forget();
     }
 
     /** Reads on until the check has passed, or until the leader delivers nothing. */
@@ -61,7 +53,6 @@ final class SourceCheck {
         if (!coversCut()) {
             firstOffset = log.cuts().repairOffset();
             nextOffset = firstOffset;
-            elsewhere.forget();
         }
         // The leader may have uploaded records only in the bucket.
         nextOffset = Math.max(nextOffset, log.tier().tieredOffset());
@@ -70,34 +61,11 @@ final class SourceCheck {
 
     private void read(long offset, ShardTurn turn) {
         isReading = true;
-        ask(offset, answer -> {
+        reads.read(partition, partition.leadership().leaderId(), offset, answer -> {
             isReading = false;
-            TrialReads.Answer given = answer.orElse(null);
-            if (given instanceof TrialReads.Delivered sound) {
+            if (answer.orElse(null) instanceof TrialReads.Delivered sound) {
                 delivered(offset, sound, turn);
-            } else if (given instanceof TrialReads.Unreadable refusal
-                    && elsewhere.stoppedAt(offset, refusal.leaderEpoch())) {
-                askForEndOfDamage(offset);
             }
-        });
-    }
-
-    /** Learns whether the leader's damage at {@code offset} ends before this log's. */
-    private void askForEndOfDamage(long offset) {
-        PartitionLog log = partition.log();
-        log.coldReads()
-                .damageAt(offset)
-                .map(range -> range.toOffset() - 1)
-                .filter(last -> last > offset && last < log.highWatermark())
-                .ifPresent(last -> ask(last, answer -> {}));
-    }
-
-    private void ask(long offset, Consumer<Optional<TrialReads.Answer>> then) {
-        int leaderId = partition.leadership().leaderId();
-        reads.read(partition, offset, answer -> {
-            answer.ifPresent(given -> elsewhere.answered(
-                    leaderId, offset, given, partition.log().health().damage()));
-            then.accept(answer);
         });
     }
 

@@ -10,10 +10,9 @@ import io.ottla.broker.shard.ShardTurn;
 import io.ottla.controller.image.MetadataVersion;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.storage.log.LogTrust;
-import io.ottla.storage.log.OffsetRange;
 import io.ottla.storage.log.PartitionLog;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 
 /** Gives an {@link Absence} the facts about its replica, and does the work of each stage. Owned by a shard. */
 final class TroubledReplica {
@@ -28,6 +27,7 @@ final class TroubledReplica {
     private final ShardTurn turn;
     private final Absence absence;
     private final SourceCheck check;
+    private final DamageSurvey survey;
     private final RepairEnd end;
 
     /** Counts the stages, so that late work of an earlier one is ignored. */
@@ -48,6 +48,7 @@ final class TroubledReplica {
         this.turn = turn;
         this.absence = new Absence(turn.steadyMs());
         this.check = new SourceCheck(partition, tools.reads(), absence);
+        this.survey = new DamageSurvey(partition, tools.reads(), turn.steadyMs());
         this.end = new RepairEnd(partition, tools.failures(), tools.news());
     }
 
@@ -125,9 +126,7 @@ final class TroubledReplica {
             return;
         }
         Situation now = new Situation(view.nodeId(), known, minInSync(), damage(mayRepair), room());
-        if (now.leads()) {
-            adjustWaits(view, known);
-        }
+        survey.step(runningOthers(view, known), tools.coldReads(), turn.steadyMs());
         Stage before = absence.stage();
         if (takesReports(view) && absence.step(now, turn.steadyMs())) {
             tools.news().moved(partition, before, absence, now.damage(), check.nextOffset(), turn);
@@ -150,17 +149,11 @@ final class TroubledReplica {
         status = state(now).map(this::statusOf);
     }
 
-    /** Lets this leader's readers wait longer at damage that another replica has, and no longer where all lack it. */
-    private void adjustWaits(ClusterView view, PartitionRegistration known) {
-        IntPredicate runs =
-                id -> known.replicas().contains(id) && view.image().nodes().isActive(id);
-        for (OffsetRange range : partition.log().health().damage()) {
-            if (check.elsewhere().isHeld(range, runs)) {
-                tools.coldReads().othersHaveDamaged(partition, range);
-            } else if (check.elsewhere().isLacked(range, known.replicas().size())) {
-                tools.coldReads().othersLackDamaged(partition, range, turn.steadyMs());
-            }
-        }
+    private static List<Integer> runningOthers(ClusterView view, PartitionRegistration known) {
+        return known.replicas().without(view.nodeId()).toList().stream()
+                .filter(view.image().nodes()::isActive)
+                .sorted()
+                .toList();
     }
 
     /** Without proof that other brokers are faster, a slow replica must not leave a partition to a single disk. */

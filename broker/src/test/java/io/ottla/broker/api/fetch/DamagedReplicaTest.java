@@ -79,43 +79,37 @@ class DamagedReplicaTest {
         assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
     }
 
-    @Test
-    void aTopicThatAcceptsLossesSkipsDamageAfterAWhile() {
-        broker.setConfig(ReplicatedTopic.NAME, "unclean.leader.election.enable", "true");
-        noteHole(1);
-        assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
-        broker.advance(31_000);
-        assertThat(read(1)).isEqualTo("2:c");
+    private void noteLackedByAll(long offset) {
+        PartitionTable table =
+                broker.service.partitions().tableOf(topic.partition().name());
+        table.shard()
+                .send(turn ->
+                        table.coldReads().noteOthers(topic.partition(), new OffsetRange(offset, offset + 1), true));
+        broker.settle();
     }
 
     @Test
-    void eachDamagedRangeHasItsOwnWait() {
-        broker.setConfig(ReplicatedTopic.NAME, "unclean.leader.election.enable", "true");
+    void aTopicThatAcceptsLossesSkipsOnlyTheRangesThatAllLack() {
         noteHole(0);
         noteHole(2);
-        read(0);
-        broker.advance(31_000);
+        noteLackedByAll(0);
+        assertThat(read(0)).isEqualTo("KAFKA_STORAGE_ERROR");
+
+        broker.setConfig(ReplicatedTopic.NAME, "unclean.leader.election.enable", "true");
+
         assertThat(read(0)).isEqualTo("1:b");
         assertThat(read(2)).isEqualTo("KAFKA_STORAGE_ERROR");
     }
 
     @Test
-    void aReplicaThatComesInSyncGetsItsTurnBeforeMoreReadersSkip() {
+    void theAnswersOfAnEarlierEpochDoNotCount() {
         broker.setConfig(ReplicatedTopic.NAME, "unclean.leader.election.enable", "true");
         noteHole(1);
-        read(1);
-        broker.advance(31_000);
-        assertThat(read(1)).isEqualTo("2:c");
-
-        topic.decide(1, 2);
-        assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
-        broker.advance(61_000);
-        assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
+        noteLackedByAll(1);
 
         topic.elect(2);
         topic.leadAgain();
-        read(1);
-        broker.advance(31_000);
-        assertThat(read(1)).isEqualTo("2:c");
+
+        assertThat(read(1)).isEqualTo("KAFKA_STORAGE_ERROR");
     }
 }

@@ -230,7 +230,11 @@ class LoadingTest {
         topic.leadAgain();
         diaries.broker.advance(40_000);
         assertThat(diaries.ask(new Command.Read("monday"))).isEqualTo("COORDINATOR_LOAD_IN_PROGRESS");
-        assertThat(log.health().isDamaged()).isTrue();
+        var table =
+                diaries.broker.service.partitions().tableOf(topic.partition().name());
+        table.shard()
+                .send(turn -> table.coldReads()
+                        .noteOthers(topic.partition(), log.health().damage().getFirst(), true));
 
         diaries.broker.setConfig(Diary.Kind.TOPIC, "unclean.leader.election.enable", "true");
         diaries.broker.advance(2_000);
