@@ -111,7 +111,6 @@ final class Quorum {
     void step(RaftInput input, long nowMs) throws IOException {
         activity.appendedUpTo(log.nextOffset());
         Ready ready = decide(input, clock.at(nowMs));
-        files.follow(core);
         deadlineMs = ready.deadlineMs();
         if (ready.electionState().isPresent()) {
             files.write(ready.electionState().get(), history.latest());
@@ -125,6 +124,9 @@ final class Quorum {
         if (ready.snapshotPiece().isPresent()) {
             add(ready.snapshotPiece().get(), nowMs);
         }
+        // The core counts a snapshot as committed at once. Until it is installed, that offset would cover the old log's
+        // end.
+        files.follow(core);
         for (LogBatch batch : ready.append()) {
             log.append(batch, nowMs);
             activity.followed(batch.endOffset() - batch.baseOffset(), log.nextOffset());

@@ -438,6 +438,13 @@ final class ControllerSimulation {
         }
     }
 
+    void createTopics(int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            admin.createTopic(leader());
+            runFor(50);
+        }
+    }
+
     private boolean areEqual() {
         ClusterImage first = nodes.get(0).loop().image();
         boolean isMoverBack = mover.isEmpty() || published.voterIds().contains(mover.getAsInt());
