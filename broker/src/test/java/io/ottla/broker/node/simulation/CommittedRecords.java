@@ -120,10 +120,11 @@ final class CommittedRecords {
     }
 
     private boolean isOnSomeReplica(long offset) {
-        return replicas().stream().anyMatch(host -> cluster.plan().logDirs().stream()
-                .flatMap(dir -> host.files().segmentsIn(dir.resolve(id.folderName())).stream())
-                .flatMap(segment -> host.files().batches(segment).stream())
-                .anyMatch(batch -> batch.baseOffset() == offset));
+        return replicas().stream()
+                .anyMatch(host -> cluster.plan().logDirs().stream()
+                        .flatMap(dir -> host.files().segmentsIn(dir.resolve(id.folderName())).stream())
+                        .flatMap(segment -> host.files().batches(segment).stream())
+                        .anyMatch(batch -> batch.baseOffset() == offset));
     }
 
     private static boolean hasHoleAt(Partition partition, long offset) {

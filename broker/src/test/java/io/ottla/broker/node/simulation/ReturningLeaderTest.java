@@ -1,6 +1,7 @@
 package io.ottla.broker.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.controller.decide.partition.ElectLeaders;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
@@ -46,6 +47,7 @@ class ReturningLeaderTest {
         cluster.network().mend();
         partition.awaitSound();
         assertThat(ScriptedPartition.ALL)
-                .allSatisfy(node -> assertThat(partition.offsets(node)).hasSize(6).isEqualTo(committed));
+                .allSatisfy(
+                        node -> assertThat(partition.offsets(node)).hasSize(6).isEqualTo(committed));
     }
 }
