@@ -17,6 +17,9 @@ final class SchemaUser implements Workload {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
+    /** A deleted subject leaves records. With ever new names, the registry's log would never reach a steady size. */
+    private static final int SUBJECTS = 10;
+
     private final Stage stage;
     private final List<Registry> registries;
     private final LongAdder registered;
@@ -33,10 +36,10 @@ final class SchemaUser implements Workload {
     public void live(Life life) throws IOException, InterruptedException {
         while (life.goesOnAfter(1_000)) {
             for (String permanent : List.of("false", "true")) {
-                ask(life, "DELETE", "/subjects/s" + number + "?permanent=" + permanent, "");
+                ask(life, "DELETE", subject() + "?permanent=" + permanent, "");
             }
             number++;
-            Registry.Answer stored = ask(life, "POST", "/subjects/s" + number + "/versions", SCHEMA.formatted(number));
+            Registry.Answer stored = ask(life, "POST", subject() + "/versions", SCHEMA.formatted(number));
             long id = numberIn(stored, ID);
             if (id == Event.NONE) {
                 throw new IOException("the registry has named no id: " + stored);
@@ -46,6 +49,10 @@ final class SchemaUser implements Workload {
             stage.note(new Event.SchemaSeen(id, numberIn(ask(life, "GET", "/schemas/ids/" + id, ""), NUMBER)));
             life.progressed();
         }
+    }
+
+    private String subject() {
+        return "/subjects/s" + number % SUBJECTS;
     }
 
     private Registry.Answer ask(Life life, String method, String path, String body) throws IOException {
