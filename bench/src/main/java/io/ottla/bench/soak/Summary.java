@@ -99,7 +99,7 @@ final class Summary {
 
     private void printTrends(PrintStream out) {
         out.printf(
-                "%nMedians of the third and the last quarter, by node; * is judged, in runs of 20 minutes or more%n");
+                "%nMedians (of threads, peaks) of the third and the last quarter, by node; * is judged, in runs of 20 minutes or more%n");
         for (Gauge gauge : Gauge.values()) {
             out.printf("  %-22s", gauge);
             judgement.trends().stream()
@@ -112,8 +112,8 @@ final class Summary {
         }
     }
 
-    private static String text(OptionalLong median) {
-        return median.isPresent() ? Long.toString(median.getAsLong()) : "-";
+    private static String text(OptionalLong value) {
+        return value.isPresent() ? Long.toString(value.getAsLong()) : "-";
     }
 
     private void printAnomaly(PrintStream out, Anomaly anomaly) {

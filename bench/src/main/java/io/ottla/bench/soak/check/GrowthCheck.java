@@ -10,9 +10,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
-/** No gauge grows in the second half of a run. Medians leave out the peaks that faults cause. */
+/** No gauge grows in the second half of a run. */
 final class GrowthCheck implements Check {
     /** Logs and producers expire after five minutes, so a shorter run is still filling up in its second half. */
     static final Duration SHORTEST_RUN = Duration.ofMinutes(20);
@@ -64,7 +65,9 @@ final class GrowthCheck implements Check {
         List<Sample> third = sorted(all, durationMs / 2, durationMs * 3 / 4);
         List<Sample> last = sorted(all, durationMs * 3 / 4, Long.MAX_VALUE);
         boolean isJudged = series.isJudged() && isLongEnough();
-        Trend trend = new Trend(series.node(), series.gauge(), median(third), median(last), isJudged);
+        Optional<Sample> before = typical(series.gauge(), third);
+        Optional<Sample> after = typical(series.gauge(), last);
+        Trend trend = new Trend(series.node(), series.gauge(), valueOf(before), valueOf(after), isJudged);
         trends.add(trend);
         String name = series.gauge() + " of node " + series.node();
         if (isJudged && Math.min(third.size(), last.size()) < FEWEST_SAMPLES) {
@@ -76,13 +79,10 @@ final class GrowthCheck implements Check {
             findings.add(
                     Anomaly.Kind.NO_WORK, name + " is always 0", all.getLast().line());
         } else if (isJudged && trend.grows()) {
-            String text = name + " grows from " + middle(third).value() + " to "
-                    + middle(last).value();
-            findings.add(
-                    Anomaly.Kind.GROWTH,
-                    text,
-                    middle(third).line(),
-                    middle(last).line());
+            Sample from = before.orElseThrow();
+            Sample to = after.orElseThrow();
+            String text = name + " grows from " + from.value() + " to " + to.value();
+            findings.add(Anomaly.Kind.GROWTH, text, from.line(), to.line());
         }
     }
 
@@ -93,14 +93,16 @@ final class GrowthCheck implements Check {
                 .toList();
     }
 
-    private static Sample middle(List<Sample> sorted) {
-        return sorted.get(sorted.size() / 2);
+    /** The median leaves out the peaks that faults cause. */
+    private static Optional<Sample> typical(Gauge gauge, List<Sample> sorted) {
+        if (sorted.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(gauge.isJudgedAtItsPeak() ? sorted.getLast() : sorted.get(sorted.size() / 2));
     }
 
-    private static OptionalLong median(List<Sample> sorted) {
-        return sorted.isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(middle(sorted).value());
+    private static OptionalLong valueOf(Optional<Sample> sample) {
+        return sample.stream().mapToLong(Sample::value).findAny();
     }
 
     List<Trend> trends() {

@@ -24,6 +24,14 @@ public enum Gauge {
         return noise;
     }
 
+    /**
+     * Tells if the highest sample stands for a span of time, in place of the median. Idle threads end, so their number
+     * swings below the size of their pools.
+     */
+    public boolean isJudgedAtItsPeak() {
+        return this == THREADS;
+    }
+
     /** Tells if a restart resets the figure. */
     public boolean isOfProcess() {
         return isOfProcess;

@@ -60,6 +60,18 @@ class GrowthTest {
     }
 
     @Test
+    void idleThreadsThatEndAndReturnAreNoGrowth() {
+        run(120, Gauge.THREADS, true, minute -> minute < 90 && minute % 3 > 0 ? 54 : 85)
+                .assertClean();
+    }
+
+    @Test
+    void aLeakOfThreadsHidesBehindNoIdlePool() {
+        run(120, Gauge.THREADS, true, minute -> minute / 3 + (minute >= 90 && minute % 3 > 0 ? 54 : 85))
+                .assertOnly(Kind.GROWTH);
+    }
+
+    @Test
     void shortRunsAndRestartedNodesAreNotJudged() {
         run(19, Gauge.THREADS, true, minute -> 10 * minute).assertClean();
         run(120, Gauge.THREADS, false, minute -> 10 * minute).assertClean();
