@@ -47,7 +47,7 @@ public record TrialReads(
     public record Delivered(long firstOffset, long endOffset, long highWatermark) implements Answer {}
 
     /** The replica cannot read the records from its disk, or they are outside its log. */
-    public record Unreadable() implements Answer {}
+    public record Lacking() implements Answer {}
 
     /**
      * Fetches once. Called on the partition's shard.
@@ -86,9 +86,9 @@ public record TrialReads(
 
     private static Optional<Answer> check(PartitionData data, long offset, int leaderEpoch) {
         if (data.errorCode() != ErrorCode.NONE.code()) {
-            boolean isUnreadable = data.errorCode() == ErrorCode.KAFKA_STORAGE_ERROR.code()
+            boolean isLacking = data.errorCode() == ErrorCode.KAFKA_STORAGE_ERROR.code()
                     || data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code();
-            return isUnreadable ? Optional.of(new Unreadable()) : Optional.empty();
+            return isLacking ? Optional.of(new Lacking()) : Optional.empty();
         }
         ByteBuffer records = data.records() instanceof BufferRecords sent ? sent.buffer() : ByteBuffer.allocate(0);
         BatchCursor batches = new BatchCursor(records);

@@ -121,7 +121,9 @@ public final class PartitionFailures {
     ErrorCode readFailed(Partition partition, RuntimeException failure, ShardTurn turn) {
         if (failure instanceof StorageFailure refused) {
             failed(partition, refused, turn);
-            return ErrorCode.KAFKA_STORAGE_ERROR;
+            // After a storage error, a leader takes the records for lost on this replica. A shortage passes.
+            boolean hasRecords = refused instanceof Shortage && !partition.leadership().leads();
+            return hasRecords ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR;
         }
         damaged(partition, ((CorruptLogException) failure).damage(), turn);
         // Clients retry after a storage error, and another replica may lead by then.

@@ -3,6 +3,12 @@ package io.ottla.broker.node.simulation;
 import static io.ottla.broker.node.simulation.ScriptedPartition.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.disk.OutOfFilesException;
+import io.ottla.storage.disk.sim.SimulatedDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
 import java.util.List;
@@ -24,16 +30,49 @@ class AcceptedDamageTest {
         seeds.forEach(seed -> {
             try (ScriptedPartition partition = new ScriptedPartition(seed)) {
                 partition.configure("cleanup.policy", seed % 2 == 0 ? "delete" : "compact");
-                partition.fill(BATCHES);
-                ALL.forEach(node -> partition.flip(node, 1));
-                partition.flip(1, 2);
-                partition.cluster.network().advance(120_000);
-                advanceUntil(partition, () -> partition.state().leader() != 1);
-                advanceUntil(partition, () -> partition.state().leader() == 1);
+                damageAllAndTheLeaderTwice(partition);
 
                 giveUp(partition, List.of(3L));
             }
         });
+    }
+
+    @Test
+    @Seeded(3)
+    void aBatchIsKeptWhileItsHoldersAreShortOfFiles(Seeds seeds) {
+        seeds.forEach(seed -> {
+            try (ScriptedPartition partition = new ScriptedPartition(seed)) {
+                damageAllAndTheLeaderTwice(partition);
+                List<SimulatedDisk> disks = Stream.of(2, 3)
+                        .map(node -> partition.cluster.host(node).disk())
+                        .toList();
+                Stream.of(2, 3).forEach(node -> partition.log(node).coldReads().distrust());
+                disks.forEach(disk -> disk.inject(AcceptedDamageTest::failToReadThirdSegment));
+                partition.configure("unclean.leader.election.enable", "true");
+                partition.cluster.run(3_000);
+
+                assertThat(partition.read(1, 6).errorCode()).isNotZero();
+                disks.forEach(SimulatedDisk::heal);
+                giveUp(partition, List.of(3L));
+            }
+        });
+    }
+
+    private static Optional<IOException> failToReadThirdSegment(SimulatedDisk.Operation operation, Path path) {
+        boolean fails = operation == SimulatedDisk.Operation.READ
+                && path.toString().contains(KeyedWriter.TOPIC)
+                && path.endsWith("00000000000000000006.log");
+        return fails ? Optional.of(new OutOfFilesException(path, null)) : Optional.empty();
+    }
+
+    /** All replicas lose offset 3. Node 1 also loses offset 6, and leads. */
+    private static void damageAllAndTheLeaderTwice(ScriptedPartition partition) {
+        partition.fill(BATCHES);
+        ALL.forEach(node -> partition.flip(node, 1));
+        partition.flip(1, 2);
+        partition.cluster.network().advance(120_000);
+        advanceUntil(partition, () -> partition.state().leader() != 1);
+        advanceUntil(partition, () -> partition.state().leader() == 1);
     }
 
     @Test
