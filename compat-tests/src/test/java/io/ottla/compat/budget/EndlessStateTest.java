@@ -72,11 +72,10 @@ class EndlessStateTest {
         }
     }
 
+    /** One flood for each kind of state. The test above has all floods. */
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"LARGE_STREAMS_GROUPS", "SHARE_GROUPS", "PRODUCERS"})
-    void eachFloodEndsAtTheBudget(Flood flood) throws Exception {
+    @EnumSource(names = {"CLASSIC_GROUPS", "CONSUMER_MEMBERS", "SHARE_PARTITIONS", "TRANSACTIONAL_IDS"})
+    void aFloodEndsAtTheBudget(Flood flood) throws Exception {
         try (Target target = TargetKind.OTTLA.create(settings().with("ottla.state.max.bytes", "2000000"))) {
             target.start();
             Neighbours neighbours = new Neighbours(target);

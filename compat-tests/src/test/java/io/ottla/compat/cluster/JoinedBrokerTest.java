@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class JoinedBrokerTest {
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("pairs")
+    @Tag("long")
     void aBrokerThatIsFarBehindTakesASnapshot(TargetKind first, TargetKind second) throws IOException {
         try (GrowingCluster cluster = GrowingCluster.found(folder, first, SHORT_LOG, 1)) {
             Target controller = cluster.nodes().getFirst();

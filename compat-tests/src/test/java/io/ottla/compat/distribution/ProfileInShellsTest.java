@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A user has a profile for a broker with logins, and works with it in real shells. */
+@Tag("long")
 class ProfileInShellsTest {
     private static final Duration AT_MOST = Duration.ofMinutes(1);
     private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required ";

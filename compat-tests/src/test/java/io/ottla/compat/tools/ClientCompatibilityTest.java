@@ -7,10 +7,12 @@ import io.ottla.compat.tool.ToolResult;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs Kafka's tool that checks which features a broker offers to a client. */
+@Tag("long")
 class ClientCompatibilityTest extends ToolTest {
     /** The topic that the tool creates. Its name cannot be changed. */
     private static final String CREATED_BY_THE_TOOL = "newtopic";

@@ -14,9 +14,11 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the tools that show a cluster's id, quorum, data folders and API versions. */
+@Tag("long")
 class ClusterToolsTest extends ToolTest {
     private static final String CLUSTER = "org.apache.kafka.tools.ClusterTool";
     private static final String LOG_DIRS = "org.apache.kafka.tools.LogDirsCommand";

@@ -19,12 +19,14 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code kafka-features} changes the level of {@code transaction.version}, and transactions work at every level. */
+@Tag("long")
 class FeatureChangeTest {
     private static final String FEATURES = "org.apache.kafka.tools.FeatureCommand";
     private static final String TOPIC = "records";

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kafka-get-offsets} shows offsets, and {@code kafka-delete-records} deletes the records before an offset. */
+@Tag("long")
 class OffsetToolsTest extends ToolTest {
     private static final String DELETE_RECORDS = "org.apache.kafka.tools.DeleteRecordsCommand";
     private static final long BASE_MS = 1_700_000_000_000L;

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that ConsumerPerformance and EndToEndLatency run to their end and get all records. The measured values do not
  * matter here.
  */
+@Tag("long")
 class PerformanceToolsTest extends ToolTest {
     private static final int RECORDS = 5_000;
 

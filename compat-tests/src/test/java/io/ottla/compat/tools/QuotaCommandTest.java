@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.compat.tool.ToolResult;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code kafka-configs} sets, describes and deletes the quotas of users, clients and IP addresses. */
+@Tag("long")
 class QuotaCommandTest extends ToolTest {
 
     @Test

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The test watches the broker's log files, and kills the broker when a stage begins. The kill may come too late. So
  * the test reads the real stage from the logs, and goes on until each stage has occurred.
  */
+@Tag("long")
 class StageKillTest {
     private static final int PARTITIONS = 60;
     private static final int ROUNDS_MAX = 80;

@@ -20,9 +20,11 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests transactions with {@code kafka-transactions} and {@code kafka-producer-perf-test}. */
+@Tag("long")
 class TransactionToolsTest extends ToolTest {
     private static final String TRANSACTIONS = "org.apache.kafka.tools.TransactionsCommand";
     private static final String PERFORMANCE = "org.apache.kafka.tools.ProducerPerformance";
