@@ -122,7 +122,8 @@ public final class PartitionFailures {
         if (failure instanceof StorageFailure refused) {
             failed(partition, refused, turn);
             // After a storage error, a leader takes the records for lost on this replica. A shortage passes.
-            boolean hasRecords = refused instanceof Shortage && !partition.leadership().leads();
+            boolean hasRecords =
+                    refused instanceof Shortage && !partition.leadership().leads();
             return hasRecords ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR;
         }
         damaged(partition, ((CorruptLogException) failure).damage(), turn);

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.OutOfFilesException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.ottla.testkit.Seeded;
 import io.ottla.testkit.Seeds;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
