@@ -64,6 +64,22 @@ class StreamsMembershipTest {
         assertThat(sibling.tasks).isEqualTo(Tasks.NONE);
     }
 
+    @Test
+    void aTaskThatMovesOnBeforeItsMemberHasTakenItReachesTheNextOne() {
+        StreamsThread busy = scene.join("a");
+        StreamsThread leaving = scene.join("b");
+        StreamsScene.settle(busy, leaving);
+        leaving.leave();
+        busy.beatWhileBusy();
+        StreamsThread next = scene.join("c");
+        busy.beatWhileBusy();
+
+        assertThat(next.tasks).isEqualTo(Tasks.NONE);
+        StreamsScene.settle(busy, next);
+        assertThat(busy.partitions(TaskRole.ACTIVE)).containsExactly(0);
+        assertThat(next.partitions(TaskRole.ACTIVE)).containsExactly(1);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aMemberThatKeepsRevokedTasksIsRemoved(boolean coordinatorMoves) {

@@ -22,6 +22,9 @@ final class StreamsThread {
 
     private final StreamsScene scene;
     private Tasks named;
+    /** The tasks that a busy thread has yet to take; null otherwise. */
+    private Tasks told;
+
     private int endpointEpoch = -1;
 
     /** @param instanceId null for a dynamic member */
@@ -65,7 +68,24 @@ final class StreamsThread {
                 role, (id, partitions) -> new TaskIds().subtopologyId(id).partitions(partitions));
     }
 
+    /** Sends a heartbeat, and takes the tasks of the answer only before the next {@link #beat}. */
+    void beatWhileBusy() {
+        Tasks running = tasks;
+        if (exchange().activeTasks() != null) {
+            told = tasks;
+            tasks = running;
+        }
+    }
+
     StreamsGroupHeartbeatResponse beat() {
+        if (told != null) {
+            tasks = told;
+            told = null;
+        }
+        return exchange();
+    }
+
+    private StreamsGroupHeartbeatResponse exchange() {
         StreamsGroupHeartbeatResponse answer = scene.send(request());
         named = tasks;
         epoch = answer.memberEpoch();

@@ -80,7 +80,7 @@ final class MemberUpdate {
         Reconciliation reconciliation = groupEpoch > group.targetEpoch() && !delayTarget()
                 ? towards(groupEpoch, newTarget(member, groupEpoch), member)
                 : towards(group.targetEpoch(), group.targetOf(before.memberId()), member);
-        StreamsMember after = member.with(reconciliation.next(member.held(), reported));
+        StreamsMember after = member.with(nextStep(member, reconciliation));
         storeProgress(after);
         tellTasks(after);
         tellEndpoints(after);
@@ -108,7 +108,7 @@ final class MemberUpdate {
                 memberId,
                 profile,
                 isBack ? before.held().back() : before.held(),
-                before.report().updatedBy(request, situation.plan()::has));
+                before.report().updatedBy(request, reported, situation.plan()::has));
     }
 
     /** Returns the group's epoch, which rises if the tasks have to be shared out anew. */
@@ -182,6 +182,18 @@ final class MemberUpdate {
                         .filter(this::isOther)
                         .noneMatch(other -> other.processId().equals(member.processId())
                                 || (role == TaskRole.ACTIVE && other.held().isActive(task))));
+    }
+
+    /**
+     * Kafka Streams names its tasks only when they change. A member that loses new tasks before it has taken them sees
+     * no change, so it would never confirm the revocation. It therefore keeps them until it has named them.
+     */
+    private HeldTasks nextStep(StreamsMember member, Reconciliation reconciliation) {
+        HeldTasks next = reconciliation.next(member.held(), reported);
+        boolean wouldStaySilent = reported.isEmpty()
+                && next.mustRevoke()
+                && member.report().named().equals(Optional.of(next.assigned()));
+        return wouldStaySilent ? member.held() : next;
     }
 
     private void storeProgress(StreamsMember member) {

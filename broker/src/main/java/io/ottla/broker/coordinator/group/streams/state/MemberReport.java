@@ -1,10 +1,12 @@
 package io.ottla.broker.coordinator.group.streams.state;
 
 import io.ottla.broker.coordinator.group.streams.task.Task;
+import io.ottla.broker.coordinator.group.streams.task.Tasks;
 import io.ottla.storage.budget.HeapBytes;
 import io.ottla.wire.message.StreamsGroupHeartbeatRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -14,18 +16,28 @@ import java.util.stream.Stream;
  *
  * @param offsets for each task whose state the member has, the sum of its changelog offsets
  * @param endOffsets the sums of the ends of these changelogs
+ * @param named the tasks that the member has named last; empty if they are unknown, or if the group lacks one of them
  * @param knowsTasks whether the member knows the tasks that are now assigned to it, provided that it knows its epoch
  */
-public record MemberReport(Map<Task, Long> offsets, Map<Task, Long> endOffsets, boolean knowsTasks) {
-    public static final MemberReport NONE = new MemberReport(Map.of(), Map.of(), false);
+public record MemberReport(
+        Map<Task, Long> offsets, Map<Task, Long> endOffsets, Optional<Tasks> named, boolean knowsTasks) {
+    public static final MemberReport NONE = new MemberReport(Map.of(), Map.of(), Optional.empty(), false);
 
     private static final int ENTRY_BYTES = 96;
 
-    /** @param exists tells if the group has a task. Offsets of other tasks are dropped, which bounds their memory */
-    public MemberReport updatedBy(StreamsGroupHeartbeatRequest request, Predicate<Task> exists) {
+    /**
+     * @param reported the tasks that the request names
+     * @param exists tells if the group has a task. Other tasks are dropped, which bounds their memory
+     */
+    public MemberReport updatedBy(
+            StreamsGroupHeartbeatRequest request, Optional<Tasks> reported, Predicate<Task> exists) {
         return new MemberReport(
                 request.taskOffsets() == null ? offsets : byTask(request.taskOffsets(), exists),
                 request.taskEndOffsets() == null ? endOffsets : byTask(request.taskEndOffsets(), exists),
+                reported.isEmpty()
+                        ? named
+                        : reported.filter(
+                                tasks -> tasks.roles().keySet().stream().allMatch(exists)),
                 knowsTasks);
     }
 
@@ -38,12 +50,13 @@ public record MemberReport(Map<Task, Long> offsets, Map<Task, Long> endOffsets, 
 
     /** Each task has an entry in a tree, and its own copy of its subtopology's id. */
     long heapBytes() {
-        return Stream.concat(offsets.keySet().stream(), endOffsets.keySet().stream())
+        return Stream.of(offsets, endOffsets, named.orElse(Tasks.NONE).roles())
+                .flatMap(byTask -> byTask.keySet().stream())
                 .mapToLong(task -> ENTRY_BYTES + HeapBytes.of(task.subtopologyId()))
                 .sum();
     }
 
     public MemberReport knowingTasks(boolean knows) {
-        return new MemberReport(offsets, endOffsets, knows);
+        return new MemberReport(offsets, endOffsets, named, knows);
     }
 }
