@@ -190,10 +190,10 @@ final class MemberUpdate {
      */
     private HeldTasks nextStep(StreamsMember member, Reconciliation reconciliation) {
         HeldTasks next = reconciliation.next(member.held(), reported);
-        boolean wouldStaySilent = reported.isEmpty()
+        boolean mayStaySilent = reported.isEmpty()
                 && next.mustRevoke()
-                && member.report().named().equals(Optional.of(next.assigned()));
-        return wouldStaySilent ? member.held() : next;
+                && member.report().namedExtent() == next.assigned().extent();
+        return mayStaySilent ? member.held() : next;
     }
 
     private void storeProgress(StreamsMember member) {

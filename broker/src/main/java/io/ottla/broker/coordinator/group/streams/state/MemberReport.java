@@ -16,28 +16,23 @@ import java.util.stream.Stream;
  *
  * @param offsets for each task whose state the member has, the sum of its changelog offsets
  * @param endOffsets the sums of the ends of these changelogs
- * @param named the tasks that the member has named last; empty if they are unknown, or if the group lacks one of them
+ * @param namedExtent the {@link Tasks#extent} of the tasks that the member has named last; -1 if it is unknown
  * @param knowsTasks whether the member knows the tasks that are now assigned to it, provided that it knows its epoch
  */
-public record MemberReport(
-        Map<Task, Long> offsets, Map<Task, Long> endOffsets, Optional<Tasks> named, boolean knowsTasks) {
-    public static final MemberReport NONE = new MemberReport(Map.of(), Map.of(), Optional.empty(), false);
+public record MemberReport(Map<Task, Long> offsets, Map<Task, Long> endOffsets, int namedExtent, boolean knowsTasks) {
+    public static final MemberReport NONE = new MemberReport(Map.of(), Map.of(), -1, false);
 
     private static final int ENTRY_BYTES = 96;
 
     /**
-     * @param reported the tasks that the request names
-     * @param exists tells if the group has a task. Other tasks are dropped, which bounds their memory
+     * @param named the tasks that the request names
+     * @param exists tells if the group has a task. Offsets of other tasks are dropped, which bounds their memory
      */
-    public MemberReport updatedBy(
-            StreamsGroupHeartbeatRequest request, Optional<Tasks> reported, Predicate<Task> exists) {
+    public MemberReport updatedBy(StreamsGroupHeartbeatRequest request, Optional<Tasks> named, Predicate<Task> exists) {
         return new MemberReport(
                 request.taskOffsets() == null ? offsets : byTask(request.taskOffsets(), exists),
                 request.taskEndOffsets() == null ? endOffsets : byTask(request.taskEndOffsets(), exists),
-                reported.isEmpty()
-                        ? named
-                        : reported.filter(
-                                tasks -> tasks.roles().keySet().stream().allMatch(exists)),
+                named.map(Tasks::extent).orElse(namedExtent),
                 knowsTasks);
     }
 
@@ -50,13 +45,12 @@ public record MemberReport(
 
     /** Each task has an entry in a tree, and its own copy of its subtopology's id. */
     long heapBytes() {
-        return Stream.of(offsets, endOffsets, named.orElse(Tasks.NONE).roles())
-                .flatMap(byTask -> byTask.keySet().stream())
+        return Stream.concat(offsets.keySet().stream(), endOffsets.keySet().stream())
                 .mapToLong(task -> ENTRY_BYTES + HeapBytes.of(task.subtopologyId()))
                 .sum();
     }
 
     public MemberReport knowingTasks(boolean knows) {
-        return new MemberReport(offsets, endOffsets, named, knows);
+        return new MemberReport(offsets, endOffsets, namedExtent, knows);
     }
 }

@@ -56,6 +56,11 @@ public record Tasks(SortedMap<Task, TaskRole> roles) {
                 .toList();
     }
 
+    /** Counts the tasks, and the active ones twice. Each revocation lowers it. */
+    public int extent() {
+        return roles.size() + in(TaskRole.ACTIVE).size();
+    }
+
     public boolean isEmpty() {
         return roles.isEmpty();
     }
