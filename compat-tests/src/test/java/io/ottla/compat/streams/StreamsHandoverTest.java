@@ -77,7 +77,8 @@ class StreamsHandoverTest {
                 .isEqualTo(left.groupEpoch());
         assertThat(tasksIn(group.send(group.heartbeat("c", left.groupEpoch())))).containsExactly(1);
         group.send(group.heartbeat("c", -1));
-        return group.send(group.heartbeat("a", left.groupEpoch())).memberEpoch();
+        int alone = group.send(group.heartbeat("a", left.groupEpoch())).memberEpoch();
+        return group.send(group.having("a", alone, List.of(0, 1))).memberEpoch();
     }
 
     private static StreamsGroupHeartbeatRequestData joinStatic(RawStreamsGroup group, String memberId) {
