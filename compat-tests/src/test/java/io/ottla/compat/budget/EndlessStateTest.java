@@ -72,7 +72,7 @@ class EndlessStateTest {
         }
     }
 
-    /** One flood for each kind of state. The test above has all floods. */
+    /** A few floods, at a small budget. The long tier has all, in the test above. */
     @ParameterizedTest
     @EnumSource(names = {"CLASSIC_GROUPS", "CONSUMER_MEMBERS", "SHARE_PARTITIONS", "TRANSACTIONAL_IDS"})
     void aFloodEndsAtTheBudget(Flood flood) throws Exception {

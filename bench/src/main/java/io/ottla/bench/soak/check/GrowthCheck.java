@@ -65,8 +65,8 @@ final class GrowthCheck implements Check {
         List<Sample> third = sorted(all, durationMs / 2, durationMs * 3 / 4);
         List<Sample> last = sorted(all, durationMs * 3 / 4, Long.MAX_VALUE);
         boolean isJudged = series.isJudged() && isLongEnough();
-        Optional<Sample> before = typical(series.gauge(), third);
-        Optional<Sample> after = typical(series.gauge(), last);
+        Optional<Sample> before = judgedSample(series.gauge(), third);
+        Optional<Sample> after = judgedSample(series.gauge(), last);
         Trend trend = new Trend(series.node(), series.gauge(), valueOf(before), valueOf(after), isJudged);
         trends.add(trend);
         String name = series.gauge() + " of node " + series.node();
@@ -94,7 +94,7 @@ final class GrowthCheck implements Check {
     }
 
     /** The median leaves out the peaks that faults cause. */
-    private static Optional<Sample> typical(Gauge gauge, List<Sample> sorted) {
+    private static Optional<Sample> judgedSample(Gauge gauge, List<Sample> sorted) {
         if (sorted.isEmpty()) {
             return Optional.empty();
         }

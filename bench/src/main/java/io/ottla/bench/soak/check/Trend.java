@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 /**
  * One gauge of one node in the second half of a run.
  *
- * @param before the typical value of the third quarter; empty without samples
- * @param after the typical value of the last quarter; empty without samples
+ * @param before the median, or the peak, of the third quarter; empty without samples
+ * @param after the median, or the peak, of the last quarter; empty without samples
  * @param isJudged false if the run is too short, or restarts disturb the series
  */
 public record Trend(long node, Gauge gauge, OptionalLong before, OptionalLong after, boolean isJudged) {

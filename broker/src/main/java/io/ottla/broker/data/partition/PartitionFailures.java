@@ -121,7 +121,7 @@ public final class PartitionFailures {
     ErrorCode readFailed(Partition partition, RuntimeException failure, ShardTurn turn) {
         if (failure instanceof StorageFailure refused) {
             failed(partition, refused, turn);
-            // After a storage error, a leader takes the records for lost on this replica. A shortage passes.
+            // A leader takes a storage error to mean that this replica has lost the records. A shortage loses none.
             boolean hasRecords =
                     refused instanceof Shortage && !partition.leadership().leads();
             return hasRecords ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR;
