@@ -2,6 +2,7 @@ package io.ottla.storage.log;
 
 import io.ottla.storage.Moment;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFullException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,12 +42,22 @@ public final class PendingDeletions {
             try {
                 for (Path file : files) {
                     if (disk.stat(file).kind() == Disk.Kind.FOLDER) {
+                        forceName(disk, file);
                         empty(disk, file);
                     }
                     disk.delete(file);
                 }
             } catch (IOException refused) {
                 throw StorageFailure.of(logDir, "deleting " + files.getLast(), refused);
+            }
+        }
+
+        /** Without this, a power failure could undo the folder's rename, and bring back a log that lacks segments. */
+        private static void forceName(Disk disk, Path folder) throws IOException {
+            try {
+                disk.forceDirectory(folder.getParent());
+            } catch (DiskFullException full) {
+                // The deletion goes on, since it frees the space.
             }
         }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.TopicPartition;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskFullException;
 import io.ottla.storage.disk.NoPermissionException;
 import io.ottla.storage.disk.sim.SimulatedDisk;
 import io.ottla.storage.disk.sim.SimulatedDisk.Operation;
@@ -17,8 +18,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * A replica leaves the broker, and later returns in another data folder. Its old log must not come back. The broker
- * does not start if two data folders have a log of the same partition.
+ * A replica leaves the broker, and later returns. Its old log must not come back with files missing, or beside a new
+ * one. The broker does not start if two data folders have a log of the same partition.
  */
 class RemovedLogTest {
     private static final Uuid TOPIC = new Uuid(5, 6);
@@ -39,6 +40,33 @@ class RemovedLogTest {
             SimulatedDisk left = bed.disk.afterPowerLoss();
             assertThat(left.stat(DirsTestBed.A.resolve("t-0")).kind()).isEqualTo(Disk.Kind.MISSING);
         }
+    }
+
+    @Test
+    void aPartlyDeletedLogDoesNotReturnAfterAPowerFailure() throws Exception {
+        LogDirs dirs = bed.open();
+        create(dirs, 0);
+        Path folder = DirsTestBed.A.resolve("t-0");
+        bed.disk.forceDirectory(folder);
+        bed.disk.forceDirectory(DirsTestBed.A);
+
+        dirs.delete(PARTITION, TOPIC, 0, 0).orElseThrow().run(bed.disk);
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(bed.disk.afterPowerLoss().stat(folder).kind()).isEqualTo(Disk.Kind.MISSING);
+        }
+    }
+
+    @Test
+    void aLogIsDeletedOnADiskThatIsTooFullToForceTheRename() throws Exception {
+        LogDirs dirs = bed.open();
+        create(dirs, 0);
+        bed.disk.inject((operation, path) ->
+                operation == Operation.FORCE ? Optional.of(new DiskFullException(path, null)) : Optional.empty());
+
+        dirs.delete(PARTITION, TOPIC, 0, 0).orElseThrow().run(bed.disk);
+
+        assertThat(bed.disk.list(DirsTestBed.A)).noneMatch(name -> name.startsWith("t-0"));
     }
 
     @Test
