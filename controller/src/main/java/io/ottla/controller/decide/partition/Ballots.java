@@ -49,20 +49,18 @@ record Ballots(DecisionInput input, PartitionUpdates updates) {
                 : entry.arrivedMs();
     }
 
-    /** The only target of a reassignment has never been in sync. It is awaited only if it runs. */
     private Ballot.Missing missing(PartitionId id, PartitionRegistration partition, List<LogSummary> logs) {
         ReplicaList reporters =
                 ReplicaList.from(logs.stream().map(LogSummary::replica).toList());
         ReplicaList silent = partition.replicas().filter(replica -> !reporters.contains(replica));
         ReplicaList starting = silent.filter(replica -> isOnline(replica, partition) && runs(replica));
-        ReplicaList awaited = silent.filter(replica -> starting.contains(replica) || !partition.isOnlyTarget(replica));
         SessionView sessions = input.sessions();
-        boolean wentWithReporter = awaited.filter(sessions::isUnheard).equals(awaited)
+        boolean wentWithReporter = silent.filter(sessions::isUnheard).equals(silent)
                 && !sessions.logs()
                         .completeAtTakeover(id)
                         .filter(reporters::contains)
                         .isEmpty();
-        return new Ballot.Missing(awaited, !starting.isEmpty(), wentWithReporter);
+        return new Ballot.Missing(silent, !starting.isEmpty(), wentWithReporter);
     }
 
     private boolean isOnline(int replica, PartitionRegistration partition) {

@@ -16,6 +16,7 @@ import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.api.ErrorCode;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -95,6 +96,25 @@ final class ElectByLogsTest {
         crashAllAndLose3("00", "00");
 
         assertThat(leaderAfter(1_000_000)).isEqualTo(NOBODY);
+    }
+
+    /** The target has never been in sync. Still, it may have copied the records that the others have lost. */
+    @Test
+    void theOnlyTargetOfAReassignmentIsAwaited() {
+        lose(1);
+        cluster.apply(new PartitionChangeRecord()
+                .topicId(id().topicId())
+                .partitionId(0)
+                .addingReplicas(List.of(1)));
+        crash(2, 3);
+        report(2, "0?");
+        report(3, "00?");
+        assertThat(leaderAfter(30_000)).isEqualTo(NOBODY);
+
+        crash(1);
+        report(1, "000?");
+
+        assertThat(leaderAfter(0)).isEqualTo(1);
     }
 
     @Test
