@@ -283,7 +283,9 @@ public final class PartitionTable {
     public void append(
             Partition partition, ByteBuffer batch, long ticket, short acks, ShardTurn turn, Consumer<AppendReply> to) {
         try {
+            long beganMs = writes.nowMs();
             partition.append(batch, ticket, acks, turn.nowMs(), to);
+            writes.appended(partition, beganMs, turn);
             touch(partition, turn);
             if (partition.replication() != null && acks == Partition.ACKS_ALL) {
                 replicated.staged(partition, to, turn);
@@ -302,7 +304,9 @@ public final class PartitionTable {
             ShardTurn turn,
             Consumer<AppendReply> to) {
         try {
+            long beganMs = writes.nowMs();
             partition.appendMarker(marker, transactionVersion, turn.nowMs(), to);
+            writes.appended(partition, beganMs, turn);
             touch(partition, turn);
         } catch (StorageFailure | CorruptLogException | BrokenInvariantException failure) {
             failures.workFailed(partition, failure, turn);

@@ -77,11 +77,31 @@ public final class PartitionWrites {
             long bytes = partition.log().writes().stagedBytes();
             long beganMs = disks.nowMs();
             partition.writeStaged();
-            paces.wrote(partition, bytes, beganMs, disks.nowMs(), turn);
-            if (paces.isSlow(partition)) {
-                // Requests have piled up meanwhile. Their rolls and markers would each wait for the disk, untimed.
-                table.allUnsorted().forEach(any -> any.log().writes().expect());
-            }
+            waited(partition, bytes, beganMs, turn);
+        }
+    }
+
+    /** The clock that times the writes; 0 while they are not timed. */
+    long nowMs() {
+        return disks == null ? 0 : disks.nowMs();
+    }
+
+    /**
+     * Called after an append, which may have rolled a segment or written a marker. Only a very slow one counts as a
+     * write, since most appends do not reach the disk.
+     */
+    void appended(Partition partition, long beganMs, ShardTurn turn) {
+        if (nowMs() - beganMs >= WritePace.VERY_SLOW_MS && !isStopped && !paces.isSlow(partition)) {
+            waited(partition, 0, beganMs, turn);
+        }
+    }
+
+    /** Notes a write for which the shard has waited. */
+    private void waited(Partition partition, long bytes, long beganMs, ShardTurn turn) {
+        paces.wrote(partition, bytes, beganMs, disks.nowMs(), turn);
+        if (paces.isSlow(partition)) {
+            // Requests have piled up meanwhile. Their rolls and markers would each wait for the disk.
+            table.allUnsorted().forEach(any -> any.log().writes().expect());
         }
     }
 
