@@ -60,7 +60,9 @@ final class Absence {
     private static final long TENURE_MS = 3_000;
 
     private static final Backoff PAUSES = new Backoff(1_000, LONGEST_PAUSE_MS);
-    private static final long LONGEST_PAUSE_OF_LEADER_MS = 60_000;
+
+    /** Another leader may have the records that the last one could not deliver. */
+    private static final long LONGEST_PAUSE_FOR_OTHER_LEADER_MS = 60_000;
 
     /** A disk may refuse writes although it shows free space, as under a quota. */
     private static final long SHORTEST_STAY_MS = 5_000;
@@ -81,6 +83,9 @@ final class Absence {
 
     /** The absences since the last progress. */
     private int attempts;
+
+    /** The leader epoch in which the last of them began. */
+    private int attemptEpoch;
 
     /** The absences among them that got as far as waiting for room. A slow disk can delay the others' reports. */
     private int stays;
@@ -127,6 +132,7 @@ final class Absence {
         }
         if (next == Stage.HOLDING) {
             attempts = isForRoom == now.blocksWrites() ? attempts + 1 : 1;
+            attemptEpoch = now.partition().leaderEpoch();
             stays = attempts == 1 ? 0 : stays;
             isForRoom = now.blocksWrites();
         } else if (next == Stage.WAITING) {
@@ -203,7 +209,10 @@ final class Absence {
             return 0;
         }
         long pauseMs = PAUSES.pauseMs(attempts);
+        if (now.leads() || now.partition().leaderEpoch() != attemptEpoch) {
+            pauseMs = Math.min(pauseMs, LONGEST_PAUSE_FOR_OTHER_LEADER_MS);
+        }
         // With equal pauses, two followers that have left together would do so for ever.
-        return now.leads() ? Math.min(pauseMs, LONGEST_PAUSE_OF_LEADER_MS) : pauseMs + now.rank() * pauseMs / 2;
+        return now.leads() ? pauseMs : pauseMs + now.rank() * pauseMs / 2;
     }
 }

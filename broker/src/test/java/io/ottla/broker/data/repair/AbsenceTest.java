@@ -9,6 +9,7 @@ import io.ottla.controller.image.DirectoryIds;
 import io.ottla.controller.image.PartitionRegistration;
 import io.ottla.controller.image.ReplicaList;
 import io.ottla.wire.io.Uuid;
+import io.ottla.wire.record.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -145,6 +146,29 @@ class AbsenceTest {
             comeBack(1, 2, 3);
         }
         assertThat(pauses).isSorted().endsWith(16_000L, 32_000L, 60_000L, 60_000L);
+    }
+
+    @Test
+    void aFollowerWaitsLongOnlyForTheLeaderThatHasFailedIt() {
+        self = 2;
+        damage = Damage.REPAIRABLE;
+        for (int round = 0; round < 10; round++) {
+            failCheck();
+        }
+        assertThat(failCheck()).isGreaterThan(600_000);
+
+        partition = partition.merge(new PartitionChangeRecord().leader(3));
+
+        assertThat(awaitChange()).isEqualTo(90_000);
+    }
+
+    /** Returns the pause before the check. */
+    private long failCheck() {
+        long pauseMs = report();
+        assertThat(lostBeside(1, 3)).isEqualTo(Stage.CHECKING);
+        awaitChange();
+        comeBack(1, 2, 3);
+        return pauseMs;
     }
 
     @Test
