@@ -125,6 +125,8 @@ final class TieredHistory {
             if (now.leaderEpoch() == ledEpoch
                     && now.isr().contains(replica.node.id)
                     && !starts.mayGiveUpRemote(replica.node.host)) {
+                // A shard on a slow disk may hang in the turn that has appended and acknowledged a batch.
+                replica.catchUp();
                 long localStart = replica.localStart();
                 for (RecordBatch batch : committed) {
                     boolean isLocal = batch.nextOffset() > localStart && replica.has(batch);
