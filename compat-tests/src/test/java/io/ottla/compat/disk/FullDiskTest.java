@@ -7,9 +7,11 @@ import io.ottla.compat.clients.Clients;
 import io.ottla.compat.process.Target;
 import io.ottla.compat.process.TargetKind;
 import io.ottla.compat.process.TargetSettings;
+import io.ottla.testkit.Await;
 import io.ottla.testkit.SmallDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * One of two data folders is on a disk that fills up. The broker refuses records for the partitions in that folder, and
- * serves everything else. When the disk has room again, these partitions accept records without a restart.
+ * serves everything else. When the disk has room again, these partitions accept records without a restart. Kafka gives
+ * the same error, but takes the folder offline until a restart.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class FullDiskTest {
@@ -53,17 +56,24 @@ class FullDiskTest {
                 Clients.createTopic(target, "spread", PARTITIONS, Map.of());
                 List<TopicPartition> onSmall = Folders.partitionsIn(target, small, "spread", PARTITIONS);
                 fillUp(target, onSmall);
-                assertThat(Folders.of(target, small).error()).isNull();
-                writeToTheLargeDisk(target, settings.dataFolder());
-
-                Files.delete(filler);
-                writeToTheSmallDisk(target, onSmall);
+                if (kind == TargetKind.OTTLA) {
+                    sendUntilRefused(target, onSmall.getLast());
+                    assertThat(Folders.of(target, small).error()).isNull();
+                    verify(target, onSmall);
+                    writeToTheLargeDisk(target, settings.dataFolder());
+                    Files.delete(filler);
+                    writeToTheSmallDisk(target, onSmall);
+                } else {
+                    Await.until(
+                            Duration.ofMinutes(1),
+                            () -> small + " to be offline",
+                            () -> Folders.of(target, small).error() instanceof KafkaStorageException);
+                    Files.delete(filler);
+                }
 
                 target.stop();
                 target.start();
-                for (TopicPartition partition : onSmall) {
-                    acknowledged.verify(target, partition);
-                }
+                verify(target, onSmall);
             }
         }
     }
@@ -74,13 +84,13 @@ class FullDiskTest {
             for (TopicPartition partition : onSmall) {
                 acknowledged.send(producer, partition);
             }
-            for (TopicPartition partition : onSmall) {
-                assertThat(acknowledged.sendUntilRefused(producer, partition))
-                        .isInstanceOf(KafkaStorageException.class);
-            }
         }
-        for (TopicPartition partition : onSmall) {
-            acknowledged.verify(target, partition);
+        sendUntilRefused(target, onSmall.getFirst());
+    }
+
+    private void sendUntilRefused(Target target, TopicPartition partition) throws Exception {
+        try (Producer<String, String> producer = Clients.producer(target, WITHOUT_RETRIES)) {
+            assertThat(acknowledged.sendUntilRefused(producer, partition)).isInstanceOf(KafkaStorageException.class);
         }
     }
 
@@ -109,7 +119,11 @@ class FullDiskTest {
                 }
             }
         }
-        for (TopicPartition partition : onSmall) {
+        verify(target, onSmall);
+    }
+
+    private void verify(Target target, List<TopicPartition> partitions) throws Exception {
+        for (TopicPartition partition : partitions) {
             acknowledged.verify(target, partition);
         }
     }
