@@ -30,7 +30,10 @@ final class Engine implements AutoCloseable {
 
     private static final String UNIX = "unix://";
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(20);
-    private static final long COMMAND_PATIENCE_S = 240;
+    private static final Duration COMMAND_WITHIN = Duration.ofMinutes(4);
+
+    /** A build links a Java runtime, and starts brokers to prepare it. That takes minutes on a busy machine. */
+    private static final Duration BUILT_WITHIN = Duration.ofMinutes(20);
 
     /** The exit code of {@code run} when the engine itself fails, and not the program in the container. */
     private static final int ENGINE_FAILED = 125;
@@ -128,7 +131,8 @@ final class Engine implements AutoCloseable {
                         program,
                         "--tag",
                         TAG),
-                Map.of());
+                Map.of(),
+                BUILT_WITHIN);
         if (made.exitCode() != 0) {
             throw new AssertionError("the image could not be built:\n" + made.text());
         }
@@ -161,7 +165,7 @@ final class Engine implements AutoCloseable {
     /** Runs a command of the engine. */
     Answer run(String... arguments) {
         return command(
-                Stream.concat(Stream.of(program), Arrays.stream(arguments)).toList(), Map.of());
+                Stream.concat(Stream.of(program), Arrays.stream(arguments)).toList(), Map.of(), COMMAND_WITHIN);
     }
 
     /** Runs a command of Docker Compose or podman-compose, such as {@code up}. */
@@ -169,10 +173,11 @@ final class Engine implements AutoCloseable {
         return command(
                 Stream.concat(composeProgram().stream(), Arrays.stream(arguments))
                         .toList(),
-                environment);
+                environment,
+                COMMAND_WITHIN);
     }
 
-    private static Answer command(List<String> command, Map<String, String> environment) {
+    private static Answer command(List<String> command, Map<String, String> environment, Duration patience) {
         try {
             Path output = Files.createTempFile("ottla-image-tests", ".log");
             try {
@@ -182,7 +187,7 @@ final class Engine implements AutoCloseable {
                 Process process = builder.redirectErrorStream(true)
                         .redirectOutput(output.toFile())
                         .start();
-                if (!process.waitFor(COMMAND_PATIENCE_S, TimeUnit.SECONDS)) {
+                if (!process.waitFor(patience.toSeconds(), TimeUnit.SECONDS)) {
                     process.destroyForcibly();
                     throw new AssertionError(command + " took too long:\n" + Files.readString(output));
                 }
