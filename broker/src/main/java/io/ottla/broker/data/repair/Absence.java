@@ -84,11 +84,11 @@ final class Absence {
     /** The absences since the last progress. */
     private int attempts;
 
-    /** The leader epoch in which the last of them began. */
-    private int attemptEpoch;
-
     /** The absences among them that got as far as waiting for room. A slow disk can delay the others' reports. */
     private int stays;
+
+    /** The leader epoch in which the last absence began. */
+    private int attemptEpoch;
 
     Absence(long nowMs) {
         sinceMs = nowMs;
