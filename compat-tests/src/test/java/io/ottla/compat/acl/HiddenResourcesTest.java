@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
@@ -45,6 +46,12 @@ class HiddenResourcesTest {
      * requests. Both prefixes must have the same length, because requests contain the lengths of names.
      */
     private static final String EXISTING = "my-";
+
+    /**
+     * Kafka's refusal of a request about ACLs describes the connection, with ports and hash codes that differ each
+     * time. The first two characters are the length of the message.
+     */
+    private static final Pattern CONNECTION = Pattern.compile("..Request Request\\(.*?\\) needs ", Pattern.DOTALL);
 
     @TempDir
     private Path folder;
@@ -99,14 +106,18 @@ class HiddenResourcesTest {
         for (Row row : RightsTable.rows()) {
             String request = text(Requests.frame(row.api(), row.version(), row.request()));
             if (request.contains(MISSING + resource)) {
-                String aboutMissing = text(client.answer(bytes(request)));
-                String aboutExisting = text(client.answer(bytes(existing(request, resource))));
+                String aboutMissing = answer(client, request);
+                String aboutExisting = answer(client, existing(request, resource));
                 if (!aboutExisting.equals(existing(aboutMissing, resource))) {
                     apart.add(row);
                 }
             }
         }
         return apart;
+    }
+
+    private static String answer(ClientAt client, String request) throws IOException {
+        return CONNECTION.matcher(text(client.answer(bytes(request)))).replaceAll("");
     }
 
     private static String existing(String text, String resource) {
