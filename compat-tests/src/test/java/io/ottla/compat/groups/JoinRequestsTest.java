@@ -117,7 +117,7 @@ class JoinRequestsTest extends GroupRequestsTest {
         byte[] garbage = {1, 2, 3};
         expect(
                 JOIN_GROUP,
-                "0-3: UNKNOWN_SERVER_ERROR, 4-9: MEMBER_ID_REQUIRED",
+                "0-3: INCONSISTENT_GROUP_PROTOCOL, 4-9: MEMBER_ID_REQUIRED",
                 v -> join(consumerMember().group(), "").setProtocols(RawGroups.protocols("range", garbage)));
     }
 

@@ -76,8 +76,7 @@ final class ClassicJoins {
         Optional<ConsumerProtocolSubscription> subscription =
                 ConsumerMetadata.subscription(request.protocols().getFirst().metadata());
         if (subscription.isEmpty()) {
-            // The same error as in Kafka.
-            return refuse(ErrorCode.UNKNOWN_SERVER_ERROR, NO_MEMBER_ID, version);
+            return refuse(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, NO_MEMBER_ID, version);
         }
         return switch (admit(group, memberId, request.groupInstanceId(), isUnknown)) {
             case MemberAdmission.Refused refused -> refuse(refused.refusal().error(), NO_MEMBER_ID, version);
