@@ -74,6 +74,11 @@ final class NumberedRecords implements AutoCloseable {
                 for (int partition = 0; partition < partitions; partition++) {
                     send(producer, new Written(partition, number));
                 }
+                if (number == 0) {
+                    // A new leader may refuse the first batch and take the second. The first is then out of order for
+                    // good (KAFKA-15591).
+                    producer.flush();
+                }
                 Thread.sleep(PAUSE_MS);
             }
         } catch (InterruptedException e) {
