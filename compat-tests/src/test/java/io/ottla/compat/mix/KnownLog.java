@@ -125,10 +125,13 @@ final class KnownLog {
     /** True if there is, or may be, a newer record with the same key. */
     private boolean isReplaced(Entry entry, long offset) {
         Key key = key(entry);
-        return key.places.tailMap(offset, false).values().stream()
-                        .anyMatch(
-                                newer -> !transactions.isAborted(newer.origin().transaction()))
-                || !key.unseen.isEmpty();
+        // A stream would first count all newer records.
+        for (Entry newer : key.places.tailMap(offset, false).values()) {
+            if (!transactions.isAborted(newer.origin().transaction())) {
+                return true;
+            }
+        }
+        return !key.unseen.isEmpty();
     }
 
     /**
