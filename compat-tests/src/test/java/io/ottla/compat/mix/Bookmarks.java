@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -55,6 +56,11 @@ final class Bookmarks {
                 () -> "the offsets of a deleted topic to go; group " + GROUP + " has " + offsets(admin, GROUP),
                 () -> partitions.stream().noneMatch(offsets(admin, GROUP)::containsKey));
         partitions.forEach(possible::remove);
+    }
+
+    /** Accepts both the offsets of a deleted topic and their removal. */
+    void mayBeGone(List<TopicPartition> partitions) {
+        partitions.stream().map(possible::get).filter(Objects::nonNull).forEach(offsets -> offsets.add(-1L));
     }
 
     static Map<TopicPartition, Long> offsets(Admin admin, String group) {

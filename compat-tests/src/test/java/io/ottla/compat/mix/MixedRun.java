@@ -143,7 +143,13 @@ final class MixedRun implements AutoCloseable {
             broker.start();
         }
         writeRenewed(policy);
-        bookmarks.awaitGone(admin, old.stream().map(LogId::partition).toList());
+        List<TopicPartition> partitions = old.stream().map(LogId::partition).toList();
+        if (killed && broker.target().kind() == TargetKind.REFERENCE) {
+            // Kafka keeps the offsets if it dies before it has removed them.
+            bookmarks.mayBeGone(partitions);
+        } else {
+            bookmarks.awaitGone(admin, partitions);
+        }
     }
 
     /** Lets the clients work between two operations. Gives up after a while, since a full disk may stop them. */
