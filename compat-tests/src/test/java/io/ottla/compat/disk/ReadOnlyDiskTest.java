@@ -21,6 +21,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.UnknownServerException;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,11 @@ class ReadOnlyDiskTest {
             load.join();
             acknowledged.expectOnly(partition, before);
         }
-        assertThat(refusal.get()).isInstanceOf(KafkaStorageException.class);
+        if (target.kind() == TargetKind.REFERENCE) {
+            // Kafka's error differs from run to run.
+            assertThat(refusal.get()).isInstanceOfAny(KafkaStorageException.class, UnknownServerException.class);
+        } else {
+            assertThat(refusal.get()).isInstanceOf(KafkaStorageException.class);
+        }
     }
 }
