@@ -93,6 +93,17 @@ class RegexSubscriptionsTest {
     }
 
     @Test
+    void othersGetThePartitionsOfAMemberWhoseNewExpressionMatchesNothing() {
+        script.send("a", join("a", "foo")).beat("a").send("b", join("b", "foo"));
+        script.after(10_001).beat("a").beat("a").beat("b");
+        assertThat(script.transcript()).endsWith("has foo[1]\n");
+
+        script.after(10_001).send("b", script.beatOf("b").subscribedTopicRegex("none"));
+        script.after(10_001).beat("b").beat("b").beat("a");
+        assertThat(script.transcript()).endsWith("has foo[0, 1]\n");
+    }
+
+    @Test
     void anUnusedExpressionIsRemoved() {
         script.send("a", join("a", "foo.*")).beat("a");
         assertThat(script.coordinator.group("g").subscriptions().resolved()).containsOnlyKeys("foo.*");

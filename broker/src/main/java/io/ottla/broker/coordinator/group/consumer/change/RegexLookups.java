@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -140,9 +141,8 @@ public final class RegexLookups {
         boolean hasChanged = false;
         for (String regex : group.subscriptions().regexes().keySet()) {
             ResolvedRegex resolved = new ResolvedRegex(matches.topics().get(regex), matches.topicsVersion(), nowMs);
-            SortedSet<String> former =
-                    wanted.resolved(regex).map(ResolvedRegex::topics).orElseGet(TreeSet::new);
-            hasChanged |= !former.equals(resolved.topics());
+            // A first lookup counts even without matches: the member may have left other topics for this expression.
+            hasChanged |= !wanted.resolved(regex).map(ResolvedRegex::topics).equals(Optional.of(resolved.topics()));
             wanted.resolve(regex, resolved);
             events.add(ConsumerRecords.regex(group.groupId(), regex, resolved));
         }
