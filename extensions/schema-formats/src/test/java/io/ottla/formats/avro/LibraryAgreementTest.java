@@ -119,8 +119,17 @@ class LibraryAgreementTest {
         } catch (UndecodableException refused) {
             return;
         }
-        BinaryDecoder decoder = DecoderFactory.get().binaryDecoder(damaged, null);
-        new GenericDatumReader<>(type, type, new GenericData().setFastReaderEnabled(false)).read(null, decoder);
+        try {
+            readWhole(type, damaged, false);
+        } catch (NullPointerException gapInGrammar) {
+            // The library's classic reader fails on some recursive schemas.
+            readWhole(type, damaged, true);
+        }
+    }
+
+    private static void readWhole(Schema type, byte[] bytes, boolean isFast) throws IOException {
+        BinaryDecoder decoder = DecoderFactory.get().binaryDecoder(bytes, null);
+        new GenericDatumReader<>(type, type, new GenericData().setFastReaderEnabled(isFast)).read(null, decoder);
         assertThat(decoder.isEnd()).isTrue();
     }
 
