@@ -7,6 +7,7 @@ import io.ottla.testkit.Await;
 import io.ottla.testkit.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,13 +34,15 @@ class KillTest {
             target.start();
             try (Load plain = new Load(target, "plain", "none");
                     Load compressed = new Load(target, "compressed", "lz4")) {
+                List<Load> loads = List.of(plain, compressed);
                 for (int round = 0; round < rounds; round++) {
-                    awaitProgress(plain);
-                    awaitProgress(compressed);
+                    loads.forEach(KillTest::awaitProgress);
                     target.kill();
                     target.start();
-                    plain.verify();
-                    compressed.verify();
+                    // If the logs grew while they are read, each round would take longer by a factor.
+                    loads.forEach(Load::pause);
+                    loads.forEach(Load::verify);
+                    loads.forEach(Load::resume);
                 }
                 plain.finish();
                 compressed.finish();

@@ -30,10 +30,7 @@ final class Load implements AutoCloseable {
 
     private static final int IN_FLIGHT = 3_000;
 
-    /**
-     * Pause between two numbers. The test reads all numbers after each restart of the broker. Without the pause, the
-     * reads would take too long.
-     */
+    /** Pause between two numbers, which keeps the logs short. The test reads them whole after each restart. */
     private static final long PACE_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
     private final Target target;
@@ -45,6 +42,7 @@ final class Load implements AutoCloseable {
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final Thread thread;
     private volatile boolean ending;
+    private volatile boolean paused;
 
     Load(Target target, String topic, String compression) {
         this.target = target;
@@ -65,11 +63,13 @@ final class Load implements AutoCloseable {
 
     private void run() {
         try {
-            for (long number = 0; !ending; number++) {
-                for (int partition = 0; partition < PARTITIONS; partition++) {
-                    send(partition, number);
+            while (!ending) {
+                if (!paused) {
+                    for (int partition = 0; partition < PARTITIONS; partition++) {
+                        send(partition, sent.get());
+                    }
+                    sent.incrementAndGet();
                 }
-                sent.set(number + 1);
                 LockSupport.parkNanos(PACE_NS);
             }
         } catch (InterruptedException e) {
@@ -91,6 +91,15 @@ final class Load implements AutoCloseable {
                 acknowledged.set(partition, number + 1);
             }
         });
+    }
+
+    /** Sends no further numbers until {@link #resume}. The producer still retries those that it has. */
+    void pause() {
+        paused = true;
+    }
+
+    void resume() {
+        paused = false;
     }
 
     /** The count of numbers that every partition has acknowledged. */
