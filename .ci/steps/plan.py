@@ -33,7 +33,10 @@ CLASSES = {
     "mixed-cluster-kills": "compat/cluster/MixedQuorum compat/cluster/MixedReplication",
     "mixed-clusters": "compat/cluster/Mixed*",
     "move": "compat/cluster/Move",
-    "cluster-kills": "compat/cluster/*Killed* compat/cluster/LeaderPause",
+    # Side by side, these three clusters would leave too little CPU time for the starts of their nodes.
+    "controller-kills": "compat/cluster/ActiveControllerKilled",
+    "leader-kills": "compat/cluster/LeaderPause",
+    "cluster-kills": "compat/cluster/KilledBrokers",
     "cluster-outages": "compat/cluster/*Once",
     "cluster-cuts": "compat/cluster/Cut*",
     "cluster": "compat/cluster/*",
