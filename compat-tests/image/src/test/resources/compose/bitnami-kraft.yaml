@@ -1,6 +1,6 @@
 services:
   kafka:
-    image: docker.io/bitnami/kafka:3.7
+    image: bitnami/kafka:3.7
     ports:
       - "${KAFKA_PORT:-9092}:${KAFKA_PORT:-9092}"
     volumes:

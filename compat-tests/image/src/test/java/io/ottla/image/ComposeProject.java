@@ -17,7 +17,7 @@ final class ComposeProject implements AutoCloseable {
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(120);
 
     private static final String CHECK_TIMEOUT = "timeout: \\d+s";
-    private static final String IMAGES = "image: ((docker\\.io/)?(apache|confluentinc|bitnami)/\\S+|ottla)";
+    private static final String IMAGES = "image: ((apache|confluentinc|bitnami)/\\S+|ottla)";
 
     private final Engine engine;
     private final String name;

@@ -23,10 +23,8 @@ import java.util.stream.Stream;
  * used there, the tests run Podman at this socket.
  */
 final class Engine implements AutoCloseable {
-    static final String IMAGE = "docker.io/library/ottla-image-tests:latest";
-
-    /** The image's tag, as a user would type it. */
-    private static final String TAG = "ottla-image-tests:latest";
+    /** The image's name, as a user would type it. */
+    static final String IMAGE = "ottla-image-tests:latest";
 
     private static final String UNIX = "unix://";
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(20);
@@ -130,7 +128,7 @@ final class Engine implements AutoCloseable {
                         "--engine",
                         program,
                         "--tag",
-                        TAG),
+                        IMAGE),
                 Map.of(),
                 BUILT_WITHIN);
         if (made.exitCode() != 0) {

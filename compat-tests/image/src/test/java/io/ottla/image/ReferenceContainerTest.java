@@ -5,7 +5,6 @@ import io.ottla.testkit.FreePorts;
 import java.util.List;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 import org.testcontainers.kafka.KafkaContainer;
-import org.testcontainers.utility.DockerImageName;
 
 /**
  * Runs the tests of Ottla's image with Kafka's own image, for comparison. They are skipped if the container engine does
@@ -14,12 +13,11 @@ import org.testcontainers.utility.DockerImageName;
 @Cell(client = "Testcontainers KafkaContainer", target = TargetKind.REFERENCE)
 class ReferenceContainerTest extends KafkaImageContract<KafkaContainer> {
     /** The image with the same version as the clients on the class path. */
-    static final String IMAGE = "docker.io/apache/kafka:" + AppInfoParser.getVersion();
+    static final String IMAGE = "apache/kafka:" + AppInfoParser.getVersion();
 
     @Override
     KafkaContainer container() {
-        KafkaContainer container =
-                new KafkaContainer(DockerImageName.parse(IMAGE).asCompatibleSubstituteFor("apache/kafka"));
+        KafkaContainer container = new KafkaContainer(IMAGE);
         container.setPortBindings(List.of(FreePorts.pick() + ":9092"));
         return container;
     }
